@@ -15,7 +15,7 @@ import { differences, write } from './output.mjs';
 const MODULES = [
   { name: 'raft-wire', namespace: 'lol.v1' },
   { name: 'kvs-client', namespace: 'lol.kvs.v1', isDescribed: true },
-  { name: 'lock-client', namespace: 'lol.lock.v1', isDescribed: true },
+  { name: 'lock-client', namespace: 'lol.lock.v1', isDescribed: true, isPublic: true },
   { name: 'raft-metrics', namespace: 'lol.metrics.v1', isDescribed: true },
   { name: 'kvs', folder: 'apps', namespace: 'etcdserverpb', isJson: true, isDescribed: true },
 ];

@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
+import { codecModule } from './codec.mjs';
 
 const require = createRequire(import.meta.url);
 /** @type {typeof import('protobufjs-cli').pbjs} */
@@ -116,6 +117,23 @@ export declare const shapes: Shape;
   ];
 }
 
+/**
+ * The module of pbjs, as it has to be here.
+ * @param {string} text
+ */
+function fitted(text) {
+  // A root of its own: two versions of the package in one process must not replace each other's classes.
+  const ownRoot = replaceOnce(text, '$protobuf.roots["default"] || ($protobuf.roots["default"] = {})', '{}');
+  // The defaults of 64-bit fields too: --force-number changes only their types.
+  const ownRuntime = replaceOnce(ownRoot, '"protobufjs/minimal.js"', JSON.stringify(RUNTIME));
+  const ownSetter = replaceOnce(ownRuntime, '\nconst $root = {};\n', `\n${ONE_OF_SETTER}\nconst $root = {};\n`);
+  const code = ownSetter
+    .replaceAll('$util.oneOfSetter(', '$oneOfSetter(')
+    .replaceAll(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,(true|false)\) : 0/g, '0');
+  if (code.includes('Long')) throw new Error('the generated code has a Long in spite of --force-number');
+  return code;
+}
+
 /** @param {string} folder */
 function protoFiles(folder) {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -130,40 +148,29 @@ function protoFiles(folder) {
  * files always give the same text.
  * @param {string} protoFolder absolute; imports are relative to it.
  * @param {string} namespace package of the .proto files; exported as `proto`, because a name with dots cannot be imported.
- * @param {{ isDescribed?: boolean, isJson?: boolean }} options `isJson`: with shapes; fields are named as in the .proto files.
+ * @param {{ isDescribed?: boolean, isJson?: boolean, isPublic?: boolean }} options `isJson`: with shapes; fields are named as in the .proto files.
+ * `isPublic`: users get the messages, so these are the classes of pbjs with all that they can do.
  * @returns {Map<string, string>}
  */
-export function generate(protoFolder, namespace, { isDescribed = false, isJson = false } = {}) {
+export function generate(protoFolder, namespace, { isDescribed = false, isJson = false, isPublic = false } = {}) {
   const sources = protoFiles(protoFolder);
   if (sources.length === 0) throw new Error(`no .proto file in ${protoFolder}`);
   const temporary = mkdtempSync(path.join(os.tmpdir(), 'lol-codegen-'));
   try {
     /** @param {string} name */
     const out = (name) => path.join(temporary, name);
-    const flags = isJson ? [...FLAGS, '--keep-case'] : FLAGS;
+    const casing = isJson ? ['--keep-case'] : [];
+    const flags = [...FLAGS, ...casing];
     // The types are made from the comments of a commented version.
     makeModule([...flags, '--path', '.', '--out', out('commented.js'), ...sources], protoFolder);
     makeTypes(['--out', out('wire.d.ts'), out('commented.js')], protoFolder);
-    makeModule([...flags, '--no-comments', '--path', '.', '--out', out('wire.js'), ...sources], protoFolder);
-    if (isJson)
-      makeModule(
-        ['--target', 'json', '--keep-case', '--path', '.', '--out', out('shapes.json'), ...sources],
-        protoFolder,
-      );
-
-    // A root of its own: two versions of the package in one process must not replace each other's classes.
-    const ownRoot = replaceOnce(
-      readFileSync(out('wire.js'), 'utf8'),
-      '$protobuf.roots["default"] || ($protobuf.roots["default"] = {})',
-      '{}',
-    );
-    // The defaults of 64-bit fields too: --force-number changes only their types.
-    const ownRuntime = replaceOnce(ownRoot, '"protobufjs/minimal.js"', JSON.stringify(RUNTIME));
-    const ownSetter = replaceOnce(ownRuntime, '\nconst $root = {};\n', `\n${ONE_OF_SETTER}\nconst $root = {};\n`);
-    const code = ownSetter
-      .replaceAll('$util.oneOfSetter(', '$oneOfSetter(')
-      .replaceAll(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,(true|false)\) : 0/g, '0');
-    if (code.includes('Long')) throw new Error('the generated code has a Long in spite of --force-number');
+    /** @param {string[]} args */
+    const made = (args) => {
+      makeModule([...args, '--path', '.', '--out', out('made'), ...sources], protoFolder);
+      return readFileSync(out('made'), 'utf8');
+    };
+    const json = made(['--target', 'json', ...casing]);
+    const code = isPublic ? fitted(made([...flags, '--no-comments'])) : codecModule(JSON.parse(json), RUNTIME);
     const long = replaceOnce(readFileSync(out('wire.d.ts'), 'utf8'), 'import Long = require("long");\n', '');
     const types = replaceOnce(long, '* as $protobuf from "protobufjs"', `$protobuf from "${RUNTIME}"`);
     if (/\bLong\b/.test(types)) throw new Error('the generated types have a Long in spite of --force-number');
@@ -171,7 +178,7 @@ export function generate(protoFolder, namespace, { isDescribed = false, isJson =
       ['wire.d.ts', `${HEADER}${types}\nexport import proto = ${namespace};\n`],
       ['wire.js', `${HEADER}${code}\nexport const proto = ${namespace};\n`],
       ...(isDescribed ? describe(protoFolder) : []),
-      ...(isJson ? shapes(readFileSync(out('shapes.json'), 'utf8')) : []),
+      ...(isJson ? shapes(json) : []),
     ]);
   } finally {
     rmSync(temporary, { recursive: true, force: true });

@@ -128,7 +128,7 @@ describe('the codec', () => {
         if (revision === undefined) return;
         const reader = new WireReader(bytes, { maxFields: 100, strict: true });
         const message = proto.Response.decode(reader as never);
-        expect([message.revision, { ...message.put! }]).to.deep.equal([revision, {}]);
+        expect([message.revision, { ...message.put! }]).to.deep.equal([revision, { prevKv: null }]);
       }),
       { numRuns: 500 },
     );

@@ -1,7 +1,7 @@
 type Scalar = number | string | boolean | Uint8Array;
 
 /**
- * The scalar fields of a decoded message, which are always there: a decoder makes instances whose prototype has the
+ * The scalar fields of a decoded message, which are always there: a decoder makes instances that have the
  * defaults, where the generated types allow plain objects too. Not for fields that are marked `optional` in the .proto.
  */
 export type Scalars<T> = {

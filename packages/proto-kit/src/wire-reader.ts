@@ -1,6 +1,6 @@
 import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
 import protobuf from 'protobufjs/minimal.js';
-import { plainBytes } from './bytes.js';
+import { INLINE_BYTES, plainBytes } from './bytes.js';
 
 /** What is used of protobufjs's reader. Its `uint64` would give objects of another library; here it gives numbers. */
 interface BaseReader {
@@ -41,8 +41,10 @@ export class WireReader extends Reader {
   readonly #tooManyFields: string | undefined;
   readonly #strict: boolean;
   #fields = 0;
+  /** The calls of a frame mostly name the same group: one string serves them all, and is hashed once. */
+  #lastText = '';
 
-  /** Reads `bytes`, of which `bytes` fields are views. */
+  /** Reads `bytes`, of which `bytes` fields are views, unless it is tiny. */
   constructor(bytes: Uint8Array, options: WireReaderOptions = {}) {
     const { maxFields = DEFAULT_MAX_FIELDS, tooManyFields, strict = false } = options;
     super(plainBytes(bytes));
@@ -52,8 +54,28 @@ export class WireReader extends Reader {
     this.#strict = strict;
   }
 
+  /** What protobufjs gives for a `bytes` field. */
+  raw(start: number, end: number): Uint8Array {
+    const { buf } = this;
+    return buf.length <= INLINE_BYTES ? buf.slice(start, end) : buf.subarray(start, end);
+  }
+
   /** @throws {ProtocolError} above 2^53 - 1. */
   uint64(): number {
+    const { buf, len } = this;
+    // Nearly all have 28 bits at most, which an engine counts without floating point.
+    for (let pos = this.pos, value = 0, shift = 0; shift < 28 && pos < len; shift += 7) {
+      const byte = buf[pos++] as number;
+      value |= (byte & 0x7f) << shift;
+      if (byte < 0x80) {
+        this.pos = pos;
+        return value;
+      }
+    }
+    return this.#largeUint64();
+  }
+
+  #largeUint64(): number {
     const { buf, len } = this;
     let pos = this.pos;
     let low = 0;
@@ -107,13 +129,28 @@ export class WireReader extends Reader {
 
   /** @throws {ProtocolError} on what is no UTF-8. */
   override stringVerify(): string {
+    if (this.#skipText(this.#lastText)) return this.#lastText;
     try {
-      return super.stringVerify();
+      this.#lastText = super.stringVerify();
+      return this.#lastText;
     } catch (error) {
       // What a TextDecoder throws, where protobufjs uses one.
       if (error instanceof TypeError) throw new ProtocolError('a text is no UTF-8', error);
       throw error;
     }
+  }
+
+  /** Reads a text if it is this one, is short, and is ASCII. */
+  #skipText(text: string): boolean {
+    const { buf, pos } = this;
+    const { length } = text;
+    if (length >= 0x80 || pos + length >= this.len || buf[pos] !== length) return false;
+    for (let i = 0; i < length; i++) {
+      const byte = buf[pos + 1 + i] as number;
+      if (byte >= 0x80 || byte !== text.charCodeAt(i)) return false;
+    }
+    this.pos = pos + 1 + length;
+    return true;
   }
 
   /** @throws {ProtocolError} where the message has more fields than it may. */

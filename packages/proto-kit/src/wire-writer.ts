@@ -8,8 +8,8 @@ function checkUint64(value: unknown): asserts value is number {
     throw new InvalidArgumentError(`${String(value)} cannot be sent: expected a whole number from 0 to 2^53 - 1`);
 }
 
-/** Capacity of the writer that is being made. */
-let firstSize: number | undefined;
+/** Memory of the writer that is being made. */
+let firstMemory: Uint8Array | undefined;
 
 /**
  * Writes protobuf into a plain `Uint8Array` of the capacity given, and of more where that does not do.
@@ -18,16 +18,16 @@ let firstSize: number | undefined;
  * where protobufjs would write some other number.
  */
 export class WireWriter extends protobuf.Writer {
-  /** `capacity` is the expected number of bytes. */
-  constructor(capacity: number) {
-    firstSize = capacity;
+  /** `capacity` is the expected number of bytes, or memory for them. */
+  constructor(capacity: number | Uint8Array) {
+    firstMemory = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
     super();
   }
 
   /** The first call is that of the constructor, for a size of its own choice. */
   static override alloc(size: number): Uint8Array {
-    const bytes = new Uint8Array(firstSize ?? size);
-    firstSize = undefined;
+    const bytes = firstMemory ?? new Uint8Array(size);
+    firstMemory = undefined;
     return bytes;
   }
 

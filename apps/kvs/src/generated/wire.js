@@ -1,10720 +1,3500 @@
 // Generated from proto/ by "npm run codegen". Do not edit.
-/*eslint-disable block-scoped-var, id-length, no-control-regex, no-magic-numbers, no-mixed-operators, no-prototype-builtins, no-redeclare, no-shadow, no-var, sort-vars, default-case, jsdoc/require-param*/
 import $protobuf from "@lolraft/proto-kit/protobuf";
 
-const $Reader = $protobuf.Reader, $Writer = $protobuf.Writer, $util = $protobuf.util;
-const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error = $util.global.Error, $RangeError = $util.global.RangeError;
+const { Reader: $Reader, Writer: $Writer } = $protobuf;
+const $noBytes = new Uint8Array(0);
 
-const $oneOfSetter = (fields) => function (name) {
-    for (const field of fields)
-        if (field !== name && this[field] != null)
-            delete this[field];
+/** Gives a new message the fields that its maker has named. */
+function $assign(message, properties) {
+  for (const name of Object.keys(message)) message[name] = properties[name] ?? message[name];
+}
+
+function $checkDepth(depth) {
+  if (depth > $Reader.recursionLimit) throw new Error("max depth exceeded");
+}
+
+/** Bounds a reader to a message of this length, or leaves it all that it has. Returns the bound that it had. */
+function $enter(reader, length, depth) {
+  $checkDepth(depth);
+  const outer = reader.len;
+  if (length === undefined) return outer;
+  if (reader.pos + length > outer) throw new RangeError("index out of range");
+  reader.len = reader.pos + length;
+  return outer;
+}
+
+/** Numbers by their names, and names by their numbers. */
+function $enum(values) {
+  const names = Object.create(null);
+  for (const name in values) names[values[name]] = name;
+  return Object.assign(Object.create(names), values);
+}
+
+class etcdserverpb_ResponseHeader {
+  constructor(properties) {
+    this.cluster_id = 0;
+    this.member_id = 0;
+    this.revision = 0;
+    this.raft_term = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.cluster_id) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.member_id) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.revision) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.raft_term) != null && v !== 0) w.uint32(32).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ResponseHeader();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.cluster_id = r.uint64(); break;
+        case 16: m.member_id = r.uint64(); break;
+        case 24: m.revision = r.int64(); break;
+        case 32: m.raft_term = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_KeyValue {
+  constructor(properties) {
+    this.key = $noBytes;
+    this.create_revision = 0;
+    this.mod_revision = 0;
+    this.version = 0;
+    this.value = $noBytes;
+    this.lease = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.create_revision) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.mod_revision) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.version) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.value) != null && v.length) w.uint32(42).bytes(v);
+    if ((v = m.lease) != null && v !== 0) w.uint32(48).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_KeyValue();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        case 16: m.create_revision = r.int64(); break;
+        case 24: m.mod_revision = r.int64(); break;
+        case 32: m.version = r.int64(); break;
+        case 42: m.value = r.bytes(); break;
+        case 48: m.lease = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_RangeRequest_SortOrder = $enum({"NONE":0,"ASCEND":1,"DESCEND":2});
+
+const etcdserverpb_RangeRequest_SortTarget = $enum({"KEY":0,"VERSION":1,"CREATE":2,"MOD":3,"VALUE":4});
+
+class etcdserverpb_RangeRequest {
+  constructor(properties) {
+    this.key = $noBytes;
+    this.range_end = $noBytes;
+    this.limit = 0;
+    this.revision = 0;
+    this.sort_order = 0;
+    this.sort_target = 0;
+    this.serializable = false;
+    this.keys_only = false;
+    this.count_only = false;
+    this.min_mod_revision = 0;
+    this.max_mod_revision = 0;
+    this.min_create_revision = 0;
+    this.max_create_revision = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.limit) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.revision) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.sort_order) != null && v !== 0) w.uint32(40).int32(v);
+    if ((v = m.sort_target) != null && v !== 0) w.uint32(48).int32(v);
+    if ((v = m.serializable) != null && v !== false) w.uint32(56).bool(v);
+    if ((v = m.keys_only) != null && v !== false) w.uint32(64).bool(v);
+    if ((v = m.count_only) != null && v !== false) w.uint32(72).bool(v);
+    if ((v = m.min_mod_revision) != null && v !== 0) w.uint32(80).int64(v);
+    if ((v = m.max_mod_revision) != null && v !== 0) w.uint32(88).int64(v);
+    if ((v = m.min_create_revision) != null && v !== 0) w.uint32(96).int64(v);
+    if ((v = m.max_create_revision) != null && v !== 0) w.uint32(104).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_RangeRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        case 18: m.range_end = r.bytes(); break;
+        case 24: m.limit = r.int64(); break;
+        case 32: m.revision = r.int64(); break;
+        case 40: m.sort_order = r.int32(); break;
+        case 48: m.sort_target = r.int32(); break;
+        case 56: m.serializable = r.bool(); break;
+        case 64: m.keys_only = r.bool(); break;
+        case 72: m.count_only = r.bool(); break;
+        case 80: m.min_mod_revision = r.int64(); break;
+        case 88: m.max_mod_revision = r.int64(); break;
+        case 96: m.min_create_revision = r.int64(); break;
+        case 104: m.max_create_revision = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_RangeRequest.SortOrder = etcdserverpb_RangeRequest_SortOrder;
+etcdserverpb_RangeRequest.SortTarget = etcdserverpb_RangeRequest_SortTarget;
+
+class etcdserverpb_RangeResponse {
+  constructor(properties) {
+    this.header = null;
+    this.kvs = [];
+    this.more = false;
+    this.count = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.kvs) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_KeyValue.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.more) != null && v !== false) w.uint32(24).bool(v);
+    if ((v = m.count) != null && v !== 0) w.uint32(32).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_RangeResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.kvs.push(etcdserverpb_KeyValue.decode(r, r.size(), depth + 1)); break;
+        case 24: m.more = r.bool(); break;
+        case 32: m.count = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_RangeStreamResponse {
+  constructor(properties) {
+    this.range_response = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.range_response) != null) etcdserverpb_RangeResponse.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_RangeStreamResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.range_response = etcdserverpb_RangeResponse.decode(r, r.size(), depth + 1, m.range_response); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_PutRequest {
+  constructor(properties) {
+    this.key = $noBytes;
+    this.value = $noBytes;
+    this.lease = 0;
+    this.prev_kv = false;
+    this.ignore_value = false;
+    this.ignore_lease = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.value) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.lease) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.prev_kv) != null && v !== false) w.uint32(32).bool(v);
+    if ((v = m.ignore_value) != null && v !== false) w.uint32(40).bool(v);
+    if ((v = m.ignore_lease) != null && v !== false) w.uint32(48).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_PutRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        case 18: m.value = r.bytes(); break;
+        case 24: m.lease = r.int64(); break;
+        case 32: m.prev_kv = r.bool(); break;
+        case 40: m.ignore_value = r.bool(); break;
+        case 48: m.ignore_lease = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_PutResponse {
+  constructor(properties) {
+    this.header = null;
+    this.prev_kv = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.prev_kv) != null) etcdserverpb_KeyValue.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_PutResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.prev_kv = etcdserverpb_KeyValue.decode(r, r.size(), depth + 1, m.prev_kv); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_DeleteRangeRequest {
+  constructor(properties) {
+    this.key = $noBytes;
+    this.range_end = $noBytes;
+    this.prev_kv = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.prev_kv) != null && v !== false) w.uint32(24).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DeleteRangeRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        case 18: m.range_end = r.bytes(); break;
+        case 24: m.prev_kv = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_DeleteRangeResponse {
+  constructor(properties) {
+    this.header = null;
+    this.deleted = 0;
+    this.prev_kvs = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.deleted) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.prev_kvs) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_KeyValue.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DeleteRangeResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.deleted = r.int64(); break;
+        case 26: m.prev_kvs.push(etcdserverpb_KeyValue.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_RequestOp {
+  constructor(properties) {
+    this.request_range = null;
+    this.request_put = null;
+    this.request_delete_range = null;
+    this.request_txn = null;
+    this.request = undefined;
+    if (properties) $assign(this, properties);
+    if (properties) for (const name of ["request_range","request_put","request_delete_range","request_txn"]) if (this[name] !== null) this.request = name;
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.request_range) != null) etcdserverpb_RangeRequest.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.request_put) != null) etcdserverpb_PutRequest.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.request_delete_range) != null) etcdserverpb_DeleteRangeRequest.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
+    if ((v = m.request_txn) != null) etcdserverpb_TxnRequest.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_RequestOp();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: { const v = etcdserverpb_RangeRequest.decode(r, r.size(), depth + 1, m.request_range); if (m.request !== undefined) m[m.request] = null; m.request = "request_range"; m.request_range = v; break; }
+        case 18: { const v = etcdserverpb_PutRequest.decode(r, r.size(), depth + 1, m.request_put); if (m.request !== undefined) m[m.request] = null; m.request = "request_put"; m.request_put = v; break; }
+        case 26: { const v = etcdserverpb_DeleteRangeRequest.decode(r, r.size(), depth + 1, m.request_delete_range); if (m.request !== undefined) m[m.request] = null; m.request = "request_delete_range"; m.request_delete_range = v; break; }
+        case 34: { const v = etcdserverpb_TxnRequest.decode(r, r.size(), depth + 1, m.request_txn); if (m.request !== undefined) m[m.request] = null; m.request = "request_txn"; m.request_txn = v; break; }
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_ResponseOp {
+  constructor(properties) {
+    this.response_range = null;
+    this.response_put = null;
+    this.response_delete_range = null;
+    this.response_txn = null;
+    this.response = undefined;
+    if (properties) $assign(this, properties);
+    if (properties) for (const name of ["response_range","response_put","response_delete_range","response_txn"]) if (this[name] !== null) this.response = name;
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.response_range) != null) etcdserverpb_RangeResponse.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.response_put) != null) etcdserverpb_PutResponse.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.response_delete_range) != null) etcdserverpb_DeleteRangeResponse.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
+    if ((v = m.response_txn) != null) etcdserverpb_TxnResponse.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ResponseOp();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: { const v = etcdserverpb_RangeResponse.decode(r, r.size(), depth + 1, m.response_range); if (m.response !== undefined) m[m.response] = null; m.response = "response_range"; m.response_range = v; break; }
+        case 18: { const v = etcdserverpb_PutResponse.decode(r, r.size(), depth + 1, m.response_put); if (m.response !== undefined) m[m.response] = null; m.response = "response_put"; m.response_put = v; break; }
+        case 26: { const v = etcdserverpb_DeleteRangeResponse.decode(r, r.size(), depth + 1, m.response_delete_range); if (m.response !== undefined) m[m.response] = null; m.response = "response_delete_range"; m.response_delete_range = v; break; }
+        case 34: { const v = etcdserverpb_TxnResponse.decode(r, r.size(), depth + 1, m.response_txn); if (m.response !== undefined) m[m.response] = null; m.response = "response_txn"; m.response_txn = v; break; }
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_Compare_CompareResult = $enum({"EQUAL":0,"GREATER":1,"LESS":2,"NOT_EQUAL":3});
+
+const etcdserverpb_Compare_CompareTarget = $enum({"VERSION":0,"CREATE":1,"MOD":2,"VALUE":3,"LEASE":4});
+
+class etcdserverpb_Compare {
+  constructor(properties) {
+    this.result = 0;
+    this.target = 0;
+    this.key = $noBytes;
+    this.version = null;
+    this.create_revision = null;
+    this.mod_revision = null;
+    this.value = null;
+    this.lease = null;
+    this.range_end = $noBytes;
+    this.target_union = undefined;
+    if (properties) $assign(this, properties);
+    if (properties) for (const name of ["version","create_revision","mod_revision","value","lease"]) if (this[name] !== null) this.target_union = name;
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.result) != null && v !== 0) w.uint32(8).int32(v);
+    if ((v = m.target) != null && v !== 0) w.uint32(16).int32(v);
+    if ((v = m.key) != null && v.length) w.uint32(26).bytes(v);
+    if ((v = m.version) != null) w.uint32(32).int64(v);
+    if ((v = m.create_revision) != null) w.uint32(40).int64(v);
+    if ((v = m.mod_revision) != null) w.uint32(48).int64(v);
+    if ((v = m.value) != null) w.uint32(58).bytes(v);
+    if ((v = m.lease) != null) w.uint32(64).int64(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(514).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_Compare();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.result = r.int32(); break;
+        case 16: m.target = r.int32(); break;
+        case 26: m.key = r.bytes(); break;
+        case 32: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "version"; m.version = v; break; }
+        case 40: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "create_revision"; m.create_revision = v; break; }
+        case 48: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "mod_revision"; m.mod_revision = v; break; }
+        case 58: { const v = r.bytes(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "value"; m.value = v; break; }
+        case 64: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "lease"; m.lease = v; break; }
+        case 514: m.range_end = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_Compare.CompareResult = etcdserverpb_Compare_CompareResult;
+etcdserverpb_Compare.CompareTarget = etcdserverpb_Compare_CompareTarget;
+
+class etcdserverpb_TxnRequest {
+  constructor(properties) {
+    this.compare = [];
+    this.success = [];
+    this.failure = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.compare) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Compare.encode(v[i], w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.success) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_RequestOp.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.failure) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_RequestOp.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_TxnRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.compare.push(etcdserverpb_Compare.decode(r, r.size(), depth + 1)); break;
+        case 18: m.success.push(etcdserverpb_RequestOp.decode(r, r.size(), depth + 1)); break;
+        case 26: m.failure.push(etcdserverpb_RequestOp.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_TxnResponse {
+  constructor(properties) {
+    this.header = null;
+    this.succeeded = false;
+    this.responses = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.succeeded) != null && v !== false) w.uint32(16).bool(v);
+    if ((v = m.responses) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_ResponseOp.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_TxnResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.succeeded = r.bool(); break;
+        case 26: m.responses.push(etcdserverpb_ResponseOp.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_CompactionRequest {
+  constructor(properties) {
+    this.revision = 0;
+    this.physical = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.revision) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.physical) != null && v !== false) w.uint32(16).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_CompactionRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.revision = r.int64(); break;
+        case 16: m.physical = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_CompactionResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_CompactionResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_Event_EventType = $enum({"PUT":0,"DELETE":1});
+
+class etcdserverpb_Event {
+  constructor(properties) {
+    this.type = 0;
+    this.kv = null;
+    this.prev_kv = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.type) != null && v !== 0) w.uint32(8).int32(v);
+    if ((v = m.kv) != null) etcdserverpb_KeyValue.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.prev_kv) != null) etcdserverpb_KeyValue.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_Event();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.type = r.int32(); break;
+        case 18: m.kv = etcdserverpb_KeyValue.decode(r, r.size(), depth + 1, m.kv); break;
+        case 26: m.prev_kv = etcdserverpb_KeyValue.decode(r, r.size(), depth + 1, m.prev_kv); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_Event.EventType = etcdserverpb_Event_EventType;
+
+class etcdserverpb_WatchRequest {
+  constructor(properties) {
+    this.create_request = null;
+    this.cancel_request = null;
+    this.progress_request = null;
+    this.request_union = undefined;
+    if (properties) $assign(this, properties);
+    if (properties) for (const name of ["create_request","cancel_request","progress_request"]) if (this[name] !== null) this.request_union = name;
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.create_request) != null) etcdserverpb_WatchCreateRequest.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.cancel_request) != null) etcdserverpb_WatchCancelRequest.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.progress_request) != null) etcdserverpb_WatchProgressRequest.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_WatchRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: { const v = etcdserverpb_WatchCreateRequest.decode(r, r.size(), depth + 1, m.create_request); if (m.request_union !== undefined) m[m.request_union] = null; m.request_union = "create_request"; m.create_request = v; break; }
+        case 18: { const v = etcdserverpb_WatchCancelRequest.decode(r, r.size(), depth + 1, m.cancel_request); if (m.request_union !== undefined) m[m.request_union] = null; m.request_union = "cancel_request"; m.cancel_request = v; break; }
+        case 26: { const v = etcdserverpb_WatchProgressRequest.decode(r, r.size(), depth + 1, m.progress_request); if (m.request_union !== undefined) m[m.request_union] = null; m.request_union = "progress_request"; m.progress_request = v; break; }
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_WatchCreateRequest_FilterType = $enum({"NOPUT":0,"NODELETE":1});
+
+class etcdserverpb_WatchCreateRequest {
+  constructor(properties) {
+    this.key = $noBytes;
+    this.range_end = $noBytes;
+    this.start_revision = 0;
+    this.progress_notify = false;
+    this.filters = [];
+    this.prev_kv = false;
+    this.watch_id = 0;
+    this.fragment = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.start_revision) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.progress_notify) != null && v !== false) w.uint32(32).bool(v);
+    if ((v = m.filters) != null && v.length) w.uint32(42).int32s(v);
+    if ((v = m.prev_kv) != null && v !== false) w.uint32(48).bool(v);
+    if ((v = m.watch_id) != null && v !== 0) w.uint32(56).int64(v);
+    if ((v = m.fragment) != null && v !== false) w.uint32(64).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_WatchCreateRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        case 18: m.range_end = r.bytes(); break;
+        case 24: m.start_revision = r.int64(); break;
+        case 32: m.progress_notify = r.bool(); break;
+        case 40: m.filters.push(r.int32()); break;
+        case 42: r.int32s(m.filters); break;
+        case 48: m.prev_kv = r.bool(); break;
+        case 56: m.watch_id = r.int64(); break;
+        case 64: m.fragment = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_WatchCreateRequest.FilterType = etcdserverpb_WatchCreateRequest_FilterType;
+
+class etcdserverpb_WatchCancelRequest {
+  constructor(properties) {
+    this.watch_id = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.watch_id) != null && v !== 0) w.uint32(8).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_WatchCancelRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.watch_id = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_WatchProgressRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_WatchProgressRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_WatchResponse {
+  constructor(properties) {
+    this.header = null;
+    this.watch_id = 0;
+    this.created = false;
+    this.canceled = false;
+    this.compact_revision = 0;
+    this.cancel_reason = "";
+    this.fragment = false;
+    this.events = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.watch_id) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.created) != null && v !== false) w.uint32(24).bool(v);
+    if ((v = m.canceled) != null && v !== false) w.uint32(32).bool(v);
+    if ((v = m.compact_revision) != null && v !== 0) w.uint32(40).int64(v);
+    if ((v = m.cancel_reason) != null && v !== "") w.uint32(50).string(v);
+    if ((v = m.fragment) != null && v !== false) w.uint32(56).bool(v);
+    if ((v = m.events) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Event.encode(v[i], w.uint32(90).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_WatchResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.watch_id = r.int64(); break;
+        case 24: m.created = r.bool(); break;
+        case 32: m.canceled = r.bool(); break;
+        case 40: m.compact_revision = r.int64(); break;
+        case 50: m.cancel_reason = r.stringVerify(); break;
+        case 56: m.fragment = r.bool(); break;
+        case 90: m.events.push(etcdserverpb_Event.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseGrantRequest {
+  constructor(properties) {
+    this.TTL = 0;
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.TTL) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseGrantRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.TTL = r.int64(); break;
+        case 16: m.ID = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseGrantResponse {
+  constructor(properties) {
+    this.header = null;
+    this.ID = 0;
+    this.TTL = 0;
+    this.error = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.error) != null && v !== "") w.uint32(34).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseGrantResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.ID = r.int64(); break;
+        case 24: m.TTL = r.int64(); break;
+        case 34: m.error = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseRevokeRequest {
+  constructor(properties) {
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseRevokeRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseRevokeResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseRevokeResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseKeepAliveRequest {
+  constructor(properties) {
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseKeepAliveRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseKeepAliveResponse {
+  constructor(properties) {
+    this.header = null;
+    this.ID = 0;
+    this.TTL = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseKeepAliveResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.ID = r.int64(); break;
+        case 24: m.TTL = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseTimeToLiveRequest {
+  constructor(properties) {
+    this.ID = 0;
+    this.keys = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.keys) != null && v !== false) w.uint32(16).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseTimeToLiveRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.int64(); break;
+        case 16: m.keys = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseTimeToLiveResponse {
+  constructor(properties) {
+    this.header = null;
+    this.ID = 0;
+    this.TTL = 0;
+    this.grantedTTL = 0;
+    this.keys = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.grantedTTL) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.keys) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(42).bytes(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseTimeToLiveResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.ID = r.int64(); break;
+        case 24: m.TTL = r.int64(); break;
+        case 32: m.grantedTTL = r.int64(); break;
+        case 42: m.keys.push(r.bytes()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseLeasesRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseLeasesRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseStatus {
+  constructor(properties) {
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseStatus();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaseLeasesResponse {
+  constructor(properties) {
+    this.header = null;
+    this.leases = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.leases) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_LeaseStatus.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaseLeasesResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.leases.push(etcdserverpb_LeaseStatus.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_Member {
+  constructor(properties) {
+    this.ID = 0;
+    this.name = "";
+    this.peerURLs = [];
+    this.clientURLs = [];
+    this.isLearner = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.name) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.peerURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(26).string(v[i]);
+    if ((v = m.clientURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(34).string(v[i]);
+    if ((v = m.isLearner) != null && v !== false) w.uint32(40).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_Member();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.uint64(); break;
+        case 18: m.name = r.stringVerify(); break;
+        case 26: m.peerURLs.push(r.stringVerify()); break;
+        case 34: m.clientURLs.push(r.stringVerify()); break;
+        case 40: m.isLearner = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberListRequest {
+  constructor(properties) {
+    this.linearizable = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.linearizable) != null && v !== false) w.uint32(8).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberListRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.linearizable = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberListResponse {
+  constructor(properties) {
+    this.header = null;
+    this.members = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.members) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Member.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberListResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.members.push(etcdserverpb_Member.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_AlarmType = $enum({"NONE":0,"NOSPACE":1,"CORRUPT":2});
+
+const etcdserverpb_AlarmRequest_AlarmAction = $enum({"GET":0,"ACTIVATE":1,"DEACTIVATE":2});
+
+class etcdserverpb_AlarmRequest {
+  constructor(properties) {
+    this.action = 0;
+    this.memberID = 0;
+    this.alarm = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.action) != null && v !== 0) w.uint32(8).int32(v);
+    if ((v = m.memberID) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.alarm) != null && v !== 0) w.uint32(24).int32(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AlarmRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.action = r.int32(); break;
+        case 16: m.memberID = r.uint64(); break;
+        case 24: m.alarm = r.int32(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_AlarmRequest.AlarmAction = etcdserverpb_AlarmRequest_AlarmAction;
+
+class etcdserverpb_AlarmMember {
+  constructor(properties) {
+    this.memberID = 0;
+    this.alarm = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.memberID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.alarm) != null && v !== 0) w.uint32(16).int32(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AlarmMember();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.memberID = r.uint64(); break;
+        case 16: m.alarm = r.int32(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AlarmResponse {
+  constructor(properties) {
+    this.header = null;
+    this.alarms = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.alarms) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_AlarmMember.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AlarmResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.alarms.push(etcdserverpb_AlarmMember.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_StatusRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_StatusRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_StatusResponse {
+  constructor(properties) {
+    this.header = null;
+    this.version = "";
+    this.dbSize = 0;
+    this.leader = 0;
+    this.raftIndex = 0;
+    this.raftTerm = 0;
+    this.raftAppliedIndex = 0;
+    this.errors = [];
+    this.dbSizeInUse = 0;
+    this.isLearner = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.version) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.dbSize) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.leader) != null && v !== 0) w.uint32(32).uint64(v);
+    if ((v = m.raftIndex) != null && v !== 0) w.uint32(40).uint64(v);
+    if ((v = m.raftTerm) != null && v !== 0) w.uint32(48).uint64(v);
+    if ((v = m.raftAppliedIndex) != null && v !== 0) w.uint32(56).uint64(v);
+    if ((v = m.errors) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(66).string(v[i]);
+    if ((v = m.dbSizeInUse) != null && v !== 0) w.uint32(72).int64(v);
+    if ((v = m.isLearner) != null && v !== false) w.uint32(80).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_StatusResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.version = r.stringVerify(); break;
+        case 24: m.dbSize = r.int64(); break;
+        case 32: m.leader = r.uint64(); break;
+        case 40: m.raftIndex = r.uint64(); break;
+        case 48: m.raftTerm = r.uint64(); break;
+        case 56: m.raftAppliedIndex = r.uint64(); break;
+        case 66: m.errors.push(r.stringVerify()); break;
+        case 72: m.dbSizeInUse = r.int64(); break;
+        case 80: m.isLearner = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_DefragmentRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DefragmentRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_DefragmentResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DefragmentResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MoveLeaderRequest {
+  constructor(properties) {
+    this.targetID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.targetID) != null && v !== 0) w.uint32(8).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MoveLeaderRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.targetID = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MoveLeaderResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MoveLeaderResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthStatusRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthStatusRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthStatusResponse {
+  constructor(properties) {
+    this.header = null;
+    this.enabled = false;
+    this.authRevision = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.enabled) != null && v !== false) w.uint32(16).bool(v);
+    if ((v = m.authRevision) != null && v !== 0) w.uint32(24).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthStatusResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.enabled = r.bool(); break;
+        case 24: m.authRevision = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthenticateRequest {
+  constructor(properties) {
+    this.name = "";
+    this.password = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.password) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthenticateRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.password = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthenticateResponse {
+  constructor(properties) {
+    this.header = null;
+    this.token = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.token) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthenticateResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.token = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthEnableRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthEnableRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthEnableResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthEnableResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthDisableRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthDisableRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthDisableResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthDisableResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_UserAddOptions {
+  constructor(properties) {
+    this.no_password = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.no_password) != null && v !== false) w.uint32(8).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_UserAddOptions();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.no_password = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_Permission_Type = $enum({"READ":0,"WRITE":1,"READWRITE":2});
+
+class etcdserverpb_Permission {
+  constructor(properties) {
+    this.permType = 0;
+    this.key = $noBytes;
+    this.range_end = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.permType) != null && v !== 0) w.uint32(8).int32(v);
+    if ((v = m.key) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(26).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_Permission();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.permType = r.int32(); break;
+        case 18: m.key = r.bytes(); break;
+        case 26: m.range_end = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_Permission.Type = etcdserverpb_Permission_Type;
+
+class etcdserverpb_AuthUserAddRequest {
+  constructor(properties) {
+    this.name = "";
+    this.password = "";
+    this.options = null;
+    this.hashedPassword = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.password) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.options) != null) etcdserverpb_UserAddOptions.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
+    if ((v = m.hashedPassword) != null && v !== "") w.uint32(34).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserAddRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.password = r.stringVerify(); break;
+        case 26: m.options = etcdserverpb_UserAddOptions.decode(r, r.size(), depth + 1, m.options); break;
+        case 34: m.hashedPassword = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserAddResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserAddResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserGetRequest {
+  constructor(properties) {
+    this.name = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserGetRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserGetResponse {
+  constructor(properties) {
+    this.header = null;
+    this.roles = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.roles) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserGetResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.roles.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserListRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserListRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserListResponse {
+  constructor(properties) {
+    this.header = null;
+    this.users = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.users) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserListResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.users.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserDeleteRequest {
+  constructor(properties) {
+    this.name = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserDeleteRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserDeleteResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserDeleteResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserChangePasswordRequest {
+  constructor(properties) {
+    this.name = "";
+    this.password = "";
+    this.hashedPassword = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.password) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.hashedPassword) != null && v !== "") w.uint32(26).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserChangePasswordRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.password = r.stringVerify(); break;
+        case 26: m.hashedPassword = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserChangePasswordResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserChangePasswordResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserGrantRoleRequest {
+  constructor(properties) {
+    this.user = "";
+    this.role = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.user) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.role) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserGrantRoleRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.user = r.stringVerify(); break;
+        case 18: m.role = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserGrantRoleResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserGrantRoleResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserRevokeRoleRequest {
+  constructor(properties) {
+    this.name = "";
+    this.role = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.role) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserRevokeRoleRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.role = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthUserRevokeRoleResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthUserRevokeRoleResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleAddRequest {
+  constructor(properties) {
+    this.name = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleAddRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleAddResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleAddResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleGetRequest {
+  constructor(properties) {
+    this.role = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.role) != null && v !== "") w.uint32(10).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleGetRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.role = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleGetResponse {
+  constructor(properties) {
+    this.header = null;
+    this.perm = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.perm) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Permission.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleGetResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.perm.push(etcdserverpb_Permission.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleListRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleListRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleListResponse {
+  constructor(properties) {
+    this.header = null;
+    this.roles = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.roles) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleListResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.roles.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleDeleteRequest {
+  constructor(properties) {
+    this.role = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.role) != null && v !== "") w.uint32(10).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleDeleteRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.role = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleDeleteResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleDeleteResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleGrantPermissionRequest {
+  constructor(properties) {
+    this.name = "";
+    this.perm = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.perm) != null) etcdserverpb_Permission.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleGrantPermissionRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.perm = etcdserverpb_Permission.decode(r, r.size(), depth + 1, m.perm); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleGrantPermissionResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleGrantPermissionResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleRevokePermissionRequest {
+  constructor(properties) {
+    this.role = "";
+    this.key = $noBytes;
+    this.range_end = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.role) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.key) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.range_end) != null && v.length) w.uint32(26).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleRevokePermissionRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.role = r.stringVerify(); break;
+        case 18: m.key = r.bytes(); break;
+        case 26: m.range_end = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_AuthRoleRevokePermissionResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_AuthRoleRevokePermissionResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberAddRequest {
+  constructor(properties) {
+    this.peerURLs = [];
+    this.isLearner = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.peerURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(10).string(v[i]);
+    if ((v = m.isLearner) != null && v !== false) w.uint32(16).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberAddRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.peerURLs.push(r.stringVerify()); break;
+        case 16: m.isLearner = r.bool(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberAddResponse {
+  constructor(properties) {
+    this.header = null;
+    this.member = null;
+    this.members = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.member) != null) etcdserverpb_Member.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    if ((v = m.members) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Member.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberAddResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.member = etcdserverpb_Member.decode(r, r.size(), depth + 1, m.member); break;
+        case 26: m.members.push(etcdserverpb_Member.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberRemoveRequest {
+  constructor(properties) {
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberRemoveRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberRemoveResponse {
+  constructor(properties) {
+    this.header = null;
+    this.members = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.members) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Member.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberRemoveResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.members.push(etcdserverpb_Member.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberUpdateRequest {
+  constructor(properties) {
+    this.ID = 0;
+    this.peerURLs = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.peerURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberUpdateRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.uint64(); break;
+        case 18: m.peerURLs.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberUpdateResponse {
+  constructor(properties) {
+    this.header = null;
+    this.members = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.members) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Member.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberUpdateResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.members.push(etcdserverpb_Member.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberPromoteRequest {
+  constructor(properties) {
+    this.ID = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberPromoteRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_MemberPromoteResponse {
+  constructor(properties) {
+    this.header = null;
+    this.members = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.members) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Member.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_MemberPromoteResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.members.push(etcdserverpb_Member.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_HashKVRequest {
+  constructor(properties) {
+    this.revision = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.revision) != null && v !== 0) w.uint32(8).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_HashKVRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.revision = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_HashKVResponse {
+  constructor(properties) {
+    this.header = null;
+    this.hash = 0;
+    this.compact_revision = 0;
+    this.hash_revision = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.hash) != null && v !== 0) w.uint32(16).uint32(v);
+    if ((v = m.compact_revision) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.hash_revision) != null && v !== 0) w.uint32(32).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_HashKVResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.hash = r.uint32(); break;
+        case 24: m.compact_revision = r.int64(); break;
+        case 32: m.hash_revision = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_SnapshotRequest {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_SnapshotRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_SnapshotResponse {
+  constructor(properties) {
+    this.header = null;
+    this.remaining_bytes = 0;
+    this.blob = $noBytes;
+    this.version = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.remaining_bytes) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.blob) != null && v.length) w.uint32(26).bytes(v);
+    if ((v = m.version) != null && v !== "") w.uint32(34).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_SnapshotResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 16: m.remaining_bytes = r.uint64(); break;
+        case 26: m.blob = r.bytes(); break;
+        case 34: m.version = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb_DowngradeRequest_DowngradeAction = $enum({"VALIDATE":0,"ENABLE":1,"CANCEL":2});
+
+class etcdserverpb_DowngradeRequest {
+  constructor(properties) {
+    this.action = 0;
+    this.version = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.action) != null && v !== 0) w.uint32(8).int32(v);
+    if ((v = m.version) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DowngradeRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.action = r.int32(); break;
+        case 18: m.version = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+etcdserverpb_DowngradeRequest.DowngradeAction = etcdserverpb_DowngradeRequest_DowngradeAction;
+
+class etcdserverpb_DowngradeResponse {
+  constructor(properties) {
+    this.header = null;
+    this.version = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.version) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_DowngradeResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.version = r.stringVerify(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_StoredLease {
+  constructor(properties) {
+    this.ID = 0;
+    this.TTL = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.TTL) != null && v !== 0) w.uint32(16).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_StoredLease();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.ID = r.int64(); break;
+        case 16: m.TTL = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_StoredUser {
+  constructor(properties) {
+    this.name = $noBytes;
+    this.password = $noBytes;
+    this.roles = [];
+    this.options = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.password) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.roles) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(26).string(v[i]);
+    if ((v = m.options) != null) etcdserverpb_UserAddOptions.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_StoredUser();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        case 18: m.password = r.bytes(); break;
+        case 26: m.roles.push(r.stringVerify()); break;
+        case 34: m.options = etcdserverpb_UserAddOptions.decode(r, r.size(), depth + 1, m.options); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_StoredRole {
+  constructor(properties) {
+    this.name = $noBytes;
+    this.keyPermission = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.keyPermission) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Permission.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_StoredRole();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        case 18: m.keyPermission.push(etcdserverpb_Permission.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LockRequest {
+  constructor(properties) {
+    this.name = $noBytes;
+    this.lease = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.lease) != null && v !== 0) w.uint32(16).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LockRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        case 16: m.lease = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LockResponse {
+  constructor(properties) {
+    this.header = null;
+    this.key = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.key) != null && v.length) w.uint32(18).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LockResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.key = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_UnlockRequest {
+  constructor(properties) {
+    this.key = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_UnlockRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.key = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_UnlockResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_UnlockResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaderKey {
+  constructor(properties) {
+    this.name = $noBytes;
+    this.key = $noBytes;
+    this.rev = 0;
+    this.lease = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.key) != null && v.length) w.uint32(18).bytes(v);
+    if ((v = m.rev) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.lease) != null && v !== 0) w.uint32(32).int64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaderKey();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        case 18: m.key = r.bytes(); break;
+        case 24: m.rev = r.int64(); break;
+        case 32: m.lease = r.int64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_CampaignRequest {
+  constructor(properties) {
+    this.name = $noBytes;
+    this.lease = 0;
+    this.value = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    if ((v = m.lease) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.value) != null && v.length) w.uint32(26).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_CampaignRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        case 16: m.lease = r.int64(); break;
+        case 26: m.value = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_CampaignResponse {
+  constructor(properties) {
+    this.header = null;
+    this.leader = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.leader) != null) etcdserverpb_LeaderKey.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_CampaignResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.leader = etcdserverpb_LeaderKey.decode(r, r.size(), depth + 1, m.leader); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaderRequest {
+  constructor(properties) {
+    this.name = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaderRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_LeaderResponse {
+  constructor(properties) {
+    this.header = null;
+    this.kv = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.kv) != null) etcdserverpb_KeyValue.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_LeaderResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        case 18: m.kv = etcdserverpb_KeyValue.decode(r, r.size(), depth + 1, m.kv); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_ResignRequest {
+  constructor(properties) {
+    this.leader = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.leader) != null) etcdserverpb_LeaderKey.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ResignRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.leader = etcdserverpb_LeaderKey.decode(r, r.size(), depth + 1, m.leader); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_ResignResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ResignResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_ProclaimRequest {
+  constructor(properties) {
+    this.leader = null;
+    this.value = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.leader) != null) etcdserverpb_LeaderKey.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    if ((v = m.value) != null && v.length) w.uint32(18).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ProclaimRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.leader = etcdserverpb_LeaderKey.decode(r, r.size(), depth + 1, m.leader); break;
+        case 18: m.value = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class etcdserverpb_ProclaimResponse {
+  constructor(properties) {
+    this.header = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new etcdserverpb_ProclaimResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const etcdserverpb = {
+  ResponseHeader: etcdserverpb_ResponseHeader,
+  KeyValue: etcdserverpb_KeyValue,
+  RangeRequest: etcdserverpb_RangeRequest,
+  RangeResponse: etcdserverpb_RangeResponse,
+  RangeStreamResponse: etcdserverpb_RangeStreamResponse,
+  PutRequest: etcdserverpb_PutRequest,
+  PutResponse: etcdserverpb_PutResponse,
+  DeleteRangeRequest: etcdserverpb_DeleteRangeRequest,
+  DeleteRangeResponse: etcdserverpb_DeleteRangeResponse,
+  RequestOp: etcdserverpb_RequestOp,
+  ResponseOp: etcdserverpb_ResponseOp,
+  Compare: etcdserverpb_Compare,
+  TxnRequest: etcdserverpb_TxnRequest,
+  TxnResponse: etcdserverpb_TxnResponse,
+  CompactionRequest: etcdserverpb_CompactionRequest,
+  CompactionResponse: etcdserverpb_CompactionResponse,
+  Event: etcdserverpb_Event,
+  WatchRequest: etcdserverpb_WatchRequest,
+  WatchCreateRequest: etcdserverpb_WatchCreateRequest,
+  WatchCancelRequest: etcdserverpb_WatchCancelRequest,
+  WatchProgressRequest: etcdserverpb_WatchProgressRequest,
+  WatchResponse: etcdserverpb_WatchResponse,
+  LeaseGrantRequest: etcdserverpb_LeaseGrantRequest,
+  LeaseGrantResponse: etcdserverpb_LeaseGrantResponse,
+  LeaseRevokeRequest: etcdserverpb_LeaseRevokeRequest,
+  LeaseRevokeResponse: etcdserverpb_LeaseRevokeResponse,
+  LeaseKeepAliveRequest: etcdserverpb_LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse: etcdserverpb_LeaseKeepAliveResponse,
+  LeaseTimeToLiveRequest: etcdserverpb_LeaseTimeToLiveRequest,
+  LeaseTimeToLiveResponse: etcdserverpb_LeaseTimeToLiveResponse,
+  LeaseLeasesRequest: etcdserverpb_LeaseLeasesRequest,
+  LeaseStatus: etcdserverpb_LeaseStatus,
+  LeaseLeasesResponse: etcdserverpb_LeaseLeasesResponse,
+  Member: etcdserverpb_Member,
+  MemberListRequest: etcdserverpb_MemberListRequest,
+  MemberListResponse: etcdserverpb_MemberListResponse,
+  AlarmType: etcdserverpb_AlarmType,
+  AlarmRequest: etcdserverpb_AlarmRequest,
+  AlarmMember: etcdserverpb_AlarmMember,
+  AlarmResponse: etcdserverpb_AlarmResponse,
+  StatusRequest: etcdserverpb_StatusRequest,
+  StatusResponse: etcdserverpb_StatusResponse,
+  DefragmentRequest: etcdserverpb_DefragmentRequest,
+  DefragmentResponse: etcdserverpb_DefragmentResponse,
+  MoveLeaderRequest: etcdserverpb_MoveLeaderRequest,
+  MoveLeaderResponse: etcdserverpb_MoveLeaderResponse,
+  AuthStatusRequest: etcdserverpb_AuthStatusRequest,
+  AuthStatusResponse: etcdserverpb_AuthStatusResponse,
+  AuthenticateRequest: etcdserverpb_AuthenticateRequest,
+  AuthenticateResponse: etcdserverpb_AuthenticateResponse,
+  AuthEnableRequest: etcdserverpb_AuthEnableRequest,
+  AuthEnableResponse: etcdserverpb_AuthEnableResponse,
+  AuthDisableRequest: etcdserverpb_AuthDisableRequest,
+  AuthDisableResponse: etcdserverpb_AuthDisableResponse,
+  UserAddOptions: etcdserverpb_UserAddOptions,
+  Permission: etcdserverpb_Permission,
+  AuthUserAddRequest: etcdserverpb_AuthUserAddRequest,
+  AuthUserAddResponse: etcdserverpb_AuthUserAddResponse,
+  AuthUserGetRequest: etcdserverpb_AuthUserGetRequest,
+  AuthUserGetResponse: etcdserverpb_AuthUserGetResponse,
+  AuthUserListRequest: etcdserverpb_AuthUserListRequest,
+  AuthUserListResponse: etcdserverpb_AuthUserListResponse,
+  AuthUserDeleteRequest: etcdserverpb_AuthUserDeleteRequest,
+  AuthUserDeleteResponse: etcdserverpb_AuthUserDeleteResponse,
+  AuthUserChangePasswordRequest: etcdserverpb_AuthUserChangePasswordRequest,
+  AuthUserChangePasswordResponse: etcdserverpb_AuthUserChangePasswordResponse,
+  AuthUserGrantRoleRequest: etcdserverpb_AuthUserGrantRoleRequest,
+  AuthUserGrantRoleResponse: etcdserverpb_AuthUserGrantRoleResponse,
+  AuthUserRevokeRoleRequest: etcdserverpb_AuthUserRevokeRoleRequest,
+  AuthUserRevokeRoleResponse: etcdserverpb_AuthUserRevokeRoleResponse,
+  AuthRoleAddRequest: etcdserverpb_AuthRoleAddRequest,
+  AuthRoleAddResponse: etcdserverpb_AuthRoleAddResponse,
+  AuthRoleGetRequest: etcdserverpb_AuthRoleGetRequest,
+  AuthRoleGetResponse: etcdserverpb_AuthRoleGetResponse,
+  AuthRoleListRequest: etcdserverpb_AuthRoleListRequest,
+  AuthRoleListResponse: etcdserverpb_AuthRoleListResponse,
+  AuthRoleDeleteRequest: etcdserverpb_AuthRoleDeleteRequest,
+  AuthRoleDeleteResponse: etcdserverpb_AuthRoleDeleteResponse,
+  AuthRoleGrantPermissionRequest: etcdserverpb_AuthRoleGrantPermissionRequest,
+  AuthRoleGrantPermissionResponse: etcdserverpb_AuthRoleGrantPermissionResponse,
+  AuthRoleRevokePermissionRequest: etcdserverpb_AuthRoleRevokePermissionRequest,
+  AuthRoleRevokePermissionResponse: etcdserverpb_AuthRoleRevokePermissionResponse,
+  MemberAddRequest: etcdserverpb_MemberAddRequest,
+  MemberAddResponse: etcdserverpb_MemberAddResponse,
+  MemberRemoveRequest: etcdserverpb_MemberRemoveRequest,
+  MemberRemoveResponse: etcdserverpb_MemberRemoveResponse,
+  MemberUpdateRequest: etcdserverpb_MemberUpdateRequest,
+  MemberUpdateResponse: etcdserverpb_MemberUpdateResponse,
+  MemberPromoteRequest: etcdserverpb_MemberPromoteRequest,
+  MemberPromoteResponse: etcdserverpb_MemberPromoteResponse,
+  HashKVRequest: etcdserverpb_HashKVRequest,
+  HashKVResponse: etcdserverpb_HashKVResponse,
+  SnapshotRequest: etcdserverpb_SnapshotRequest,
+  SnapshotResponse: etcdserverpb_SnapshotResponse,
+  DowngradeRequest: etcdserverpb_DowngradeRequest,
+  DowngradeResponse: etcdserverpb_DowngradeResponse,
+  StoredLease: etcdserverpb_StoredLease,
+  StoredUser: etcdserverpb_StoredUser,
+  StoredRole: etcdserverpb_StoredRole,
+  LockRequest: etcdserverpb_LockRequest,
+  LockResponse: etcdserverpb_LockResponse,
+  UnlockRequest: etcdserverpb_UnlockRequest,
+  UnlockResponse: etcdserverpb_UnlockResponse,
+  LeaderKey: etcdserverpb_LeaderKey,
+  CampaignRequest: etcdserverpb_CampaignRequest,
+  CampaignResponse: etcdserverpb_CampaignResponse,
+  LeaderRequest: etcdserverpb_LeaderRequest,
+  LeaderResponse: etcdserverpb_LeaderResponse,
+  ResignRequest: etcdserverpb_ResignRequest,
+  ResignResponse: etcdserverpb_ResignResponse,
+  ProclaimRequest: etcdserverpb_ProclaimRequest,
+  ProclaimResponse: etcdserverpb_ProclaimResponse,
 };
 
-const $root = {};
-
-export const etcdserverpb = $root.etcdserverpb = (() => {
-
-    const etcdserverpb = {};
-
-    etcdserverpb.ResponseHeader = (function() {
-
-        const ResponseHeader = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ResponseHeader.prototype.cluster_id = 0;
-        ResponseHeader.prototype.member_id = 0;
-        ResponseHeader.prototype.revision = 0;
-        ResponseHeader.prototype.raft_term = 0;
-
-        ResponseHeader.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.cluster_id != null && $Object.hasOwnProperty.call(message, "cluster_id") && (typeof message.cluster_id === "object" ? message.cluster_id.low || message.cluster_id.high : message.cluster_id !== 0))
-                writer.uint32(8).uint64(message.cluster_id);
-            if (message.member_id != null && $Object.hasOwnProperty.call(message, "member_id") && (typeof message.member_id === "object" ? message.member_id.low || message.member_id.high : message.member_id !== 0))
-                writer.uint32(16).uint64(message.member_id);
-            if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
-                writer.uint32(24).int64(message.revision);
-            if (message.raft_term != null && $Object.hasOwnProperty.call(message, "raft_term") && (typeof message.raft_term === "object" ? message.raft_term.low || message.raft_term.high : message.raft_term !== 0))
-                writer.uint32(32).uint64(message.raft_term);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ResponseHeader.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ResponseHeader();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.cluster_id = value;
-                        else
-                            delete message.cluster_id;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.member_id = value;
-                        else
-                            delete message.member_id;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.revision = value;
-                        else
-                            delete message.revision;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.raft_term = value;
-                        else
-                            delete message.raft_term;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ResponseHeader;
-    })();
-
-    etcdserverpb.KeyValue = (function() {
-
-        const KeyValue = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        KeyValue.prototype.key = $util.newBuffer([]);
-        KeyValue.prototype.create_revision = 0;
-        KeyValue.prototype.mod_revision = 0;
-        KeyValue.prototype.version = 0;
-        KeyValue.prototype.value = $util.newBuffer([]);
-        KeyValue.prototype.lease = 0;
-
-        KeyValue.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.create_revision != null && $Object.hasOwnProperty.call(message, "create_revision") && (typeof message.create_revision === "object" ? message.create_revision.low || message.create_revision.high : message.create_revision !== 0))
-                writer.uint32(16).int64(message.create_revision);
-            if (message.mod_revision != null && $Object.hasOwnProperty.call(message, "mod_revision") && (typeof message.mod_revision === "object" ? message.mod_revision.low || message.mod_revision.high : message.mod_revision !== 0))
-                writer.uint32(24).int64(message.mod_revision);
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version") && (typeof message.version === "object" ? message.version.low || message.version.high : message.version !== 0))
-                writer.uint32(32).int64(message.version);
-            if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
-                writer.uint32(42).bytes(message.value);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease") && (typeof message.lease === "object" ? message.lease.low || message.lease.high : message.lease !== 0))
-                writer.uint32(48).int64(message.lease);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        KeyValue.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.KeyValue();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.create_revision = value;
-                        else
-                            delete message.create_revision;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.mod_revision = value;
-                        else
-                            delete message.mod_revision;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.version = value;
-                        else
-                            delete message.version;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.value = value;
-                        else
-                            delete message.value;
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.lease = value;
-                        else
-                            delete message.lease;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return KeyValue;
-    })();
-
-    etcdserverpb.RangeRequest = (function() {
-
-        const RangeRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        RangeRequest.prototype.key = $util.newBuffer([]);
-        RangeRequest.prototype.range_end = $util.newBuffer([]);
-        RangeRequest.prototype.limit = 0;
-        RangeRequest.prototype.revision = 0;
-        RangeRequest.prototype.sort_order = 0;
-        RangeRequest.prototype.sort_target = 0;
-        RangeRequest.prototype.serializable = false;
-        RangeRequest.prototype.keys_only = false;
-        RangeRequest.prototype.count_only = false;
-        RangeRequest.prototype.min_mod_revision = 0;
-        RangeRequest.prototype.max_mod_revision = 0;
-        RangeRequest.prototype.min_create_revision = 0;
-        RangeRequest.prototype.max_create_revision = 0;
-
-        RangeRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(18).bytes(message.range_end);
-            if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
-                writer.uint32(24).int64(message.limit);
-            if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
-                writer.uint32(32).int64(message.revision);
-            if (message.sort_order != null && $Object.hasOwnProperty.call(message, "sort_order") && message.sort_order !== 0)
-                writer.uint32(40).int32(message.sort_order);
-            if (message.sort_target != null && $Object.hasOwnProperty.call(message, "sort_target") && message.sort_target !== 0)
-                writer.uint32(48).int32(message.sort_target);
-            if (message.serializable != null && $Object.hasOwnProperty.call(message, "serializable") && message.serializable !== false)
-                writer.uint32(56).bool(message.serializable);
-            if (message.keys_only != null && $Object.hasOwnProperty.call(message, "keys_only") && message.keys_only !== false)
-                writer.uint32(64).bool(message.keys_only);
-            if (message.count_only != null && $Object.hasOwnProperty.call(message, "count_only") && message.count_only !== false)
-                writer.uint32(72).bool(message.count_only);
-            if (message.min_mod_revision != null && $Object.hasOwnProperty.call(message, "min_mod_revision") && (typeof message.min_mod_revision === "object" ? message.min_mod_revision.low || message.min_mod_revision.high : message.min_mod_revision !== 0))
-                writer.uint32(80).int64(message.min_mod_revision);
-            if (message.max_mod_revision != null && $Object.hasOwnProperty.call(message, "max_mod_revision") && (typeof message.max_mod_revision === "object" ? message.max_mod_revision.low || message.max_mod_revision.high : message.max_mod_revision !== 0))
-                writer.uint32(88).int64(message.max_mod_revision);
-            if (message.min_create_revision != null && $Object.hasOwnProperty.call(message, "min_create_revision") && (typeof message.min_create_revision === "object" ? message.min_create_revision.low || message.min_create_revision.high : message.min_create_revision !== 0))
-                writer.uint32(96).int64(message.min_create_revision);
-            if (message.max_create_revision != null && $Object.hasOwnProperty.call(message, "max_create_revision") && (typeof message.max_create_revision === "object" ? message.max_create_revision.low || message.max_create_revision.high : message.max_create_revision !== 0))
-                writer.uint32(104).int64(message.max_create_revision);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        RangeRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.RangeRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.limit = value;
-                        else
-                            delete message.limit;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.revision = value;
-                        else
-                            delete message.revision;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.sort_order = value;
-                        else
-                            delete message.sort_order;
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.sort_target = value;
-                        else
-                            delete message.sort_target;
-                        continue;
-                    }
-                case 7: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.serializable = value;
-                        else
-                            delete message.serializable;
-                        continue;
-                    }
-                case 8: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.keys_only = value;
-                        else
-                            delete message.keys_only;
-                        continue;
-                    }
-                case 9: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.count_only = value;
-                        else
-                            delete message.count_only;
-                        continue;
-                    }
-                case 10: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.min_mod_revision = value;
-                        else
-                            delete message.min_mod_revision;
-                        continue;
-                    }
-                case 11: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.max_mod_revision = value;
-                        else
-                            delete message.max_mod_revision;
-                        continue;
-                    }
-                case 12: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.min_create_revision = value;
-                        else
-                            delete message.min_create_revision;
-                        continue;
-                    }
-                case 13: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.max_create_revision = value;
-                        else
-                            delete message.max_create_revision;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        RangeRequest.SortOrder = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "NONE"] = 0;
-            values[valuesById[1] = "ASCEND"] = 1;
-            values[valuesById[2] = "DESCEND"] = 2;
-            return values;
-        })();
-
-        RangeRequest.SortTarget = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "KEY"] = 0;
-            values[valuesById[1] = "VERSION"] = 1;
-            values[valuesById[2] = "CREATE"] = 2;
-            values[valuesById[3] = "MOD"] = 3;
-            values[valuesById[4] = "VALUE"] = 4;
-            return values;
-        })();
-
-        return RangeRequest;
-    })();
-
-    etcdserverpb.RangeResponse = (function() {
-
-        const RangeResponse = function (properties) {
-            this.kvs = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        RangeResponse.prototype.header = null;
-        RangeResponse.prototype.kvs = $util.emptyArray;
-        RangeResponse.prototype.more = false;
-        RangeResponse.prototype.count = 0;
-
-        RangeResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.kvs != null && message.kvs.length)
-                for (let i = 0; i < message.kvs.length; ++i)
-                    $root.etcdserverpb.KeyValue.encode(message.kvs[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
-                writer.uint32(24).bool(message.more);
-            if (message.count != null && $Object.hasOwnProperty.call(message, "count") && (typeof message.count === "object" ? message.count.low || message.count.high : message.count !== 0))
-                writer.uint32(32).int64(message.count);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        RangeResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.RangeResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.kvs && message.kvs.length))
-                            message.kvs = [];
-                        message.kvs.push($root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.more = value;
-                        else
-                            delete message.more;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.count = value;
-                        else
-                            delete message.count;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return RangeResponse;
-    })();
-
-    etcdserverpb.RangeStreamResponse = (function() {
-
-        const RangeStreamResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        RangeStreamResponse.prototype.range_response = null;
-
-        RangeStreamResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.range_response != null && $Object.hasOwnProperty.call(message, "range_response"))
-                $root.etcdserverpb.RangeResponse.encode(message.range_response, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        RangeStreamResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.RangeStreamResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.range_response = $root.etcdserverpb.RangeResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.range_response);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return RangeStreamResponse;
-    })();
-
-    etcdserverpb.PutRequest = (function() {
-
-        const PutRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        PutRequest.prototype.key = $util.newBuffer([]);
-        PutRequest.prototype.value = $util.newBuffer([]);
-        PutRequest.prototype.lease = 0;
-        PutRequest.prototype.prev_kv = false;
-        PutRequest.prototype.ignore_value = false;
-        PutRequest.prototype.ignore_lease = false;
-
-        PutRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
-                writer.uint32(18).bytes(message.value);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease") && (typeof message.lease === "object" ? message.lease.low || message.lease.high : message.lease !== 0))
-                writer.uint32(24).int64(message.lease);
-            if (message.prev_kv != null && $Object.hasOwnProperty.call(message, "prev_kv") && message.prev_kv !== false)
-                writer.uint32(32).bool(message.prev_kv);
-            if (message.ignore_value != null && $Object.hasOwnProperty.call(message, "ignore_value") && message.ignore_value !== false)
-                writer.uint32(40).bool(message.ignore_value);
-            if (message.ignore_lease != null && $Object.hasOwnProperty.call(message, "ignore_lease") && message.ignore_lease !== false)
-                writer.uint32(48).bool(message.ignore_lease);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        PutRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.PutRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.value = value;
-                        else
-                            delete message.value;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.lease = value;
-                        else
-                            delete message.lease;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.prev_kv = value;
-                        else
-                            delete message.prev_kv;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.ignore_value = value;
-                        else
-                            delete message.ignore_value;
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.ignore_lease = value;
-                        else
-                            delete message.ignore_lease;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return PutRequest;
-    })();
-
-    etcdserverpb.PutResponse = (function() {
-
-        const PutResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        PutResponse.prototype.header = null;
-        PutResponse.prototype.prev_kv = null;
-
-        PutResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.prev_kv != null && $Object.hasOwnProperty.call(message, "prev_kv"))
-                $root.etcdserverpb.KeyValue.encode(message.prev_kv, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        PutResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.PutResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.prev_kv = $root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1, message.prev_kv);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return PutResponse;
-    })();
-
-    etcdserverpb.DeleteRangeRequest = (function() {
-
-        const DeleteRangeRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DeleteRangeRequest.prototype.key = $util.newBuffer([]);
-        DeleteRangeRequest.prototype.range_end = $util.newBuffer([]);
-        DeleteRangeRequest.prototype.prev_kv = false;
-
-        DeleteRangeRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(18).bytes(message.range_end);
-            if (message.prev_kv != null && $Object.hasOwnProperty.call(message, "prev_kv") && message.prev_kv !== false)
-                writer.uint32(24).bool(message.prev_kv);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DeleteRangeRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DeleteRangeRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.prev_kv = value;
-                        else
-                            delete message.prev_kv;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return DeleteRangeRequest;
-    })();
-
-    etcdserverpb.DeleteRangeResponse = (function() {
-
-        const DeleteRangeResponse = function (properties) {
-            this.prev_kvs = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DeleteRangeResponse.prototype.header = null;
-        DeleteRangeResponse.prototype.deleted = 0;
-        DeleteRangeResponse.prototype.prev_kvs = $util.emptyArray;
-
-        DeleteRangeResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.deleted != null && $Object.hasOwnProperty.call(message, "deleted") && (typeof message.deleted === "object" ? message.deleted.low || message.deleted.high : message.deleted !== 0))
-                writer.uint32(16).int64(message.deleted);
-            if (message.prev_kvs != null && message.prev_kvs.length)
-                for (let i = 0; i < message.prev_kvs.length; ++i)
-                    $root.etcdserverpb.KeyValue.encode(message.prev_kvs[i], writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DeleteRangeResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DeleteRangeResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.deleted = value;
-                        else
-                            delete message.deleted;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.prev_kvs && message.prev_kvs.length))
-                            message.prev_kvs = [];
-                        message.prev_kvs.push($root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return DeleteRangeResponse;
-    })();
-
-    etcdserverpb.RequestOp = (function() {
-
-        const RequestOp = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        RequestOp.prototype.request_range = null;
-        RequestOp.prototype.request_put = null;
-        RequestOp.prototype.request_delete_range = null;
-        RequestOp.prototype.request_txn = null;
-
-        let $oneOfFields;
-
-        $Object.defineProperty(RequestOp.prototype, "request", {
-            get: $util.oneOfGetter($oneOfFields = ["request_range", "request_put", "request_delete_range", "request_txn"]),
-            set: $oneOfSetter($oneOfFields)
-        });
-
-        RequestOp.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.request_range != null && $Object.hasOwnProperty.call(message, "request_range"))
-                $root.etcdserverpb.RangeRequest.encode(message.request_range, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.request_put != null && $Object.hasOwnProperty.call(message, "request_put"))
-                $root.etcdserverpb.PutRequest.encode(message.request_put, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.request_delete_range != null && $Object.hasOwnProperty.call(message, "request_delete_range"))
-                $root.etcdserverpb.DeleteRangeRequest.encode(message.request_delete_range, writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.request_txn != null && $Object.hasOwnProperty.call(message, "request_txn"))
-                $root.etcdserverpb.TxnRequest.encode(message.request_txn, writer.uint32(34).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        RequestOp.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.RequestOp();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.request_range = $root.etcdserverpb.RangeRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.request_range);
-                        message.request = "request_range";
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.request_put = $root.etcdserverpb.PutRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.request_put);
-                        message.request = "request_put";
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        message.request_delete_range = $root.etcdserverpb.DeleteRangeRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.request_delete_range);
-                        message.request = "request_delete_range";
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        message.request_txn = $root.etcdserverpb.TxnRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.request_txn);
-                        message.request = "request_txn";
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return RequestOp;
-    })();
-
-    etcdserverpb.ResponseOp = (function() {
-
-        const ResponseOp = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ResponseOp.prototype.response_range = null;
-        ResponseOp.prototype.response_put = null;
-        ResponseOp.prototype.response_delete_range = null;
-        ResponseOp.prototype.response_txn = null;
-
-        let $oneOfFields;
-
-        $Object.defineProperty(ResponseOp.prototype, "response", {
-            get: $util.oneOfGetter($oneOfFields = ["response_range", "response_put", "response_delete_range", "response_txn"]),
-            set: $oneOfSetter($oneOfFields)
-        });
-
-        ResponseOp.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.response_range != null && $Object.hasOwnProperty.call(message, "response_range"))
-                $root.etcdserverpb.RangeResponse.encode(message.response_range, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.response_put != null && $Object.hasOwnProperty.call(message, "response_put"))
-                $root.etcdserverpb.PutResponse.encode(message.response_put, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.response_delete_range != null && $Object.hasOwnProperty.call(message, "response_delete_range"))
-                $root.etcdserverpb.DeleteRangeResponse.encode(message.response_delete_range, writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.response_txn != null && $Object.hasOwnProperty.call(message, "response_txn"))
-                $root.etcdserverpb.TxnResponse.encode(message.response_txn, writer.uint32(34).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ResponseOp.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ResponseOp();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.response_range = $root.etcdserverpb.RangeResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.response_range);
-                        message.response = "response_range";
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.response_put = $root.etcdserverpb.PutResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.response_put);
-                        message.response = "response_put";
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        message.response_delete_range = $root.etcdserverpb.DeleteRangeResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.response_delete_range);
-                        message.response = "response_delete_range";
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        message.response_txn = $root.etcdserverpb.TxnResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.response_txn);
-                        message.response = "response_txn";
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ResponseOp;
-    })();
-
-    etcdserverpb.Compare = (function() {
-
-        const Compare = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        Compare.prototype.result = 0;
-        Compare.prototype.target = 0;
-        Compare.prototype.key = $util.newBuffer([]);
-        Compare.prototype.version = null;
-        Compare.prototype.create_revision = null;
-        Compare.prototype.mod_revision = null;
-        Compare.prototype.value = null;
-        Compare.prototype.lease = null;
-        Compare.prototype.range_end = $util.newBuffer([]);
-
-        let $oneOfFields;
-
-        $Object.defineProperty(Compare.prototype, "target_union", {
-            get: $util.oneOfGetter($oneOfFields = ["version", "create_revision", "mod_revision", "value", "lease"]),
-            set: $oneOfSetter($oneOfFields)
-        });
-
-        Compare.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.result != null && $Object.hasOwnProperty.call(message, "result") && message.result !== 0)
-                writer.uint32(8).int32(message.result);
-            if (message.target != null && $Object.hasOwnProperty.call(message, "target") && message.target !== 0)
-                writer.uint32(16).int32(message.target);
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(26).bytes(message.key);
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version"))
-                writer.uint32(32).int64(message.version);
-            if (message.create_revision != null && $Object.hasOwnProperty.call(message, "create_revision"))
-                writer.uint32(40).int64(message.create_revision);
-            if (message.mod_revision != null && $Object.hasOwnProperty.call(message, "mod_revision"))
-                writer.uint32(48).int64(message.mod_revision);
-            if (message.value != null && $Object.hasOwnProperty.call(message, "value"))
-                writer.uint32(58).bytes(message.value);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
-                writer.uint32(64).int64(message.lease);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(514).bytes(message.range_end);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        Compare.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.Compare();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.result = value;
-                        else
-                            delete message.result;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.target = value;
-                        else
-                            delete message.target;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        message.version = reader.int64();
-                        message.target_union = "version";
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        message.create_revision = reader.int64();
-                        message.target_union = "create_revision";
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        message.mod_revision = reader.int64();
-                        message.target_union = "mod_revision";
-                        continue;
-                    }
-                case 7: {
-                        if (wireType !== 2)
-                            break;
-                        message.value = reader.bytes();
-                        message.target_union = "value";
-                        continue;
-                    }
-                case 8: {
-                        if (wireType !== 0)
-                            break;
-                        message.lease = reader.int64();
-                        message.target_union = "lease";
-                        continue;
-                    }
-                case 64: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        Compare.CompareResult = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "EQUAL"] = 0;
-            values[valuesById[1] = "GREATER"] = 1;
-            values[valuesById[2] = "LESS"] = 2;
-            values[valuesById[3] = "NOT_EQUAL"] = 3;
-            return values;
-        })();
-
-        Compare.CompareTarget = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "VERSION"] = 0;
-            values[valuesById[1] = "CREATE"] = 1;
-            values[valuesById[2] = "MOD"] = 2;
-            values[valuesById[3] = "VALUE"] = 3;
-            values[valuesById[4] = "LEASE"] = 4;
-            return values;
-        })();
-
-        return Compare;
-    })();
-
-    etcdserverpb.TxnRequest = (function() {
-
-        const TxnRequest = function (properties) {
-            this.compare = [];
-            this.success = [];
-            this.failure = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        TxnRequest.prototype.compare = $util.emptyArray;
-        TxnRequest.prototype.success = $util.emptyArray;
-        TxnRequest.prototype.failure = $util.emptyArray;
-
-        TxnRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.compare != null && message.compare.length)
-                for (let i = 0; i < message.compare.length; ++i)
-                    $root.etcdserverpb.Compare.encode(message.compare[i], writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.success != null && message.success.length)
-                for (let i = 0; i < message.success.length; ++i)
-                    $root.etcdserverpb.RequestOp.encode(message.success[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.failure != null && message.failure.length)
-                for (let i = 0; i < message.failure.length; ++i)
-                    $root.etcdserverpb.RequestOp.encode(message.failure[i], writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        TxnRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.TxnRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.compare && message.compare.length))
-                            message.compare = [];
-                        message.compare.push($root.etcdserverpb.Compare.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.success && message.success.length))
-                            message.success = [];
-                        message.success.push($root.etcdserverpb.RequestOp.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.failure && message.failure.length))
-                            message.failure = [];
-                        message.failure.push($root.etcdserverpb.RequestOp.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return TxnRequest;
-    })();
-
-    etcdserverpb.TxnResponse = (function() {
-
-        const TxnResponse = function (properties) {
-            this.responses = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        TxnResponse.prototype.header = null;
-        TxnResponse.prototype.succeeded = false;
-        TxnResponse.prototype.responses = $util.emptyArray;
-
-        TxnResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.succeeded != null && $Object.hasOwnProperty.call(message, "succeeded") && message.succeeded !== false)
-                writer.uint32(16).bool(message.succeeded);
-            if (message.responses != null && message.responses.length)
-                for (let i = 0; i < message.responses.length; ++i)
-                    $root.etcdserverpb.ResponseOp.encode(message.responses[i], writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        TxnResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.TxnResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.succeeded = value;
-                        else
-                            delete message.succeeded;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.responses && message.responses.length))
-                            message.responses = [];
-                        message.responses.push($root.etcdserverpb.ResponseOp.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return TxnResponse;
-    })();
-
-    etcdserverpb.CompactionRequest = (function() {
-
-        const CompactionRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        CompactionRequest.prototype.revision = 0;
-        CompactionRequest.prototype.physical = false;
-
-        CompactionRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
-                writer.uint32(8).int64(message.revision);
-            if (message.physical != null && $Object.hasOwnProperty.call(message, "physical") && message.physical !== false)
-                writer.uint32(16).bool(message.physical);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        CompactionRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.CompactionRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.revision = value;
-                        else
-                            delete message.revision;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.physical = value;
-                        else
-                            delete message.physical;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return CompactionRequest;
-    })();
-
-    etcdserverpb.CompactionResponse = (function() {
-
-        const CompactionResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        CompactionResponse.prototype.header = null;
-
-        CompactionResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        CompactionResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.CompactionResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return CompactionResponse;
-    })();
-
-    etcdserverpb.Event = (function() {
-
-        const Event = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        Event.prototype.type = 0;
-        Event.prototype.kv = null;
-        Event.prototype.prev_kv = null;
-
-        Event.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.type != null && $Object.hasOwnProperty.call(message, "type") && message.type !== 0)
-                writer.uint32(8).int32(message.type);
-            if (message.kv != null && $Object.hasOwnProperty.call(message, "kv"))
-                $root.etcdserverpb.KeyValue.encode(message.kv, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.prev_kv != null && $Object.hasOwnProperty.call(message, "prev_kv"))
-                $root.etcdserverpb.KeyValue.encode(message.prev_kv, writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        Event.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.Event();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.type = value;
-                        else
-                            delete message.type;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.kv = $root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1, message.kv);
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        message.prev_kv = $root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1, message.prev_kv);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        Event.EventType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "PUT"] = 0;
-            values[valuesById[1] = "DELETE"] = 1;
-            return values;
-        })();
-
-        return Event;
-    })();
-
-    etcdserverpb.WatchRequest = (function() {
-
-        const WatchRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        WatchRequest.prototype.create_request = null;
-        WatchRequest.prototype.cancel_request = null;
-        WatchRequest.prototype.progress_request = null;
-
-        let $oneOfFields;
-
-        $Object.defineProperty(WatchRequest.prototype, "request_union", {
-            get: $util.oneOfGetter($oneOfFields = ["create_request", "cancel_request", "progress_request"]),
-            set: $oneOfSetter($oneOfFields)
-        });
-
-        WatchRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.create_request != null && $Object.hasOwnProperty.call(message, "create_request"))
-                $root.etcdserverpb.WatchCreateRequest.encode(message.create_request, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.cancel_request != null && $Object.hasOwnProperty.call(message, "cancel_request"))
-                $root.etcdserverpb.WatchCancelRequest.encode(message.cancel_request, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.progress_request != null && $Object.hasOwnProperty.call(message, "progress_request"))
-                $root.etcdserverpb.WatchProgressRequest.encode(message.progress_request, writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        WatchRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.WatchRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.create_request = $root.etcdserverpb.WatchCreateRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.create_request);
-                        message.request_union = "create_request";
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.cancel_request = $root.etcdserverpb.WatchCancelRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.cancel_request);
-                        message.request_union = "cancel_request";
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        message.progress_request = $root.etcdserverpb.WatchProgressRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.progress_request);
-                        message.request_union = "progress_request";
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return WatchRequest;
-    })();
-
-    etcdserverpb.WatchCreateRequest = (function() {
-
-        const WatchCreateRequest = function (properties) {
-            this.filters = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        WatchCreateRequest.prototype.key = $util.newBuffer([]);
-        WatchCreateRequest.prototype.range_end = $util.newBuffer([]);
-        WatchCreateRequest.prototype.start_revision = 0;
-        WatchCreateRequest.prototype.progress_notify = false;
-        WatchCreateRequest.prototype.filters = $util.emptyArray;
-        WatchCreateRequest.prototype.prev_kv = false;
-        WatchCreateRequest.prototype.watch_id = 0;
-        WatchCreateRequest.prototype.fragment = false;
-
-        WatchCreateRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(18).bytes(message.range_end);
-            if (message.start_revision != null && $Object.hasOwnProperty.call(message, "start_revision") && (typeof message.start_revision === "object" ? message.start_revision.low || message.start_revision.high : message.start_revision !== 0))
-                writer.uint32(24).int64(message.start_revision);
-            if (message.progress_notify != null && $Object.hasOwnProperty.call(message, "progress_notify") && message.progress_notify !== false)
-                writer.uint32(32).bool(message.progress_notify);
-            if (message.filters != null && message.filters.length)
-                writer.uint32(42).int32s(message.filters);
-            if (message.prev_kv != null && $Object.hasOwnProperty.call(message, "prev_kv") && message.prev_kv !== false)
-                writer.uint32(48).bool(message.prev_kv);
-            if (message.watch_id != null && $Object.hasOwnProperty.call(message, "watch_id") && (typeof message.watch_id === "object" ? message.watch_id.low || message.watch_id.high : message.watch_id !== 0))
-                writer.uint32(56).int64(message.watch_id);
-            if (message.fragment != null && $Object.hasOwnProperty.call(message, "fragment") && message.fragment !== false)
-                writer.uint32(64).bool(message.fragment);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        WatchCreateRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.WatchCreateRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.start_revision = value;
-                        else
-                            delete message.start_revision;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.progress_notify = value;
-                        else
-                            delete message.progress_notify;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType === 2) {
-                            if (!(message.filters && message.filters.length))
-                                message.filters = [];
-                            reader.int32s(message.filters);
-                            continue;
-                        }
-                        if (wireType !== 0)
-                            break;
-                        if (!(message.filters && message.filters.length))
-                            message.filters = [];
-                        message.filters.push(reader.int32());
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.prev_kv = value;
-                        else
-                            delete message.prev_kv;
-                        continue;
-                    }
-                case 7: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.watch_id = value;
-                        else
-                            delete message.watch_id;
-                        continue;
-                    }
-                case 8: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.fragment = value;
-                        else
-                            delete message.fragment;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        WatchCreateRequest.FilterType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "NOPUT"] = 0;
-            values[valuesById[1] = "NODELETE"] = 1;
-            return values;
-        })();
-
-        return WatchCreateRequest;
-    })();
-
-    etcdserverpb.WatchCancelRequest = (function() {
-
-        const WatchCancelRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        WatchCancelRequest.prototype.watch_id = 0;
-
-        WatchCancelRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.watch_id != null && $Object.hasOwnProperty.call(message, "watch_id") && (typeof message.watch_id === "object" ? message.watch_id.low || message.watch_id.high : message.watch_id !== 0))
-                writer.uint32(8).int64(message.watch_id);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        WatchCancelRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.WatchCancelRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.watch_id = value;
-                        else
-                            delete message.watch_id;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return WatchCancelRequest;
-    })();
-
-    etcdserverpb.WatchProgressRequest = (function() {
-
-        const WatchProgressRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        WatchProgressRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        WatchProgressRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.WatchProgressRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return WatchProgressRequest;
-    })();
-
-    etcdserverpb.WatchResponse = (function() {
-
-        const WatchResponse = function (properties) {
-            this.events = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        WatchResponse.prototype.header = null;
-        WatchResponse.prototype.watch_id = 0;
-        WatchResponse.prototype.created = false;
-        WatchResponse.prototype.canceled = false;
-        WatchResponse.prototype.compact_revision = 0;
-        WatchResponse.prototype.cancel_reason = "";
-        WatchResponse.prototype.fragment = false;
-        WatchResponse.prototype.events = $util.emptyArray;
-
-        WatchResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.watch_id != null && $Object.hasOwnProperty.call(message, "watch_id") && (typeof message.watch_id === "object" ? message.watch_id.low || message.watch_id.high : message.watch_id !== 0))
-                writer.uint32(16).int64(message.watch_id);
-            if (message.created != null && $Object.hasOwnProperty.call(message, "created") && message.created !== false)
-                writer.uint32(24).bool(message.created);
-            if (message.canceled != null && $Object.hasOwnProperty.call(message, "canceled") && message.canceled !== false)
-                writer.uint32(32).bool(message.canceled);
-            if (message.compact_revision != null && $Object.hasOwnProperty.call(message, "compact_revision") && (typeof message.compact_revision === "object" ? message.compact_revision.low || message.compact_revision.high : message.compact_revision !== 0))
-                writer.uint32(40).int64(message.compact_revision);
-            if (message.cancel_reason != null && $Object.hasOwnProperty.call(message, "cancel_reason") && message.cancel_reason !== "")
-                writer.uint32(50).string(message.cancel_reason);
-            if (message.fragment != null && $Object.hasOwnProperty.call(message, "fragment") && message.fragment !== false)
-                writer.uint32(56).bool(message.fragment);
-            if (message.events != null && message.events.length)
-                for (let i = 0; i < message.events.length; ++i)
-                    $root.etcdserverpb.Event.encode(message.events[i], writer.uint32(90).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        WatchResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.WatchResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.watch_id = value;
-                        else
-                            delete message.watch_id;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.created = value;
-                        else
-                            delete message.created;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.canceled = value;
-                        else
-                            delete message.canceled;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.compact_revision = value;
-                        else
-                            delete message.compact_revision;
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.cancel_reason = value;
-                        else
-                            delete message.cancel_reason;
-                        continue;
-                    }
-                case 7: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.fragment = value;
-                        else
-                            delete message.fragment;
-                        continue;
-                    }
-                case 11: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.events && message.events.length))
-                            message.events = [];
-                        message.events.push($root.etcdserverpb.Event.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return WatchResponse;
-    })();
-
-    etcdserverpb.LeaseGrantRequest = (function() {
-
-        const LeaseGrantRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseGrantRequest.prototype.TTL = 0;
-        LeaseGrantRequest.prototype.ID = 0;
-
-        LeaseGrantRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.TTL != null && $Object.hasOwnProperty.call(message, "TTL") && (typeof message.TTL === "object" ? message.TTL.low || message.TTL.high : message.TTL !== 0))
-                writer.uint32(8).int64(message.TTL);
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(16).int64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseGrantRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseGrantRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.TTL = value;
-                        else
-                            delete message.TTL;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseGrantRequest;
-    })();
-
-    etcdserverpb.LeaseGrantResponse = (function() {
-
-        const LeaseGrantResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseGrantResponse.prototype.header = null;
-        LeaseGrantResponse.prototype.ID = 0;
-        LeaseGrantResponse.prototype.TTL = 0;
-        LeaseGrantResponse.prototype.error = "";
-
-        LeaseGrantResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(16).int64(message.ID);
-            if (message.TTL != null && $Object.hasOwnProperty.call(message, "TTL") && (typeof message.TTL === "object" ? message.TTL.low || message.TTL.high : message.TTL !== 0))
-                writer.uint32(24).int64(message.TTL);
-            if (message.error != null && $Object.hasOwnProperty.call(message, "error") && message.error !== "")
-                writer.uint32(34).string(message.error);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseGrantResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseGrantResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.TTL = value;
-                        else
-                            delete message.TTL;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.error = value;
-                        else
-                            delete message.error;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseGrantResponse;
-    })();
-
-    etcdserverpb.LeaseRevokeRequest = (function() {
-
-        const LeaseRevokeRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseRevokeRequest.prototype.ID = 0;
-
-        LeaseRevokeRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).int64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseRevokeRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseRevokeRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseRevokeRequest;
-    })();
-
-    etcdserverpb.LeaseRevokeResponse = (function() {
-
-        const LeaseRevokeResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseRevokeResponse.prototype.header = null;
-
-        LeaseRevokeResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseRevokeResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseRevokeResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseRevokeResponse;
-    })();
-
-    etcdserverpb.LeaseKeepAliveRequest = (function() {
-
-        const LeaseKeepAliveRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseKeepAliveRequest.prototype.ID = 0;
-
-        LeaseKeepAliveRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).int64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseKeepAliveRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseKeepAliveRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseKeepAliveRequest;
-    })();
-
-    etcdserverpb.LeaseKeepAliveResponse = (function() {
-
-        const LeaseKeepAliveResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseKeepAliveResponse.prototype.header = null;
-        LeaseKeepAliveResponse.prototype.ID = 0;
-        LeaseKeepAliveResponse.prototype.TTL = 0;
-
-        LeaseKeepAliveResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(16).int64(message.ID);
-            if (message.TTL != null && $Object.hasOwnProperty.call(message, "TTL") && (typeof message.TTL === "object" ? message.TTL.low || message.TTL.high : message.TTL !== 0))
-                writer.uint32(24).int64(message.TTL);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseKeepAliveResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseKeepAliveResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.TTL = value;
-                        else
-                            delete message.TTL;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseKeepAliveResponse;
-    })();
-
-    etcdserverpb.LeaseTimeToLiveRequest = (function() {
-
-        const LeaseTimeToLiveRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseTimeToLiveRequest.prototype.ID = 0;
-        LeaseTimeToLiveRequest.prototype.keys = false;
-
-        LeaseTimeToLiveRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).int64(message.ID);
-            if (message.keys != null && $Object.hasOwnProperty.call(message, "keys") && message.keys !== false)
-                writer.uint32(16).bool(message.keys);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseTimeToLiveRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseTimeToLiveRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.keys = value;
-                        else
-                            delete message.keys;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseTimeToLiveRequest;
-    })();
-
-    etcdserverpb.LeaseTimeToLiveResponse = (function() {
-
-        const LeaseTimeToLiveResponse = function (properties) {
-            this.keys = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseTimeToLiveResponse.prototype.header = null;
-        LeaseTimeToLiveResponse.prototype.ID = 0;
-        LeaseTimeToLiveResponse.prototype.TTL = 0;
-        LeaseTimeToLiveResponse.prototype.grantedTTL = 0;
-        LeaseTimeToLiveResponse.prototype.keys = $util.emptyArray;
-
-        LeaseTimeToLiveResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(16).int64(message.ID);
-            if (message.TTL != null && $Object.hasOwnProperty.call(message, "TTL") && (typeof message.TTL === "object" ? message.TTL.low || message.TTL.high : message.TTL !== 0))
-                writer.uint32(24).int64(message.TTL);
-            if (message.grantedTTL != null && $Object.hasOwnProperty.call(message, "grantedTTL") && (typeof message.grantedTTL === "object" ? message.grantedTTL.low || message.grantedTTL.high : message.grantedTTL !== 0))
-                writer.uint32(32).int64(message.grantedTTL);
-            if (message.keys != null && message.keys.length)
-                for (let i = 0; i < message.keys.length; ++i)
-                    writer.uint32(42).bytes(message.keys[i]);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseTimeToLiveResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseTimeToLiveResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.TTL = value;
-                        else
-                            delete message.TTL;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.grantedTTL = value;
-                        else
-                            delete message.grantedTTL;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.keys && message.keys.length))
-                            message.keys = [];
-                        message.keys.push(reader.bytes());
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseTimeToLiveResponse;
-    })();
-
-    etcdserverpb.LeaseLeasesRequest = (function() {
-
-        const LeaseLeasesRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseLeasesRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseLeasesRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseLeasesRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseLeasesRequest;
-    })();
-
-    etcdserverpb.LeaseStatus = (function() {
-
-        const LeaseStatus = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseStatus.prototype.ID = 0;
-
-        LeaseStatus.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).int64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseStatus.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseStatus();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseStatus;
-    })();
-
-    etcdserverpb.LeaseLeasesResponse = (function() {
-
-        const LeaseLeasesResponse = function (properties) {
-            this.leases = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaseLeasesResponse.prototype.header = null;
-        LeaseLeasesResponse.prototype.leases = $util.emptyArray;
-
-        LeaseLeasesResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.leases != null && message.leases.length)
-                for (let i = 0; i < message.leases.length; ++i)
-                    $root.etcdserverpb.LeaseStatus.encode(message.leases[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaseLeasesResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaseLeasesResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.leases && message.leases.length))
-                            message.leases = [];
-                        message.leases.push($root.etcdserverpb.LeaseStatus.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaseLeasesResponse;
-    })();
-
-    etcdserverpb.Member = (function() {
-
-        const Member = function (properties) {
-            this.peerURLs = [];
-            this.clientURLs = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        Member.prototype.ID = 0;
-        Member.prototype.name = "";
-        Member.prototype.peerURLs = $util.emptyArray;
-        Member.prototype.clientURLs = $util.emptyArray;
-        Member.prototype.isLearner = false;
-
-        Member.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).uint64(message.ID);
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(18).string(message.name);
-            if (message.peerURLs != null && message.peerURLs.length)
-                for (let i = 0; i < message.peerURLs.length; ++i)
-                    writer.uint32(26).string(message.peerURLs[i]);
-            if (message.clientURLs != null && message.clientURLs.length)
-                for (let i = 0; i < message.clientURLs.length; ++i)
-                    writer.uint32(34).string(message.clientURLs[i]);
-            if (message.isLearner != null && $Object.hasOwnProperty.call(message, "isLearner") && message.isLearner !== false)
-                writer.uint32(40).bool(message.isLearner);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        Member.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.Member();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.peerURLs && message.peerURLs.length))
-                            message.peerURLs = [];
-                        message.peerURLs.push(reader.stringVerify());
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.clientURLs && message.clientURLs.length))
-                            message.clientURLs = [];
-                        message.clientURLs.push(reader.stringVerify());
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.isLearner = value;
-                        else
-                            delete message.isLearner;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return Member;
-    })();
-
-    etcdserverpb.MemberListRequest = (function() {
-
-        const MemberListRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberListRequest.prototype.linearizable = false;
-
-        MemberListRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.linearizable != null && $Object.hasOwnProperty.call(message, "linearizable") && message.linearizable !== false)
-                writer.uint32(8).bool(message.linearizable);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberListRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberListRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.linearizable = value;
-                        else
-                            delete message.linearizable;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberListRequest;
-    })();
-
-    etcdserverpb.MemberListResponse = (function() {
-
-        const MemberListResponse = function (properties) {
-            this.members = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberListResponse.prototype.header = null;
-        MemberListResponse.prototype.members = $util.emptyArray;
-
-        MemberListResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.members != null && message.members.length)
-                for (let i = 0; i < message.members.length; ++i)
-                    $root.etcdserverpb.Member.encode(message.members[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberListResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberListResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.members && message.members.length))
-                            message.members = [];
-                        message.members.push($root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberListResponse;
-    })();
-
-    etcdserverpb.AlarmType = (function() {
-        const valuesById = $Object.create(null), values = $Object.create(valuesById);
-        values[valuesById[0] = "NONE"] = 0;
-        values[valuesById[1] = "NOSPACE"] = 1;
-        values[valuesById[2] = "CORRUPT"] = 2;
-        return values;
-    })();
-
-    etcdserverpb.AlarmRequest = (function() {
-
-        const AlarmRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AlarmRequest.prototype.action = 0;
-        AlarmRequest.prototype.memberID = 0;
-        AlarmRequest.prototype.alarm = 0;
-
-        AlarmRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.action != null && $Object.hasOwnProperty.call(message, "action") && message.action !== 0)
-                writer.uint32(8).int32(message.action);
-            if (message.memberID != null && $Object.hasOwnProperty.call(message, "memberID") && (typeof message.memberID === "object" ? message.memberID.low || message.memberID.high : message.memberID !== 0))
-                writer.uint32(16).uint64(message.memberID);
-            if (message.alarm != null && $Object.hasOwnProperty.call(message, "alarm") && message.alarm !== 0)
-                writer.uint32(24).int32(message.alarm);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AlarmRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AlarmRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.action = value;
-                        else
-                            delete message.action;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.memberID = value;
-                        else
-                            delete message.memberID;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.alarm = value;
-                        else
-                            delete message.alarm;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        AlarmRequest.AlarmAction = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "GET"] = 0;
-            values[valuesById[1] = "ACTIVATE"] = 1;
-            values[valuesById[2] = "DEACTIVATE"] = 2;
-            return values;
-        })();
-
-        return AlarmRequest;
-    })();
-
-    etcdserverpb.AlarmMember = (function() {
-
-        const AlarmMember = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AlarmMember.prototype.memberID = 0;
-        AlarmMember.prototype.alarm = 0;
-
-        AlarmMember.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.memberID != null && $Object.hasOwnProperty.call(message, "memberID") && (typeof message.memberID === "object" ? message.memberID.low || message.memberID.high : message.memberID !== 0))
-                writer.uint32(8).uint64(message.memberID);
-            if (message.alarm != null && $Object.hasOwnProperty.call(message, "alarm") && message.alarm !== 0)
-                writer.uint32(16).int32(message.alarm);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AlarmMember.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AlarmMember();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.memberID = value;
-                        else
-                            delete message.memberID;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.alarm = value;
-                        else
-                            delete message.alarm;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AlarmMember;
-    })();
-
-    etcdserverpb.AlarmResponse = (function() {
-
-        const AlarmResponse = function (properties) {
-            this.alarms = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AlarmResponse.prototype.header = null;
-        AlarmResponse.prototype.alarms = $util.emptyArray;
-
-        AlarmResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.alarms != null && message.alarms.length)
-                for (let i = 0; i < message.alarms.length; ++i)
-                    $root.etcdserverpb.AlarmMember.encode(message.alarms[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AlarmResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AlarmResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.alarms && message.alarms.length))
-                            message.alarms = [];
-                        message.alarms.push($root.etcdserverpb.AlarmMember.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AlarmResponse;
-    })();
-
-    etcdserverpb.StatusRequest = (function() {
-
-        const StatusRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        StatusRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        StatusRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.StatusRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return StatusRequest;
-    })();
-
-    etcdserverpb.StatusResponse = (function() {
-
-        const StatusResponse = function (properties) {
-            this.errors = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        StatusResponse.prototype.header = null;
-        StatusResponse.prototype.version = "";
-        StatusResponse.prototype.dbSize = 0;
-        StatusResponse.prototype.leader = 0;
-        StatusResponse.prototype.raftIndex = 0;
-        StatusResponse.prototype.raftTerm = 0;
-        StatusResponse.prototype.raftAppliedIndex = 0;
-        StatusResponse.prototype.errors = $util.emptyArray;
-        StatusResponse.prototype.dbSizeInUse = 0;
-        StatusResponse.prototype.isLearner = false;
-
-        StatusResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version") && message.version !== "")
-                writer.uint32(18).string(message.version);
-            if (message.dbSize != null && $Object.hasOwnProperty.call(message, "dbSize") && (typeof message.dbSize === "object" ? message.dbSize.low || message.dbSize.high : message.dbSize !== 0))
-                writer.uint32(24).int64(message.dbSize);
-            if (message.leader != null && $Object.hasOwnProperty.call(message, "leader") && (typeof message.leader === "object" ? message.leader.low || message.leader.high : message.leader !== 0))
-                writer.uint32(32).uint64(message.leader);
-            if (message.raftIndex != null && $Object.hasOwnProperty.call(message, "raftIndex") && (typeof message.raftIndex === "object" ? message.raftIndex.low || message.raftIndex.high : message.raftIndex !== 0))
-                writer.uint32(40).uint64(message.raftIndex);
-            if (message.raftTerm != null && $Object.hasOwnProperty.call(message, "raftTerm") && (typeof message.raftTerm === "object" ? message.raftTerm.low || message.raftTerm.high : message.raftTerm !== 0))
-                writer.uint32(48).uint64(message.raftTerm);
-            if (message.raftAppliedIndex != null && $Object.hasOwnProperty.call(message, "raftAppliedIndex") && (typeof message.raftAppliedIndex === "object" ? message.raftAppliedIndex.low || message.raftAppliedIndex.high : message.raftAppliedIndex !== 0))
-                writer.uint32(56).uint64(message.raftAppliedIndex);
-            if (message.errors != null && message.errors.length)
-                for (let i = 0; i < message.errors.length; ++i)
-                    writer.uint32(66).string(message.errors[i]);
-            if (message.dbSizeInUse != null && $Object.hasOwnProperty.call(message, "dbSizeInUse") && (typeof message.dbSizeInUse === "object" ? message.dbSizeInUse.low || message.dbSizeInUse.high : message.dbSizeInUse !== 0))
-                writer.uint32(72).int64(message.dbSizeInUse);
-            if (message.isLearner != null && $Object.hasOwnProperty.call(message, "isLearner") && message.isLearner !== false)
-                writer.uint32(80).bool(message.isLearner);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        StatusResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.StatusResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.version = value;
-                        else
-                            delete message.version;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.dbSize = value;
-                        else
-                            delete message.dbSize;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.leader = value;
-                        else
-                            delete message.leader;
-                        continue;
-                    }
-                case 5: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.raftIndex = value;
-                        else
-                            delete message.raftIndex;
-                        continue;
-                    }
-                case 6: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.raftTerm = value;
-                        else
-                            delete message.raftTerm;
-                        continue;
-                    }
-                case 7: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.raftAppliedIndex = value;
-                        else
-                            delete message.raftAppliedIndex;
-                        continue;
-                    }
-                case 8: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.errors && message.errors.length))
-                            message.errors = [];
-                        message.errors.push(reader.stringVerify());
-                        continue;
-                    }
-                case 9: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.dbSizeInUse = value;
-                        else
-                            delete message.dbSizeInUse;
-                        continue;
-                    }
-                case 10: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.isLearner = value;
-                        else
-                            delete message.isLearner;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return StatusResponse;
-    })();
-
-    etcdserverpb.DefragmentRequest = (function() {
-
-        const DefragmentRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DefragmentRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DefragmentRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DefragmentRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return DefragmentRequest;
-    })();
-
-    etcdserverpb.DefragmentResponse = (function() {
-
-        const DefragmentResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DefragmentResponse.prototype.header = null;
-
-        DefragmentResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DefragmentResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DefragmentResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return DefragmentResponse;
-    })();
-
-    etcdserverpb.MoveLeaderRequest = (function() {
-
-        const MoveLeaderRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MoveLeaderRequest.prototype.targetID = 0;
-
-        MoveLeaderRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.targetID != null && $Object.hasOwnProperty.call(message, "targetID") && (typeof message.targetID === "object" ? message.targetID.low || message.targetID.high : message.targetID !== 0))
-                writer.uint32(8).uint64(message.targetID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MoveLeaderRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MoveLeaderRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.targetID = value;
-                        else
-                            delete message.targetID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MoveLeaderRequest;
-    })();
-
-    etcdserverpb.MoveLeaderResponse = (function() {
-
-        const MoveLeaderResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MoveLeaderResponse.prototype.header = null;
-
-        MoveLeaderResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MoveLeaderResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MoveLeaderResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MoveLeaderResponse;
-    })();
-
-    etcdserverpb.AuthStatusRequest = (function() {
-
-        const AuthStatusRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthStatusRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthStatusRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthStatusRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthStatusRequest;
-    })();
-
-    etcdserverpb.AuthStatusResponse = (function() {
-
-        const AuthStatusResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthStatusResponse.prototype.header = null;
-        AuthStatusResponse.prototype.enabled = false;
-        AuthStatusResponse.prototype.authRevision = 0;
-
-        AuthStatusResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.enabled != null && $Object.hasOwnProperty.call(message, "enabled") && message.enabled !== false)
-                writer.uint32(16).bool(message.enabled);
-            if (message.authRevision != null && $Object.hasOwnProperty.call(message, "authRevision") && (typeof message.authRevision === "object" ? message.authRevision.low || message.authRevision.high : message.authRevision !== 0))
-                writer.uint32(24).uint64(message.authRevision);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthStatusResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthStatusResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.enabled = value;
-                        else
-                            delete message.enabled;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.authRevision = value;
-                        else
-                            delete message.authRevision;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthStatusResponse;
-    })();
-
-    etcdserverpb.AuthenticateRequest = (function() {
-
-        const AuthenticateRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthenticateRequest.prototype.name = "";
-        AuthenticateRequest.prototype.password = "";
-
-        AuthenticateRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.password != null && $Object.hasOwnProperty.call(message, "password") && message.password !== "")
-                writer.uint32(18).string(message.password);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthenticateRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthenticateRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.password = value;
-                        else
-                            delete message.password;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthenticateRequest;
-    })();
-
-    etcdserverpb.AuthenticateResponse = (function() {
-
-        const AuthenticateResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthenticateResponse.prototype.header = null;
-        AuthenticateResponse.prototype.token = "";
-
-        AuthenticateResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.token != null && $Object.hasOwnProperty.call(message, "token") && message.token !== "")
-                writer.uint32(18).string(message.token);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthenticateResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthenticateResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.token = value;
-                        else
-                            delete message.token;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthenticateResponse;
-    })();
-
-    etcdserverpb.AuthEnableRequest = (function() {
-
-        const AuthEnableRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthEnableRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthEnableRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthEnableRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthEnableRequest;
-    })();
-
-    etcdserverpb.AuthEnableResponse = (function() {
-
-        const AuthEnableResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthEnableResponse.prototype.header = null;
-
-        AuthEnableResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthEnableResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthEnableResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthEnableResponse;
-    })();
-
-    etcdserverpb.AuthDisableRequest = (function() {
-
-        const AuthDisableRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthDisableRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthDisableRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthDisableRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthDisableRequest;
-    })();
-
-    etcdserverpb.AuthDisableResponse = (function() {
-
-        const AuthDisableResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthDisableResponse.prototype.header = null;
-
-        AuthDisableResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthDisableResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthDisableResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthDisableResponse;
-    })();
-
-    etcdserverpb.UserAddOptions = (function() {
-
-        const UserAddOptions = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        UserAddOptions.prototype.no_password = false;
-
-        UserAddOptions.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.no_password != null && $Object.hasOwnProperty.call(message, "no_password") && message.no_password !== false)
-                writer.uint32(8).bool(message.no_password);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        UserAddOptions.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.UserAddOptions();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.no_password = value;
-                        else
-                            delete message.no_password;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return UserAddOptions;
-    })();
-
-    etcdserverpb.Permission = (function() {
-
-        const Permission = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        Permission.prototype.permType = 0;
-        Permission.prototype.key = $util.newBuffer([]);
-        Permission.prototype.range_end = $util.newBuffer([]);
-
-        Permission.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.permType != null && $Object.hasOwnProperty.call(message, "permType") && message.permType !== 0)
-                writer.uint32(8).int32(message.permType);
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(18).bytes(message.key);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(26).bytes(message.range_end);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        Permission.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.Permission();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.permType = value;
-                        else
-                            delete message.permType;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        Permission.Type = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "READ"] = 0;
-            values[valuesById[1] = "WRITE"] = 1;
-            values[valuesById[2] = "READWRITE"] = 2;
-            return values;
-        })();
-
-        return Permission;
-    })();
-
-    etcdserverpb.AuthUserAddRequest = (function() {
-
-        const AuthUserAddRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserAddRequest.prototype.name = "";
-        AuthUserAddRequest.prototype.password = "";
-        AuthUserAddRequest.prototype.options = null;
-        AuthUserAddRequest.prototype.hashedPassword = "";
-
-        AuthUserAddRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.password != null && $Object.hasOwnProperty.call(message, "password") && message.password !== "")
-                writer.uint32(18).string(message.password);
-            if (message.options != null && $Object.hasOwnProperty.call(message, "options"))
-                $root.etcdserverpb.UserAddOptions.encode(message.options, writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.hashedPassword != null && $Object.hasOwnProperty.call(message, "hashedPassword") && message.hashedPassword !== "")
-                writer.uint32(34).string(message.hashedPassword);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserAddRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserAddRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.password = value;
-                        else
-                            delete message.password;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        message.options = $root.etcdserverpb.UserAddOptions.decode(reader, reader.size(), $undefined, _depth + 1, message.options);
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.hashedPassword = value;
-                        else
-                            delete message.hashedPassword;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserAddRequest;
-    })();
-
-    etcdserverpb.AuthUserAddResponse = (function() {
-
-        const AuthUserAddResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserAddResponse.prototype.header = null;
-
-        AuthUserAddResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserAddResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserAddResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserAddResponse;
-    })();
-
-    etcdserverpb.AuthUserGetRequest = (function() {
-
-        const AuthUserGetRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserGetRequest.prototype.name = "";
-
-        AuthUserGetRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserGetRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserGetRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserGetRequest;
-    })();
-
-    etcdserverpb.AuthUserGetResponse = (function() {
-
-        const AuthUserGetResponse = function (properties) {
-            this.roles = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserGetResponse.prototype.header = null;
-        AuthUserGetResponse.prototype.roles = $util.emptyArray;
-
-        AuthUserGetResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.roles != null && message.roles.length)
-                for (let i = 0; i < message.roles.length; ++i)
-                    writer.uint32(18).string(message.roles[i]);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserGetResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserGetResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.roles && message.roles.length))
-                            message.roles = [];
-                        message.roles.push(reader.stringVerify());
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserGetResponse;
-    })();
-
-    etcdserverpb.AuthUserListRequest = (function() {
-
-        const AuthUserListRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserListRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserListRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserListRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserListRequest;
-    })();
-
-    etcdserverpb.AuthUserListResponse = (function() {
-
-        const AuthUserListResponse = function (properties) {
-            this.users = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserListResponse.prototype.header = null;
-        AuthUserListResponse.prototype.users = $util.emptyArray;
-
-        AuthUserListResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.users != null && message.users.length)
-                for (let i = 0; i < message.users.length; ++i)
-                    writer.uint32(18).string(message.users[i]);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserListResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserListResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.users && message.users.length))
-                            message.users = [];
-                        message.users.push(reader.stringVerify());
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserListResponse;
-    })();
-
-    etcdserverpb.AuthUserDeleteRequest = (function() {
-
-        const AuthUserDeleteRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserDeleteRequest.prototype.name = "";
-
-        AuthUserDeleteRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserDeleteRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserDeleteRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserDeleteRequest;
-    })();
-
-    etcdserverpb.AuthUserDeleteResponse = (function() {
-
-        const AuthUserDeleteResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserDeleteResponse.prototype.header = null;
-
-        AuthUserDeleteResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserDeleteResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserDeleteResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserDeleteResponse;
-    })();
-
-    etcdserverpb.AuthUserChangePasswordRequest = (function() {
-
-        const AuthUserChangePasswordRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserChangePasswordRequest.prototype.name = "";
-        AuthUserChangePasswordRequest.prototype.password = "";
-        AuthUserChangePasswordRequest.prototype.hashedPassword = "";
-
-        AuthUserChangePasswordRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.password != null && $Object.hasOwnProperty.call(message, "password") && message.password !== "")
-                writer.uint32(18).string(message.password);
-            if (message.hashedPassword != null && $Object.hasOwnProperty.call(message, "hashedPassword") && message.hashedPassword !== "")
-                writer.uint32(26).string(message.hashedPassword);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserChangePasswordRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserChangePasswordRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.password = value;
-                        else
-                            delete message.password;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.hashedPassword = value;
-                        else
-                            delete message.hashedPassword;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserChangePasswordRequest;
-    })();
-
-    etcdserverpb.AuthUserChangePasswordResponse = (function() {
-
-        const AuthUserChangePasswordResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserChangePasswordResponse.prototype.header = null;
-
-        AuthUserChangePasswordResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserChangePasswordResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserChangePasswordResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserChangePasswordResponse;
-    })();
-
-    etcdserverpb.AuthUserGrantRoleRequest = (function() {
-
-        const AuthUserGrantRoleRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserGrantRoleRequest.prototype.user = "";
-        AuthUserGrantRoleRequest.prototype.role = "";
-
-        AuthUserGrantRoleRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.user != null && $Object.hasOwnProperty.call(message, "user") && message.user !== "")
-                writer.uint32(10).string(message.user);
-            if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
-                writer.uint32(18).string(message.role);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserGrantRoleRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserGrantRoleRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.user = value;
-                        else
-                            delete message.user;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.role = value;
-                        else
-                            delete message.role;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserGrantRoleRequest;
-    })();
-
-    etcdserverpb.AuthUserGrantRoleResponse = (function() {
-
-        const AuthUserGrantRoleResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserGrantRoleResponse.prototype.header = null;
-
-        AuthUserGrantRoleResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserGrantRoleResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserGrantRoleResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserGrantRoleResponse;
-    })();
-
-    etcdserverpb.AuthUserRevokeRoleRequest = (function() {
-
-        const AuthUserRevokeRoleRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserRevokeRoleRequest.prototype.name = "";
-        AuthUserRevokeRoleRequest.prototype.role = "";
-
-        AuthUserRevokeRoleRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
-                writer.uint32(18).string(message.role);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserRevokeRoleRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserRevokeRoleRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.role = value;
-                        else
-                            delete message.role;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserRevokeRoleRequest;
-    })();
-
-    etcdserverpb.AuthUserRevokeRoleResponse = (function() {
-
-        const AuthUserRevokeRoleResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthUserRevokeRoleResponse.prototype.header = null;
-
-        AuthUserRevokeRoleResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthUserRevokeRoleResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthUserRevokeRoleResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthUserRevokeRoleResponse;
-    })();
-
-    etcdserverpb.AuthRoleAddRequest = (function() {
-
-        const AuthRoleAddRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleAddRequest.prototype.name = "";
-
-        AuthRoleAddRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleAddRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleAddRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleAddRequest;
-    })();
-
-    etcdserverpb.AuthRoleAddResponse = (function() {
-
-        const AuthRoleAddResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleAddResponse.prototype.header = null;
-
-        AuthRoleAddResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleAddResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleAddResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleAddResponse;
-    })();
-
-    etcdserverpb.AuthRoleGetRequest = (function() {
-
-        const AuthRoleGetRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleGetRequest.prototype.role = "";
-
-        AuthRoleGetRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
-                writer.uint32(10).string(message.role);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleGetRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleGetRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.role = value;
-                        else
-                            delete message.role;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleGetRequest;
-    })();
-
-    etcdserverpb.AuthRoleGetResponse = (function() {
-
-        const AuthRoleGetResponse = function (properties) {
-            this.perm = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleGetResponse.prototype.header = null;
-        AuthRoleGetResponse.prototype.perm = $util.emptyArray;
-
-        AuthRoleGetResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.perm != null && message.perm.length)
-                for (let i = 0; i < message.perm.length; ++i)
-                    $root.etcdserverpb.Permission.encode(message.perm[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleGetResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleGetResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.perm && message.perm.length))
-                            message.perm = [];
-                        message.perm.push($root.etcdserverpb.Permission.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleGetResponse;
-    })();
-
-    etcdserverpb.AuthRoleListRequest = (function() {
-
-        const AuthRoleListRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleListRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleListRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleListRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleListRequest;
-    })();
-
-    etcdserverpb.AuthRoleListResponse = (function() {
-
-        const AuthRoleListResponse = function (properties) {
-            this.roles = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleListResponse.prototype.header = null;
-        AuthRoleListResponse.prototype.roles = $util.emptyArray;
-
-        AuthRoleListResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.roles != null && message.roles.length)
-                for (let i = 0; i < message.roles.length; ++i)
-                    writer.uint32(18).string(message.roles[i]);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleListResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleListResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.roles && message.roles.length))
-                            message.roles = [];
-                        message.roles.push(reader.stringVerify());
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleListResponse;
-    })();
-
-    etcdserverpb.AuthRoleDeleteRequest = (function() {
-
-        const AuthRoleDeleteRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleDeleteRequest.prototype.role = "";
-
-        AuthRoleDeleteRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
-                writer.uint32(10).string(message.role);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleDeleteRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleDeleteRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.role = value;
-                        else
-                            delete message.role;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleDeleteRequest;
-    })();
-
-    etcdserverpb.AuthRoleDeleteResponse = (function() {
-
-        const AuthRoleDeleteResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleDeleteResponse.prototype.header = null;
-
-        AuthRoleDeleteResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleDeleteResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleDeleteResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleDeleteResponse;
-    })();
-
-    etcdserverpb.AuthRoleGrantPermissionRequest = (function() {
-
-        const AuthRoleGrantPermissionRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleGrantPermissionRequest.prototype.name = "";
-        AuthRoleGrantPermissionRequest.prototype.perm = null;
-
-        AuthRoleGrantPermissionRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                writer.uint32(10).string(message.name);
-            if (message.perm != null && $Object.hasOwnProperty.call(message, "perm"))
-                $root.etcdserverpb.Permission.encode(message.perm, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleGrantPermissionRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleGrantPermissionRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.perm = $root.etcdserverpb.Permission.decode(reader, reader.size(), $undefined, _depth + 1, message.perm);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleGrantPermissionRequest;
-    })();
-
-    etcdserverpb.AuthRoleGrantPermissionResponse = (function() {
-
-        const AuthRoleGrantPermissionResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleGrantPermissionResponse.prototype.header = null;
-
-        AuthRoleGrantPermissionResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleGrantPermissionResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleGrantPermissionResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleGrantPermissionResponse;
-    })();
-
-    etcdserverpb.AuthRoleRevokePermissionRequest = (function() {
-
-        const AuthRoleRevokePermissionRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleRevokePermissionRequest.prototype.role = "";
-        AuthRoleRevokePermissionRequest.prototype.key = $util.newBuffer([]);
-        AuthRoleRevokePermissionRequest.prototype.range_end = $util.newBuffer([]);
-
-        AuthRoleRevokePermissionRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.role != null && $Object.hasOwnProperty.call(message, "role") && message.role !== "")
-                writer.uint32(10).string(message.role);
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(18).bytes(message.key);
-            if (message.range_end != null && $Object.hasOwnProperty.call(message, "range_end") && message.range_end.length)
-                writer.uint32(26).bytes(message.range_end);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleRevokePermissionRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleRevokePermissionRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.role = value;
-                        else
-                            delete message.role;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.range_end = value;
-                        else
-                            delete message.range_end;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleRevokePermissionRequest;
-    })();
-
-    etcdserverpb.AuthRoleRevokePermissionResponse = (function() {
-
-        const AuthRoleRevokePermissionResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        AuthRoleRevokePermissionResponse.prototype.header = null;
-
-        AuthRoleRevokePermissionResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        AuthRoleRevokePermissionResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.AuthRoleRevokePermissionResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return AuthRoleRevokePermissionResponse;
-    })();
-
-    etcdserverpb.MemberAddRequest = (function() {
-
-        const MemberAddRequest = function (properties) {
-            this.peerURLs = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberAddRequest.prototype.peerURLs = $util.emptyArray;
-        MemberAddRequest.prototype.isLearner = false;
-
-        MemberAddRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.peerURLs != null && message.peerURLs.length)
-                for (let i = 0; i < message.peerURLs.length; ++i)
-                    writer.uint32(10).string(message.peerURLs[i]);
-            if (message.isLearner != null && $Object.hasOwnProperty.call(message, "isLearner") && message.isLearner !== false)
-                writer.uint32(16).bool(message.isLearner);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberAddRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberAddRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.peerURLs && message.peerURLs.length))
-                            message.peerURLs = [];
-                        message.peerURLs.push(reader.stringVerify());
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.bool())
-                            message.isLearner = value;
-                        else
-                            delete message.isLearner;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberAddRequest;
-    })();
-
-    etcdserverpb.MemberAddResponse = (function() {
-
-        const MemberAddResponse = function (properties) {
-            this.members = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberAddResponse.prototype.header = null;
-        MemberAddResponse.prototype.member = null;
-        MemberAddResponse.prototype.members = $util.emptyArray;
-
-        MemberAddResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.member != null && $Object.hasOwnProperty.call(message, "member"))
-                $root.etcdserverpb.Member.encode(message.member, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.members != null && message.members.length)
-                for (let i = 0; i < message.members.length; ++i)
-                    $root.etcdserverpb.Member.encode(message.members[i], writer.uint32(26).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberAddResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberAddResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.member = $root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1, message.member);
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.members && message.members.length))
-                            message.members = [];
-                        message.members.push($root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberAddResponse;
-    })();
-
-    etcdserverpb.MemberRemoveRequest = (function() {
-
-        const MemberRemoveRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberRemoveRequest.prototype.ID = 0;
-
-        MemberRemoveRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).uint64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberRemoveRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberRemoveRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberRemoveRequest;
-    })();
-
-    etcdserverpb.MemberRemoveResponse = (function() {
-
-        const MemberRemoveResponse = function (properties) {
-            this.members = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberRemoveResponse.prototype.header = null;
-        MemberRemoveResponse.prototype.members = $util.emptyArray;
-
-        MemberRemoveResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.members != null && message.members.length)
-                for (let i = 0; i < message.members.length; ++i)
-                    $root.etcdserverpb.Member.encode(message.members[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberRemoveResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberRemoveResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.members && message.members.length))
-                            message.members = [];
-                        message.members.push($root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberRemoveResponse;
-    })();
-
-    etcdserverpb.MemberUpdateRequest = (function() {
-
-        const MemberUpdateRequest = function (properties) {
-            this.peerURLs = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberUpdateRequest.prototype.ID = 0;
-        MemberUpdateRequest.prototype.peerURLs = $util.emptyArray;
-
-        MemberUpdateRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).uint64(message.ID);
-            if (message.peerURLs != null && message.peerURLs.length)
-                for (let i = 0; i < message.peerURLs.length; ++i)
-                    writer.uint32(18).string(message.peerURLs[i]);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberUpdateRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberUpdateRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.peerURLs && message.peerURLs.length))
-                            message.peerURLs = [];
-                        message.peerURLs.push(reader.stringVerify());
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberUpdateRequest;
-    })();
-
-    etcdserverpb.MemberUpdateResponse = (function() {
-
-        const MemberUpdateResponse = function (properties) {
-            this.members = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberUpdateResponse.prototype.header = null;
-        MemberUpdateResponse.prototype.members = $util.emptyArray;
-
-        MemberUpdateResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.members != null && message.members.length)
-                for (let i = 0; i < message.members.length; ++i)
-                    $root.etcdserverpb.Member.encode(message.members[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberUpdateResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberUpdateResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.members && message.members.length))
-                            message.members = [];
-                        message.members.push($root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberUpdateResponse;
-    })();
-
-    etcdserverpb.MemberPromoteRequest = (function() {
-
-        const MemberPromoteRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberPromoteRequest.prototype.ID = 0;
-
-        MemberPromoteRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).uint64(message.ID);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberPromoteRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberPromoteRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberPromoteRequest;
-    })();
-
-    etcdserverpb.MemberPromoteResponse = (function() {
-
-        const MemberPromoteResponse = function (properties) {
-            this.members = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        MemberPromoteResponse.prototype.header = null;
-        MemberPromoteResponse.prototype.members = $util.emptyArray;
-
-        MemberPromoteResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.members != null && message.members.length)
-                for (let i = 0; i < message.members.length; ++i)
-                    $root.etcdserverpb.Member.encode(message.members[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        MemberPromoteResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.MemberPromoteResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.members && message.members.length))
-                            message.members = [];
-                        message.members.push($root.etcdserverpb.Member.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return MemberPromoteResponse;
-    })();
-
-    etcdserverpb.HashKVRequest = (function() {
-
-        const HashKVRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        HashKVRequest.prototype.revision = 0;
-
-        HashKVRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
-                writer.uint32(8).int64(message.revision);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        HashKVRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.HashKVRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.revision = value;
-                        else
-                            delete message.revision;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return HashKVRequest;
-    })();
-
-    etcdserverpb.HashKVResponse = (function() {
-
-        const HashKVResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        HashKVResponse.prototype.header = null;
-        HashKVResponse.prototype.hash = 0;
-        HashKVResponse.prototype.compact_revision = 0;
-        HashKVResponse.prototype.hash_revision = 0;
-
-        HashKVResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.hash != null && $Object.hasOwnProperty.call(message, "hash") && message.hash !== 0)
-                writer.uint32(16).uint32(message.hash);
-            if (message.compact_revision != null && $Object.hasOwnProperty.call(message, "compact_revision") && (typeof message.compact_revision === "object" ? message.compact_revision.low || message.compact_revision.high : message.compact_revision !== 0))
-                writer.uint32(24).int64(message.compact_revision);
-            if (message.hash_revision != null && $Object.hasOwnProperty.call(message, "hash_revision") && (typeof message.hash_revision === "object" ? message.hash_revision.low || message.hash_revision.high : message.hash_revision !== 0))
-                writer.uint32(32).int64(message.hash_revision);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        HashKVResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.HashKVResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.uint32())
-                            message.hash = value;
-                        else
-                            delete message.hash;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.compact_revision = value;
-                        else
-                            delete message.compact_revision;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.hash_revision = value;
-                        else
-                            delete message.hash_revision;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return HashKVResponse;
-    })();
-
-    etcdserverpb.SnapshotRequest = (function() {
-
-        const SnapshotRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        SnapshotRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        SnapshotRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.SnapshotRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                reader.skipType(tag & 7, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return SnapshotRequest;
-    })();
-
-    etcdserverpb.SnapshotResponse = (function() {
-
-        const SnapshotResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        SnapshotResponse.prototype.header = null;
-        SnapshotResponse.prototype.remaining_bytes = 0;
-        SnapshotResponse.prototype.blob = $util.newBuffer([]);
-        SnapshotResponse.prototype.version = "";
-
-        SnapshotResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.remaining_bytes != null && $Object.hasOwnProperty.call(message, "remaining_bytes") && (typeof message.remaining_bytes === "object" ? message.remaining_bytes.low || message.remaining_bytes.high : message.remaining_bytes !== 0))
-                writer.uint32(16).uint64(message.remaining_bytes);
-            if (message.blob != null && $Object.hasOwnProperty.call(message, "blob") && message.blob.length)
-                writer.uint32(26).bytes(message.blob);
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version") && message.version !== "")
-                writer.uint32(34).string(message.version);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        SnapshotResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.SnapshotResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                            message.remaining_bytes = value;
-                        else
-                            delete message.remaining_bytes;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.blob = value;
-                        else
-                            delete message.blob;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.version = value;
-                        else
-                            delete message.version;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return SnapshotResponse;
-    })();
-
-    etcdserverpb.DowngradeRequest = (function() {
-
-        const DowngradeRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DowngradeRequest.prototype.action = 0;
-        DowngradeRequest.prototype.version = "";
-
-        DowngradeRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.action != null && $Object.hasOwnProperty.call(message, "action") && message.action !== 0)
-                writer.uint32(8).int32(message.action);
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version") && message.version !== "")
-                writer.uint32(18).string(message.version);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DowngradeRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DowngradeRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (value = reader.int32())
-                            message.action = value;
-                        else
-                            delete message.action;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.version = value;
-                        else
-                            delete message.version;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        DowngradeRequest.DowngradeAction = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "VALIDATE"] = 0;
-            values[valuesById[1] = "ENABLE"] = 1;
-            values[valuesById[2] = "CANCEL"] = 2;
-            return values;
-        })();
-
-        return DowngradeRequest;
-    })();
-
-    etcdserverpb.DowngradeResponse = (function() {
-
-        const DowngradeResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        DowngradeResponse.prototype.header = null;
-        DowngradeResponse.prototype.version = "";
-
-        DowngradeResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.version != null && $Object.hasOwnProperty.call(message, "version") && message.version !== "")
-                writer.uint32(18).string(message.version);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        DowngradeResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.DowngradeResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.stringVerify()).length)
-                            message.version = value;
-                        else
-                            delete message.version;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return DowngradeResponse;
-    })();
-
-    etcdserverpb.StoredLease = (function() {
-
-        const StoredLease = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        StoredLease.prototype.ID = 0;
-        StoredLease.prototype.TTL = 0;
-
-        StoredLease.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.ID != null && $Object.hasOwnProperty.call(message, "ID") && (typeof message.ID === "object" ? message.ID.low || message.ID.high : message.ID !== 0))
-                writer.uint32(8).int64(message.ID);
-            if (message.TTL != null && $Object.hasOwnProperty.call(message, "TTL") && (typeof message.TTL === "object" ? message.TTL.low || message.TTL.high : message.TTL !== 0))
-                writer.uint32(16).int64(message.TTL);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        StoredLease.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.StoredLease();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.ID = value;
-                        else
-                            delete message.ID;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.TTL = value;
-                        else
-                            delete message.TTL;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return StoredLease;
-    })();
-
-    etcdserverpb.StoredUser = (function() {
-
-        const StoredUser = function (properties) {
-            this.roles = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        StoredUser.prototype.name = $util.newBuffer([]);
-        StoredUser.prototype.password = $util.newBuffer([]);
-        StoredUser.prototype.roles = $util.emptyArray;
-        StoredUser.prototype.options = null;
-
-        StoredUser.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.password != null && $Object.hasOwnProperty.call(message, "password") && message.password.length)
-                writer.uint32(18).bytes(message.password);
-            if (message.roles != null && message.roles.length)
-                for (let i = 0; i < message.roles.length; ++i)
-                    writer.uint32(26).string(message.roles[i]);
-            if (message.options != null && $Object.hasOwnProperty.call(message, "options"))
-                $root.etcdserverpb.UserAddOptions.encode(message.options, writer.uint32(34).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        StoredUser.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.StoredUser();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.password = value;
-                        else
-                            delete message.password;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.roles && message.roles.length))
-                            message.roles = [];
-                        message.roles.push(reader.stringVerify());
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 2)
-                            break;
-                        message.options = $root.etcdserverpb.UserAddOptions.decode(reader, reader.size(), $undefined, _depth + 1, message.options);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return StoredUser;
-    })();
-
-    etcdserverpb.StoredRole = (function() {
-
-        const StoredRole = function (properties) {
-            this.keyPermission = [];
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        StoredRole.prototype.name = $util.newBuffer([]);
-        StoredRole.prototype.keyPermission = $util.emptyArray;
-
-        StoredRole.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.keyPermission != null && message.keyPermission.length)
-                for (let i = 0; i < message.keyPermission.length; ++i)
-                    $root.etcdserverpb.Permission.encode(message.keyPermission[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        StoredRole.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.StoredRole();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if (!(message.keyPermission && message.keyPermission.length))
-                            message.keyPermission = [];
-                        message.keyPermission.push($root.etcdserverpb.Permission.decode(reader, reader.size(), $undefined, _depth + 1));
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return StoredRole;
-    })();
-
-    etcdserverpb.LockRequest = (function() {
-
-        const LockRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LockRequest.prototype.name = $util.newBuffer([]);
-        LockRequest.prototype.lease = 0;
-
-        LockRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease") && (typeof message.lease === "object" ? message.lease.low || message.lease.high : message.lease !== 0))
-                writer.uint32(16).int64(message.lease);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LockRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LockRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.lease = value;
-                        else
-                            delete message.lease;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LockRequest;
-    })();
-
-    etcdserverpb.LockResponse = (function() {
-
-        const LockResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LockResponse.prototype.header = null;
-        LockResponse.prototype.key = $util.newBuffer([]);
-
-        LockResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(18).bytes(message.key);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LockResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LockResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LockResponse;
-    })();
-
-    etcdserverpb.UnlockRequest = (function() {
-
-        const UnlockRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        UnlockRequest.prototype.key = $util.newBuffer([]);
-
-        UnlockRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(10).bytes(message.key);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        UnlockRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.UnlockRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return UnlockRequest;
-    })();
-
-    etcdserverpb.UnlockResponse = (function() {
-
-        const UnlockResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        UnlockResponse.prototype.header = null;
-
-        UnlockResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        UnlockResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.UnlockResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return UnlockResponse;
-    })();
-
-    etcdserverpb.LeaderKey = (function() {
-
-        const LeaderKey = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaderKey.prototype.name = $util.newBuffer([]);
-        LeaderKey.prototype.key = $util.newBuffer([]);
-        LeaderKey.prototype.rev = 0;
-        LeaderKey.prototype.lease = 0;
-
-        LeaderKey.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key.length)
-                writer.uint32(18).bytes(message.key);
-            if (message.rev != null && $Object.hasOwnProperty.call(message, "rev") && (typeof message.rev === "object" ? message.rev.low || message.rev.high : message.rev !== 0))
-                writer.uint32(24).int64(message.rev);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease") && (typeof message.lease === "object" ? message.lease.low || message.lease.high : message.lease !== 0))
-                writer.uint32(32).int64(message.lease);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaderKey.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaderKey();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.key = value;
-                        else
-                            delete message.key;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.rev = value;
-                        else
-                            delete message.rev;
-                        continue;
-                    }
-                case 4: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.lease = value;
-                        else
-                            delete message.lease;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaderKey;
-    })();
-
-    etcdserverpb.CampaignRequest = (function() {
-
-        const CampaignRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        CampaignRequest.prototype.name = $util.newBuffer([]);
-        CampaignRequest.prototype.lease = 0;
-        CampaignRequest.prototype.value = $util.newBuffer([]);
-
-        CampaignRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.lease != null && $Object.hasOwnProperty.call(message, "lease") && (typeof message.lease === "object" ? message.lease.low || message.lease.high : message.lease !== 0))
-                writer.uint32(16).int64(message.lease);
-            if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
-                writer.uint32(26).bytes(message.value);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        CampaignRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.CampaignRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 0)
-                            break;
-                        if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                            message.lease = value;
-                        else
-                            delete message.lease;
-                        continue;
-                    }
-                case 3: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.value = value;
-                        else
-                            delete message.value;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return CampaignRequest;
-    })();
-
-    etcdserverpb.CampaignResponse = (function() {
-
-        const CampaignResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        CampaignResponse.prototype.header = null;
-        CampaignResponse.prototype.leader = null;
-
-        CampaignResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.leader != null && $Object.hasOwnProperty.call(message, "leader"))
-                $root.etcdserverpb.LeaderKey.encode(message.leader, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        CampaignResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.CampaignResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.leader = $root.etcdserverpb.LeaderKey.decode(reader, reader.size(), $undefined, _depth + 1, message.leader);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return CampaignResponse;
-    })();
-
-    etcdserverpb.LeaderRequest = (function() {
-
-        const LeaderRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaderRequest.prototype.name = $util.newBuffer([]);
-
-        LeaderRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name.length)
-                writer.uint32(10).bytes(message.name);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaderRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaderRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.name = value;
-                        else
-                            delete message.name;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaderRequest;
-    })();
-
-    etcdserverpb.LeaderResponse = (function() {
-
-        const LeaderResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        LeaderResponse.prototype.header = null;
-        LeaderResponse.prototype.kv = null;
-
-        LeaderResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.kv != null && $Object.hasOwnProperty.call(message, "kv"))
-                $root.etcdserverpb.KeyValue.encode(message.kv, writer.uint32(18).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        LeaderResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.LeaderResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        message.kv = $root.etcdserverpb.KeyValue.decode(reader, reader.size(), $undefined, _depth + 1, message.kv);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return LeaderResponse;
-    })();
-
-    etcdserverpb.ResignRequest = (function() {
-
-        const ResignRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ResignRequest.prototype.leader = null;
-
-        ResignRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.leader != null && $Object.hasOwnProperty.call(message, "leader"))
-                $root.etcdserverpb.LeaderKey.encode(message.leader, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ResignRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ResignRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.leader = $root.etcdserverpb.LeaderKey.decode(reader, reader.size(), $undefined, _depth + 1, message.leader);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ResignRequest;
-    })();
-
-    etcdserverpb.ResignResponse = (function() {
-
-        const ResignResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ResignResponse.prototype.header = null;
-
-        ResignResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ResignResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ResignResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ResignResponse;
-    })();
-
-    etcdserverpb.ProclaimRequest = (function() {
-
-        const ProclaimRequest = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ProclaimRequest.prototype.leader = null;
-        ProclaimRequest.prototype.value = $util.newBuffer([]);
-
-        ProclaimRequest.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.leader != null && $Object.hasOwnProperty.call(message, "leader"))
-                $root.etcdserverpb.LeaderKey.encode(message.leader, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
-                writer.uint32(18).bytes(message.value);
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ProclaimRequest.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ProclaimRequest();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.leader = $root.etcdserverpb.LeaderKey.decode(reader, reader.size(), $undefined, _depth + 1, message.leader);
-                        continue;
-                    }
-                case 2: {
-                        if (wireType !== 2)
-                            break;
-                        if ((value = reader.bytes()).length)
-                            message.value = value;
-                        else
-                            delete message.value;
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ProclaimRequest;
-    })();
-
-    etcdserverpb.ProclaimResponse = (function() {
-
-        const ProclaimResponse = function (properties) {
-            if (properties)
-                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                        this[keys[i]] = properties[keys[i]];
-        };
-
-        ProclaimResponse.prototype.header = null;
-
-        ProclaimResponse.encode = function (message, writer, _depth) {
-            if (!writer)
-                writer = $Writer.create();
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $util.recursionLimit)
-                throw $Error("max depth exceeded");
-            if (message.header != null && $Object.hasOwnProperty.call(message, "header"))
-                $root.etcdserverpb.ResponseHeader.encode(message.header, writer.uint32(10).fork(), _depth + 1).ldelim();
-            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                for (let i = 0; i < message.$unknowns.length; ++i)
-                    writer.raw(message.$unknowns[i]);
-            return writer;
-        };
-
-        ProclaimResponse.decode = function (reader, length, _end, _depth, _target) {
-            if (!(reader instanceof $Reader))
-                reader = $Reader.create(reader);
-            if (_depth === $undefined)
-                _depth = 0;
-            if (_depth > $Reader.recursionLimit)
-                throw $Error("max depth exceeded");
-            let end, message, value;
-            if (length === $undefined)
-                end = reader.len;
-            else {
-                end = reader.pos + length;
-                if (end > reader.len)
-                    throw $RangeError("index out of range");
-                length = reader.len;
-                reader.len = end;
-            }
-            message = _target || new $root.etcdserverpb.ProclaimResponse();
-            while (reader.pos < end) {
-                let start = reader.pos;
-                let tag = reader.tag();
-                if (tag === _end) {
-                    _end = $undefined;
-                    break;
-                }
-                let wireType = tag & 7;
-                switch (tag >>>= 3) {
-                case 1: {
-                        if (wireType !== 2)
-                            break;
-                        message.header = $root.etcdserverpb.ResponseHeader.decode(reader, reader.size(), $undefined, _depth + 1, message.header);
-                        continue;
-                    }
-                }
-                reader.skipType(wireType, _depth, tag);
-                if (!reader.discardUnknown) {
-                    $util.makeProp(message, "$unknowns", false);
-                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                }
-            }
-            if (length !== $undefined) {
-                if (reader.pos !== end)
-                    throw $RangeError("index out of range");
-                reader.len = length;
-            }
-            if (_end !== $undefined)
-                throw $Error("missing end group");
-            return message;
-        };
-
-        return ProclaimResponse;
-    })();
-
-    return etcdserverpb;
-})();
-
-export const v3electionpb = $root.v3electionpb = (() => {
-
-    const v3electionpb = {};
-
-    return v3electionpb;
-})();
-
-export const v3lockpb = $root.v3lockpb = (() => {
-
-    const v3lockpb = {};
-
-    return v3lockpb;
-})();
-
-export {
-  $root as default
+const v3electionpb = {
 };
+
+const v3lockpb = {
+};
+
+export { etcdserverpb, v3electionpb, v3lockpb };
 
 export const proto = etcdserverpb;

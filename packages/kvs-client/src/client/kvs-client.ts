@@ -151,6 +151,7 @@ export class KvsClient implements AsyncDisposable {
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<{ revision: number; prevKv: KeyValue | undefined }> {
     const make = (): PutRequest => {
       const { prevKv, lease, keepLease = false } = options;
+      if (lease === undefined && !keepLease) return putKey(key, value, prevKv);
       return putKey(key, value, prevKv, {
         ...(lease !== undefined && { lease: typeof lease === 'number' ? lease : lease.id }),
         ...(keepLease && { keepLease }),
@@ -167,7 +168,7 @@ export class KvsClient implements AsyncDisposable {
     return new Promise((resolve, reject) => {
       const { revision = 0 } = options;
       const read = ({ value }: Answer): KeyValue | undefined => resultOf('range', value).result.kvs[0];
-      this.calls.readThen({ ...getKey(key), revision }, options, read, resolve, reject);
+      this.calls.readThen(revision === 0 ? getKey(key) : { ...getKey(key), revision }, options, read, resolve, reject);
     });
   }
 

@@ -12,13 +12,14 @@ export function putKey(
   key: Bytes,
   value: Bytes,
   prevKv = false,
-  terms: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'> = {},
+  terms?: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'>,
 ): PutRequest {
   return { type: 'put', key: toBytes(key), value: toBytes(value), prevKv, ...terms };
 }
 
 export function getKey(key: Bytes): RangeRequest {
-  return { type: 'range', ...singleKey(key), limit: 1, revision: 0, keysOnly: false, countOnly: false };
+  const { key: bytes, rangeEnd } = singleKey(key);
+  return { type: 'range', key: bytes, rangeEnd, limit: 1, revision: 0, keysOnly: false, countOnly: false };
 }
 
 export function getRange(range: Range, limit = 0): RangeRequest {

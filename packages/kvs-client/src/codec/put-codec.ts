@@ -1,5 +1,5 @@
+import { plainBytes } from '@lolraft/proto-kit';
 import type { PutRequest } from '../model/requests.js';
-import { plain } from './bytes.js';
 
 // A put as the generated code writes it:
 //   0a <length of the rest>  0a <length> key  12 <length> value  18 01
@@ -25,7 +25,7 @@ const MAX_VARINT_BYTES = 8;
 export function decodePut(given: Uint8Array): PutRequest | undefined {
   const end = given.length;
   if (end < 4 || given[0] !== COMMAND_PUT) return undefined;
-  const bytes = plain(given);
+  const bytes = plainBytes(given);
   const cursor = { at: 1 };
   if (readLength(bytes, cursor) !== end - cursor.at) return undefined;
   const key = readField(bytes, cursor, KEY);

@@ -1,8 +1,7 @@
-import { decodeWith, encodeWith, lendEncoded, scalars } from '@lolraft/proto-kit';
+import { decodeWith, encodeWith, lendEncoded, ownBytes, scalars } from '@lolraft/proto-kit';
 import { ProtocolError } from '@lolraft/raft-core';
 import type { KeyValue } from '../model/key-value.js';
 import type { Failure, FailureCode, LeaseInfo, OperationResult, Response, Result } from '../model/responses.js';
-import { own } from './bytes.js';
 import { proto } from './generated.js';
 import { decodePutAnswer, encodePutAnswer } from './put-codec.js';
 
@@ -136,7 +135,7 @@ function leaseFromProto(message: proto.Response.$Properties): Result | undefined
   if (leaseRevoke) return { type: 'leaseRevoke', deleted: scalars(leaseRevoke).deleted };
   if (leaseExpire) return { type: 'leaseExpire', expired: scalars(leaseExpire).expired };
   if (lease) {
-    const keys = (lease.keys ?? []).map(own);
+    const keys = (lease.keys ?? []).map(ownBytes);
     return { type: 'lease', lease: lease.lease ? leaseInfo(lease.lease) : undefined, keys, more: scalars(lease).more };
   }
   if (leases) return { type: 'leases', leases: (leases.leases ?? []).map(leaseInfo), more: scalars(leases).more };
@@ -173,5 +172,5 @@ function operationFromProto({ put, deleteRange, range, txn }: OperationFields): 
 
 export function keyValue(message: proto.KeyValue.$Properties): KeyValue {
   const { key, value, createRevision, modRevision, version, lease } = scalars(message);
-  return { key: own(key), value: own(value), createRevision, modRevision, version, lease };
+  return { key: ownBytes(key), value: ownBytes(value), createRevision, modRevision, version, lease };
 }

@@ -1,6 +1,5 @@
-import { decodeWith, scalars, WireWriter } from '@lolraft/proto-kit';
+import { decodeWith, ownBytes, scalars, WireWriter } from '@lolraft/proto-kit';
 import { ProtocolError } from '@lolraft/raft-core';
-import { own } from '../codec/bytes.js';
 import { proto } from '../codec/generated.js';
 import { keyValue } from '../codec/response-codec.js';
 import type { KeyValue } from '../model/key-value.js';
@@ -175,7 +174,7 @@ export class WatchAnswers {
     if (!message.kv) throw new ProtocolError('an event of a watch has no key');
     const prevKv = previous ?? this.#previous;
     this.#previous = undefined;
-    if (deleted) return { type: 'delete', revision, key: own(scalars(message.kv).key), prevKv };
+    if (deleted) return { type: 'delete', revision, key: ownBytes(scalars(message.kv).key), prevKv };
     return { type: 'put', revision, ...keyValue(message.kv), prevKv };
   }
 }
@@ -185,7 +184,7 @@ function endOf(end: proto.WatchEnd.$Properties): WatchEnd {
   const { code, message, oldestRevision } = scalars(end);
   if (end.moved) {
     const { key, rangeEnd, revision, move, group } = scalars(end.moved);
-    return { message, moved: { range: { key: own(key), rangeEnd: own(rangeEnd) }, revision, move, group } };
+    return { message, moved: { range: { key: ownBytes(key), rangeEnd: ownBytes(rangeEnd) }, revision, move, group } };
   }
   if (code !== proto.FailureCode.FAILURE_CODE_COMPACTED)
     throw new ProtocolError(`a watch has ended for a reason that this build does not know: ${message}`);

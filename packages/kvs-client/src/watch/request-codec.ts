@@ -1,6 +1,5 @@
-import { decodeWith, scalars } from '@lolraft/proto-kit';
+import { decodeWith, ownBytes, scalars } from '@lolraft/proto-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { own } from '../codec/bytes.js';
 import { proto } from '../codec/generated.js';
 import type { KeyRange } from '../model/requests.js';
 
@@ -52,5 +51,5 @@ function beginOf(message: proto.WatchBegin.$Properties): WatchBegin {
   if (key.length === 0) throw new InvalidArgumentError('the key is empty');
   if (noPuts && noDeletes) throw new InvalidArgumentError('a watch without puts and deletions has nothing to tell');
   const only = noPuts ? 'deletions' : noDeletes ? 'puts' : undefined;
-  return { id, range: { key: own(key), rangeEnd: own(rangeEnd) }, revision, previous, only, credit, move };
+  return { id, range: { key: ownBytes(key), rangeEnd: ownBytes(rangeEnd) }, revision, previous, only, credit, move };
 }

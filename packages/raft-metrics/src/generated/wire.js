@@ -1,900 +1,314 @@
 // Generated from proto/ by "npm run codegen". Do not edit.
-/*eslint-disable block-scoped-var, id-length, no-control-regex, no-magic-numbers, no-mixed-operators, no-prototype-builtins, no-redeclare, no-shadow, no-var, sort-vars, default-case, jsdoc/require-param*/
 import $protobuf from "@lolraft/proto-kit/protobuf";
 
-const $Reader = $protobuf.Reader, $Writer = $protobuf.Writer, $util = $protobuf.util;
-const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error = $util.global.Error, $RangeError = $util.global.RangeError;
+const { Reader: $Reader, Writer: $Writer } = $protobuf;
+const $noBytes = new Uint8Array(0);
 
-const $oneOfSetter = (fields) => function (name) {
-    for (const field of fields)
-        if (field !== name && this[field] != null)
-            delete this[field];
+/** Gives a new message the fields that its maker has named. */
+function $assign(message, properties) {
+  for (const name of Object.keys(message)) message[name] = properties[name] ?? message[name];
+}
+
+function $checkDepth(depth) {
+  if (depth > $Reader.recursionLimit) throw new Error("max depth exceeded");
+}
+
+/** Bounds a reader to a message of this length, or leaves it all that it has. Returns the bound that it had. */
+function $enter(reader, length, depth) {
+  $checkDepth(depth);
+  const outer = reader.len;
+  if (length === undefined) return outer;
+  if (reader.pos + length > outer) throw new RangeError("index out of range");
+  reader.len = reader.pos + length;
+  return outer;
+}
+
+/** Numbers by their names, and names by their numbers. */
+function $enum(values) {
+  const names = Object.create(null);
+  for (const name in values) names[values[name]] = name;
+  return Object.assign(Object.create(names), values);
+}
+
+class lol_metrics_v1_Filter {
+  constructor(properties) {
+    this.prefixes = [];
+    this.groups = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.prefixes) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(10).string(v[i]);
+    if ((v = m.groups) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Filter();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.prefixes.push(r.stringVerify()); break;
+        case 18: m.groups.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_ReadRequest {
+  constructor(properties) {
+    this.filter = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.filter) != null) lol_metrics_v1_Filter.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_ReadRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.filter = lol_metrics_v1_Filter.decode(r, r.size(), depth + 1, m.filter); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_WatchRequest {
+  constructor(properties) {
+    this.interval = 0;
+    this.filter = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.interval) != null && v !== 0) w.uint32(8).uint32(v);
+    if ((v = m.filter) != null) lol_metrics_v1_Filter.encode(v, w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_WatchRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.interval = r.uint32(); break;
+        case 18: m.filter = lol_metrics_v1_Filter.decode(r, r.size(), depth + 1, m.filter); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_Sample {
+  constructor(properties) {
+    this.node = "";
+    this.elapsed = 0;
+    this.catalogue = [];
+    this.families = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.node) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.elapsed) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.catalogue) != null && v.length) for (let i = 0; i < v.length; i++) lol_metrics_v1_Metric.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    if ((v = m.families) != null && v.length) for (let i = 0; i < v.length; i++) lol_metrics_v1_Family.encode(v[i], w.uint32(34).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Sample();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.node = r.stringVerify(); break;
+        case 16: m.elapsed = r.uint64(); break;
+        case 26: m.catalogue.push(lol_metrics_v1_Metric.decode(r, r.size(), depth + 1)); break;
+        case 34: m.families.push(lol_metrics_v1_Family.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const lol_metrics_v1_Type = $enum({"TYPE_UNSPECIFIED":0,"COUNTER":1,"GAUGE":2,"HISTOGRAM":3});
+
+class lol_metrics_v1_Metric {
+  constructor(properties) {
+    this.name = "";
+    this.type = 0;
+    this.unit = "";
+    this.help = "";
+    this.labels = [];
+    this.bounds = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.type) != null && v !== 0) w.uint32(16).int32(v);
+    if ((v = m.unit) != null && v !== "") w.uint32(26).string(v);
+    if ((v = m.help) != null && v !== "") w.uint32(34).string(v);
+    if ((v = m.labels) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(42).string(v[i]);
+    if ((v = m.bounds) != null && v.length) w.uint32(50).doubles(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Metric();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 16: m.type = r.int32(); break;
+        case 26: m.unit = r.stringVerify(); break;
+        case 34: m.help = r.stringVerify(); break;
+        case 42: m.labels.push(r.stringVerify()); break;
+        case 49: m.bounds.push(r.double()); break;
+        case 50: r.doubles(m.bounds); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_Family {
+  constructor(properties) {
+    this.name = "";
+    this.series = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.series) != null && v.length) for (let i = 0; i < v.length; i++) lol_metrics_v1_Series.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Family();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.series.push(lol_metrics_v1_Series.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_Series {
+  constructor(properties) {
+    this.labels = [];
+    this.counter = null;
+    this.gauge = null;
+    this.histogram = null;
+    this.value = undefined;
+    if (properties) $assign(this, properties);
+    if (properties) for (const name of ["counter","gauge","histogram"]) if (this[name] !== null) this.value = name;
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.labels) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(10).string(v[i]);
+    if ((v = m.counter) != null) w.uint32(16).uint64(v);
+    if ((v = m.gauge) != null) w.uint32(25).double(v);
+    if ((v = m.histogram) != null) lol_metrics_v1_Histogram.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Series();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.labels.push(r.stringVerify()); break;
+        case 16: { const v = r.uint64(); if (m.value !== undefined) m[m.value] = null; m.value = "counter"; m.counter = v; break; }
+        case 25: { const v = r.double(); if (m.value !== undefined) m[m.value] = null; m.value = "gauge"; m.gauge = v; break; }
+        case 34: { const v = lol_metrics_v1_Histogram.decode(r, r.size(), depth + 1, m.histogram); if (m.value !== undefined) m[m.value] = null; m.value = "histogram"; m.histogram = v; break; }
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_metrics_v1_Histogram {
+  constructor(properties) {
+    this.sum = 0;
+    this.buckets = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.sum) != null && !Object.is(v, 0)) w.uint32(9).double(v);
+    if ((v = m.buckets) != null && v.length) w.uint32(18).uint64s(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_metrics_v1_Histogram();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 9: m.sum = r.double(); break;
+        case 16: m.buckets.push(r.uint64()); break;
+        case 18: r.uint64s(m.buckets); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+const lol_metrics_v1 = {
+  Filter: lol_metrics_v1_Filter,
+  ReadRequest: lol_metrics_v1_ReadRequest,
+  WatchRequest: lol_metrics_v1_WatchRequest,
+  Sample: lol_metrics_v1_Sample,
+  Type: lol_metrics_v1_Type,
+  Metric: lol_metrics_v1_Metric,
+  Family: lol_metrics_v1_Family,
+  Series: lol_metrics_v1_Series,
+  Histogram: lol_metrics_v1_Histogram,
 };
 
-const $root = {};
-
-export const lol = $root.lol = (() => {
-
-    const lol = {};
-
-    lol.metrics = (function() {
-
-        const metrics = {};
-
-        metrics.v1 = (function() {
-
-            const v1 = {};
-
-            v1.Filter = (function() {
-
-                const Filter = function (properties) {
-                    this.prefixes = [];
-                    this.groups = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Filter.prototype.prefixes = $util.emptyArray;
-                Filter.prototype.groups = $util.emptyArray;
-
-                Filter.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.prefixes != null && message.prefixes.length)
-                        for (let i = 0; i < message.prefixes.length; ++i)
-                            writer.uint32(10).string(message.prefixes[i]);
-                    if (message.groups != null && message.groups.length)
-                        for (let i = 0; i < message.groups.length; ++i)
-                            writer.uint32(18).string(message.groups[i]);
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Filter.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Filter();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.prefixes && message.prefixes.length))
-                                    message.prefixes = [];
-                                message.prefixes.push(reader.stringVerify());
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.groups && message.groups.length))
-                                    message.groups = [];
-                                message.groups.push(reader.stringVerify());
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Filter;
-            })();
-
-            v1.ReadRequest = (function() {
-
-                const ReadRequest = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                ReadRequest.prototype.filter = null;
-
-                ReadRequest.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.filter != null && $Object.hasOwnProperty.call(message, "filter"))
-                        $root.lol.metrics.v1.Filter.encode(message.filter, writer.uint32(10).fork(), _depth + 1).ldelim();
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                ReadRequest.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.ReadRequest();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                message.filter = $root.lol.metrics.v1.Filter.decode(reader, reader.size(), $undefined, _depth + 1, message.filter);
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return ReadRequest;
-            })();
-
-            v1.WatchRequest = (function() {
-
-                const WatchRequest = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                WatchRequest.prototype.interval = 0;
-                WatchRequest.prototype.filter = null;
-
-                WatchRequest.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.interval != null && $Object.hasOwnProperty.call(message, "interval") && message.interval !== 0)
-                        writer.uint32(8).uint32(message.interval);
-                    if (message.filter != null && $Object.hasOwnProperty.call(message, "filter"))
-                        $root.lol.metrics.v1.Filter.encode(message.filter, writer.uint32(18).fork(), _depth + 1).ldelim();
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                WatchRequest.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.WatchRequest();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 0)
-                                    break;
-                                if (value = reader.uint32())
-                                    message.interval = value;
-                                else
-                                    delete message.interval;
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 2)
-                                    break;
-                                message.filter = $root.lol.metrics.v1.Filter.decode(reader, reader.size(), $undefined, _depth + 1, message.filter);
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return WatchRequest;
-            })();
-
-            v1.Sample = (function() {
-
-                const Sample = function (properties) {
-                    this.catalogue = [];
-                    this.families = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Sample.prototype.node = "";
-                Sample.prototype.elapsed = 0;
-                Sample.prototype.catalogue = $util.emptyArray;
-                Sample.prototype.families = $util.emptyArray;
-
-                Sample.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.node != null && $Object.hasOwnProperty.call(message, "node") && message.node !== "")
-                        writer.uint32(10).string(message.node);
-                    if (message.elapsed != null && $Object.hasOwnProperty.call(message, "elapsed") && (typeof message.elapsed === "object" ? message.elapsed.low || message.elapsed.high : message.elapsed !== 0))
-                        writer.uint32(16).uint64(message.elapsed);
-                    if (message.catalogue != null && message.catalogue.length)
-                        for (let i = 0; i < message.catalogue.length; ++i)
-                            $root.lol.metrics.v1.Metric.encode(message.catalogue[i], writer.uint32(26).fork(), _depth + 1).ldelim();
-                    if (message.families != null && message.families.length)
-                        for (let i = 0; i < message.families.length; ++i)
-                            $root.lol.metrics.v1.Family.encode(message.families[i], writer.uint32(34).fork(), _depth + 1).ldelim();
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Sample.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Sample();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.node = value;
-                                else
-                                    delete message.node;
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 0)
-                                    break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                                    message.elapsed = value;
-                                else
-                                    delete message.elapsed;
-                                continue;
-                            }
-                        case 3: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.catalogue && message.catalogue.length))
-                                    message.catalogue = [];
-                                message.catalogue.push($root.lol.metrics.v1.Metric.decode(reader, reader.size(), $undefined, _depth + 1));
-                                continue;
-                            }
-                        case 4: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.families && message.families.length))
-                                    message.families = [];
-                                message.families.push($root.lol.metrics.v1.Family.decode(reader, reader.size(), $undefined, _depth + 1));
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Sample;
-            })();
-
-            v1.Type = (function() {
-                const valuesById = $Object.create(null), values = $Object.create(valuesById);
-                values[valuesById[0] = "TYPE_UNSPECIFIED"] = 0;
-                values[valuesById[1] = "COUNTER"] = 1;
-                values[valuesById[2] = "GAUGE"] = 2;
-                values[valuesById[3] = "HISTOGRAM"] = 3;
-                return values;
-            })();
-
-            v1.Metric = (function() {
-
-                const Metric = function (properties) {
-                    this.labels = [];
-                    this.bounds = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Metric.prototype.name = "";
-                Metric.prototype.type = 0;
-                Metric.prototype.unit = "";
-                Metric.prototype.help = "";
-                Metric.prototype.labels = $util.emptyArray;
-                Metric.prototype.bounds = $util.emptyArray;
-
-                Metric.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                        writer.uint32(10).string(message.name);
-                    if (message.type != null && $Object.hasOwnProperty.call(message, "type") && message.type !== 0)
-                        writer.uint32(16).int32(message.type);
-                    if (message.unit != null && $Object.hasOwnProperty.call(message, "unit") && message.unit !== "")
-                        writer.uint32(26).string(message.unit);
-                    if (message.help != null && $Object.hasOwnProperty.call(message, "help") && message.help !== "")
-                        writer.uint32(34).string(message.help);
-                    if (message.labels != null && message.labels.length)
-                        for (let i = 0; i < message.labels.length; ++i)
-                            writer.uint32(42).string(message.labels[i]);
-                    if (message.bounds != null && message.bounds.length)
-                        writer.uint32(50).doubles(message.bounds);
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Metric.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Metric();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.name = value;
-                                else
-                                    delete message.name;
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 0)
-                                    break;
-                                if (value = reader.int32())
-                                    message.type = value;
-                                else
-                                    delete message.type;
-                                continue;
-                            }
-                        case 3: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.unit = value;
-                                else
-                                    delete message.unit;
-                                continue;
-                            }
-                        case 4: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.help = value;
-                                else
-                                    delete message.help;
-                                continue;
-                            }
-                        case 5: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.labels && message.labels.length))
-                                    message.labels = [];
-                                message.labels.push(reader.stringVerify());
-                                continue;
-                            }
-                        case 6: {
-                                if (wireType === 2) {
-                                    if (!(message.bounds && message.bounds.length))
-                                        message.bounds = [];
-                                    reader.doubles(message.bounds);
-                                    continue;
-                                }
-                                if (wireType !== 1)
-                                    break;
-                                if (!(message.bounds && message.bounds.length))
-                                    message.bounds = [];
-                                message.bounds.push(reader.double());
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Metric;
-            })();
-
-            v1.Family = (function() {
-
-                const Family = function (properties) {
-                    this.series = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Family.prototype.name = "";
-                Family.prototype.series = $util.emptyArray;
-
-                Family.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
-                        writer.uint32(10).string(message.name);
-                    if (message.series != null && message.series.length)
-                        for (let i = 0; i < message.series.length; ++i)
-                            $root.lol.metrics.v1.Series.encode(message.series[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Family.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Family();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.name = value;
-                                else
-                                    delete message.name;
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.series && message.series.length))
-                                    message.series = [];
-                                message.series.push($root.lol.metrics.v1.Series.decode(reader, reader.size(), $undefined, _depth + 1));
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Family;
-            })();
-
-            v1.Series = (function() {
-
-                const Series = function (properties) {
-                    this.labels = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Series.prototype.labels = $util.emptyArray;
-                Series.prototype.counter = null;
-                Series.prototype.gauge = null;
-                Series.prototype.histogram = null;
-
-                let $oneOfFields;
-
-                $Object.defineProperty(Series.prototype, "value", {
-                    get: $util.oneOfGetter($oneOfFields = ["counter", "gauge", "histogram"]),
-                    set: $oneOfSetter($oneOfFields)
-                });
-
-                Series.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.labels != null && message.labels.length)
-                        for (let i = 0; i < message.labels.length; ++i)
-                            writer.uint32(10).string(message.labels[i]);
-                    if (message.counter != null && $Object.hasOwnProperty.call(message, "counter"))
-                        writer.uint32(16).uint64(message.counter);
-                    if (message.gauge != null && $Object.hasOwnProperty.call(message, "gauge"))
-                        writer.uint32(25).double(message.gauge);
-                    if (message.histogram != null && $Object.hasOwnProperty.call(message, "histogram"))
-                        $root.lol.metrics.v1.Histogram.encode(message.histogram, writer.uint32(34).fork(), _depth + 1).ldelim();
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Series.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Series();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 2)
-                                    break;
-                                if (!(message.labels && message.labels.length))
-                                    message.labels = [];
-                                message.labels.push(reader.stringVerify());
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType !== 0)
-                                    break;
-                                message.counter = reader.uint64();
-                                message.value = "counter";
-                                continue;
-                            }
-                        case 3: {
-                                if (wireType !== 1)
-                                    break;
-                                message.gauge = reader.double();
-                                message.value = "gauge";
-                                continue;
-                            }
-                        case 4: {
-                                if (wireType !== 2)
-                                    break;
-                                message.histogram = $root.lol.metrics.v1.Histogram.decode(reader, reader.size(), $undefined, _depth + 1, message.histogram);
-                                message.value = "histogram";
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Series;
-            })();
-
-            v1.Histogram = (function() {
-
-                const Histogram = function (properties) {
-                    this.buckets = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
-                };
-
-                Histogram.prototype.sum = 0;
-                Histogram.prototype.buckets = $util.emptyArray;
-
-                Histogram.encode = function (message, writer, _depth) {
-                    if (!writer)
-                        writer = $Writer.create();
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $util.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    if (message.sum != null && $Object.hasOwnProperty.call(message, "sum") && !$Object.is(message.sum, 0))
-                        writer.uint32(9).double(message.sum);
-                    if (message.buckets != null && message.buckets.length)
-                        writer.uint32(18).uint64s(message.buckets);
-                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                        for (let i = 0; i < message.$unknowns.length; ++i)
-                            writer.raw(message.$unknowns[i]);
-                    return writer;
-                };
-
-                Histogram.decode = function (reader, length, _end, _depth, _target) {
-                    if (!(reader instanceof $Reader))
-                        reader = $Reader.create(reader);
-                    if (_depth === $undefined)
-                        _depth = 0;
-                    if (_depth > $Reader.recursionLimit)
-                        throw $Error("max depth exceeded");
-                    let end, message, value;
-                    if (length === $undefined)
-                        end = reader.len;
-                    else {
-                        end = reader.pos + length;
-                        if (end > reader.len)
-                            throw $RangeError("index out of range");
-                        length = reader.len;
-                        reader.len = end;
-                    }
-                    message = _target || new $root.lol.metrics.v1.Histogram();
-                    while (reader.pos < end) {
-                        let start = reader.pos;
-                        let tag = reader.tag();
-                        if (tag === _end) {
-                            _end = $undefined;
-                            break;
-                        }
-                        let wireType = tag & 7;
-                        switch (tag >>>= 3) {
-                        case 1: {
-                                if (wireType !== 1)
-                                    break;
-                                if (!$Object.is(value = reader.double(), 0))
-                                    message.sum = value;
-                                else
-                                    delete message.sum;
-                                continue;
-                            }
-                        case 2: {
-                                if (wireType === 2) {
-                                    if (!(message.buckets && message.buckets.length))
-                                        message.buckets = [];
-                                    reader.uint64s(message.buckets);
-                                    continue;
-                                }
-                                if (wireType !== 0)
-                                    break;
-                                if (!(message.buckets && message.buckets.length))
-                                    message.buckets = [];
-                                message.buckets.push(reader.uint64());
-                                continue;
-                            }
-                        }
-                        reader.skipType(wireType, _depth, tag);
-                        if (!reader.discardUnknown) {
-                            $util.makeProp(message, "$unknowns", false);
-                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                        }
-                    }
-                    if (length !== $undefined) {
-                        if (reader.pos !== end)
-                            throw $RangeError("index out of range");
-                        reader.len = length;
-                    }
-                    if (_end !== $undefined)
-                        throw $Error("missing end group");
-                    return message;
-                };
-
-                return Histogram;
-            })();
-
-            return v1;
-        })();
-
-        return metrics;
-    })();
-
-    return lol;
-})();
-
-export {
-  $root as default
+const lol_metrics = {
+  v1: lol_metrics_v1,
 };
+
+const lol = {
+  metrics: lol_metrics,
+};
+
+export { lol };
 
 export const proto = lol.metrics.v1;
