@@ -11,6 +11,7 @@ export function appendOwn(s: ConsensusState, l: Leadership, draft: EntryDraft, c
   const { clusterVersion } = s.configuration;
   for (let at = 0; at < count; at++) {
     const kind = draft.kind(at);
+    if (at > 0 && kind === draft.kind(at - 1)) continue;
     invariant(
       SINCE.entryKinds[kind] <= clusterVersion,
       () => `cluster version ${clusterVersion} has no entry kind ${kind}`,

@@ -45,6 +45,9 @@ export function becomeLeader(s: ConsensusState): void {
     askAllAt: Infinity,
     excusedAt: -Infinity,
     commitNoticeAt: undefined,
+    appendAt: Infinity,
+    committedAt: -Infinity,
+    closeCommits: 0,
     reads: [],
     waitingReads: [],
     change: undefined,
@@ -148,6 +151,7 @@ export function leaderDeadline(s: ConsensusState, l: Leadership): number {
   return Math.min(
     l.heartbeatAt,
     l.commitNoticeAt ?? Infinity,
+    l.appendAt,
     readsDeadline(l),
     resignAt(s, l),
     transferDeadline(s, l),
@@ -160,6 +164,7 @@ export function leaderTick(s: ConsensusState, l: Leadership): boolean {
     if (!wasAway(s, l)) return false;
     l.excusedAt = s.now;
   }
+  if (s.now >= l.appendAt) replicateAll(s, l);
   if (s.now >= l.heartbeatAt) beat(s, l);
   hurryReads(s, l);
   if (l.commitNoticeAt !== undefined && s.now >= l.commitNoticeAt) {

@@ -31,6 +31,11 @@ export interface ConsensusOptions {
   readonly snapshotPatience: number;
   /** How long an idle leader may keep a new commit index to itself; appends and heartbeats carry it for free. */
   readonly commitNoticeDelay: number;
+  /**
+   * How long a busy leader collects entries for a follower that its majority does not need. A write takes so much longer at most if that
+   * follower is needed after all. 0: all followers get each entry at once.
+   */
+  readonly appendDelay?: number;
   /** Whether the group may rest if there is nothing to do: then its hosts see to it that each of them hears if another one fails. */
   readonly rest: boolean;
 }
@@ -48,6 +53,7 @@ export const DEFAULT_CONSENSUS_OPTIONS: ConsensusOptions = {
   logCacheBytes: 16 * 1024 * 1024,
   snapshotPatience: 30_000,
   commitNoticeDelay: 10,
+  appendDelay: 5,
   rest: false,
 };
 
@@ -64,6 +70,7 @@ export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
   logCacheBytes: { kind: 'number', unit: 'bytes', min: 0, max: FINITE },
   snapshotPatience: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
   commitNoticeDelay: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
+  appendDelay: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
   rest: { kind: 'switch' },
 };
 

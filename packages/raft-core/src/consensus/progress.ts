@@ -72,6 +72,10 @@ export class Progress {
   askedRound = 0;
   /** When that was. */
   askedAt = -Infinity;
+  /** A busy leader has reached its newest commit without it: see `thrift.ts`. */
+  isSpare = false;
+  /** When it was last sent entries. */
+  sentAt = -Infinity;
   /** A `readLog` effect is out. */
   reading = false;
   offer: Offer | undefined;
@@ -166,6 +170,7 @@ export class Progress {
     this.#inflight = joined(this.#inflight, { last, bytes, sent: now });
     this.#inflightBytes += bytes;
     this.nextIndex = last + 1;
+    this.sentAt = now;
   }
 
   /** The peer holds everything up to `index`, durably. Returns whether that is news. */

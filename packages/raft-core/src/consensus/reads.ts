@@ -3,7 +3,7 @@ import type { ReadIndexReply, ReadIndexRequest } from '../model/messages.js';
 import { holdsLease } from './lease.js';
 import { armElection } from './patience.js';
 import { quorumValue } from './quorum.js';
-import { askQuorum, sendHeartbeats } from './replication.js';
+import { askQuorum, hurryEntries, sendHeartbeats } from './replication.js';
 import { NO_READS, type ConsensusState, type Leadership, type WaitingRead } from './state.js';
 
 /** Reads that others have asked a leader for and that wait for a confirmation; beyond that they ask again. */
@@ -126,6 +126,8 @@ export function onReadIndexRequest(s: ConsensusState, l: Leadership, from: NodeI
   const p = l.peers.get(from);
   if (p === undefined) return;
   p.rouse(s.now);
+  // Its reader waits for them.
+  hurryEntries(s, l, from);
   const { id, asker } = m;
   if (m.lease && usesLease(s, l)) {
     s.send(from, { type: 'readIndexReply', term: s.term, asker, id, index: s.commitIndex });

@@ -9,6 +9,7 @@ import { stopForLoss } from './losses.js';
 import { seatFor } from './seats.js';
 import { offerSnapshot } from './snapshot-offers.js';
 import type { ConsensusState, Leadership } from './state.js';
+import { holdBack } from './thrift.js';
 
 /** What part of a heartbeat interval those have who are asked first. */
 const PATIENCE = 16;
@@ -20,12 +21,21 @@ export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progr
     probe(s, l, to, p);
     return;
   }
+  if (holdBack(s, l, p)) return;
   while (p.nextIndex <= s.log.lastIndex && !p.reading && p.hasRoom(s.options)) {
     const batch = fetch(s, l, to, p);
     if (batch === undefined) return;
     sendAppend(s, to, p, batch);
     p.sent(batch.lastIndex, batch.byteLength, s.now);
   }
+}
+
+/** Sends at once what was held back for a follower. */
+export function hurryEntries(s: ConsensusState, l: Leadership, to: NodeId): void {
+  const p = l.peers.get(to);
+  if (p?.state !== 'replicate' || !p.isSpare) return;
+  p.isSpare = false;
+  replicate(s, l, to, p);
 }
 
 /** One message at a time, until the follower answers where it stands. */
@@ -111,6 +121,7 @@ export function sentToAll(l: Leadership | undefined): number {
 }
 
 export function replicateAll(s: ConsensusState, l: Leadership): void {
+  l.appendAt = Infinity;
   for (const [id, progress] of l.peers) replicate(s, l, id, progress);
 }
 
@@ -197,6 +208,8 @@ function sendHeartbeat(s: ConsensusState, l: Leadership, to: NodeId, p: Progress
 export function sendCommitNotices(s: ConsensusState, l: Leadership, mayRest: boolean): void {
   l.commitNoticeAt = undefined;
   for (const [id, p] of l.peers) {
+    // The entries that are held back for it will say so.
+    if (holdBack(s, l, p)) continue;
     if (p.commitSent < Math.min(s.commitIndex, p.matchIndex)) sendHeartbeat(s, l, id, p, mayRest);
   }
 }

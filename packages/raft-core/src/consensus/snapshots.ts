@@ -8,6 +8,7 @@ import type { Trailing } from './effects.js';
 import { heardLeader } from './election.js';
 import { acknowledge } from './follower.js';
 import { checkVersion } from '../model/versions.js';
+import { hurryEntries } from './replication.js';
 import type { ConsensusState, Fetching } from './state.js';
 
 /** Two to this power is the number of heartbeats between two questions for a snapshot that fails again and again, at most. */
@@ -28,6 +29,9 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
       to = Math.min(to, offer.record.index);
   }
   if (to <= log.baseIndex) return;
+  // What is held back for a follower must not cost it a snapshot.
+  const l = s.leadership;
+  if (l !== undefined) for (const id of l.peers.keys()) hurryEntries(s, l, id);
   log.compactTo(to);
   s.emit({ type: 'compact', to });
 }

@@ -152,6 +152,11 @@ export interface Leadership {
   excusedAt: number;
   /** When a new commit index is told to followers that have not heard it otherwise; undefined while all know. */
   commitNoticeAt: number | undefined;
+  /** When entries that are held back for a follower are due; Infinity if there are none. */
+  appendAt: number;
+  /** When the commit index last grew, and how often in a row it did so soon after the time before: see `thrift.ts`. */
+  committedAt: number;
+  closeCommits: number;
   /** Reads that wait for round `round` to be answered by a quorum; then for `index`. */
   readonly reads: (WaitingRead & { readonly round: number })[];
   /** Reads that arrived while a confirmation was under way; they share the next one. */

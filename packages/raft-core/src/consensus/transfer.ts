@@ -8,7 +8,7 @@ import {
 } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { Input } from './effects.js';
-import { sendHeartbeats } from './replication.js';
+import { hurryEntries, sendHeartbeats } from './replication.js';
 import type { ConsensusState, Leadership, Transfer } from './state.js';
 
 /** A wish of priority that came to nothing is tried again after so many of the longest election timeouts. */
@@ -42,6 +42,7 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
 
 function begin(s: ConsensusState, l: Leadership, target: NodeId, id: number | undefined): void {
   l.transfer = { id, target, since: s.now, sent: false };
+  hurryEntries(s, l, target);
 }
 
 /** How gladly somebody is seen as the leader: by priority, but below everybody else if the app has no state, or is not known to have one. */

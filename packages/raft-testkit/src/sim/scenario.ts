@@ -157,6 +157,7 @@ function consensusOf(random: SimRandom): ConsensusOptions {
     ]),
     snapshotPatience: electionTimeoutMin * 10,
     commitNoticeDelay: random.pick([0, 1, 10, 40]),
+    appendDelay: [0, 5, 30][electionTimeoutMin % 3] ?? 0,
     rest: true,
   };
 }
