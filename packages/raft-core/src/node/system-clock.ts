@@ -11,15 +11,17 @@ interface Port {
 type Defer = (callback: () => void) => void;
 
 /** Through a message to ourselves, which every platform has. */
-function deferByMessage(run: () => void): () => void {
+function deferByMessage(): Defer {
+  const queue: (() => void)[] = [];
   const channel = new MessageChannel();
   const port = channel.port1 as unknown as Port;
   port.onmessage = (): void => {
     port.unref?.();
-    run();
+    for (const callback of queue.splice(0)) callback();
   };
   port.unref?.();
-  return () => {
+  return (callback) => {
+    if (queue.push(callback) > 1) return;
     port.ref?.();
     channel.port2.postMessage(0);
   };
@@ -27,26 +29,11 @@ function deferByMessage(run: () => void): () => void {
 
 /**
  * The clock of the machine, in Node and in browsers. Turns end with `setImmediate` where there is one: it comes right
- * after the input that is ready, and not, as a message does, after another round through the kernel.
+ * after the input that is ready, and not, as a message does, after another round through the kernel. And promises that one callback has
+ * settled go on before the next one.
  */
 class SystemClock implements Clock {
-  #queue: (() => void)[] = [];
-  readonly #post: () => void;
-
-  constructor() {
-    const { setImmediate: immediate } = globalThis as { setImmediate?: Defer };
-    const run = (): void => {
-      const queue = this.#queue;
-      this.#queue = [];
-      for (const callback of queue) callback();
-    };
-    this.#post =
-      immediate === undefined
-        ? deferByMessage(run)
-        : (): void => {
-            immediate(run);
-          };
-  }
+  readonly #defer = (globalThis as { setImmediate?: Defer }).setImmediate?.bind(globalThis) ?? deferByMessage();
 
   now(): number {
     return performance.now();
@@ -67,7 +54,7 @@ class SystemClock implements Clock {
   }
 
   defer(callback: () => void): void {
-    if (this.#queue.push(callback) === 1) this.#post();
+    this.#defer(callback);
   }
 }
 

@@ -64,9 +64,13 @@ export class Turns {
       this.#isDue = false;
       this.#turn();
     });
+    this.#clock.defer(this.#runApps);
   }
 
-  /** First what others wait for, then the own apps. */
+  /**
+   * What others wait for. The own apps follow in a callback of their own: storages and transports begin their work behind some promises, and
+   * must not wait for an app with it.
+   */
   #turn(): void {
     if (this.#closed) return;
     const awake = this.#awake;
@@ -74,23 +78,23 @@ export class Turns {
     this.#awakeNext = undefined;
     for (const group of awake) group.takeQueued();
     this.#leave();
-    this.#runApps(awake);
+    for (const group of awake) this.#atWork.add(group);
     awake.clear();
     this.#awakeNext = awake;
-    this.#arm();
   }
 
   /** Many busy apps must not keep heartbeats waiting: those that do not get their turn now are the first in the next one. */
-  #runApps(awake: ReadonlySet<Wakeable>): void {
+  readonly #runApps = (): void => {
+    if (this.#closed) return;
     const end = this.#clock.now() + SLICE_MS;
-    for (const group of awake) this.#atWork.add(group);
     for (const group of this.#atWork) {
       this.#atWork.delete(group);
       group.runApp();
       if (this.#clock.now() >= end) break;
     }
     if (this.#atWork.size > 0) this.ask();
-  }
+    this.#arm();
+  };
 
   /** With what has come nearer since they were last looked at. */
   get #known(): Deadlines<Wakeable> {
@@ -114,6 +118,7 @@ export class Turns {
         for (const group of this.#known.due(this.#clock.now())) group.tick();
         this.#turn();
       });
+      this.#clock.defer(this.#runApps);
     });
   }
 

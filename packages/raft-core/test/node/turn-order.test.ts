@@ -1,0 +1,24 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { systemClock } from '../../src/node/system-clock.js';
+import { Turns } from '../../src/node/turns.js';
+
+describe('a turn on the clock of the machine', () => {
+  it('lets network and disk begin before an app works, though they begin behind ticks and promises', async () => {
+    const order: string[] = [];
+    const write = async (): Promise<void> => {
+      for (let i = 0; i < 10; i++) await Promise.resolve();
+      order.push('disk');
+    };
+    const turns = new Turns(systemClock(), () => {
+      process.nextTick(() => order.push('network'));
+      void write();
+    });
+    await new Promise((resolve) => {
+      const runApp = (): void => resolve(order.push('app'));
+      turns.wake({ deadline: Infinity, tick: () => undefined, takeQueued: () => undefined, runApp });
+    });
+    turns.close();
+    expect(order).to.deep.equal(['network', 'disk', 'app']);
+  });
+});
