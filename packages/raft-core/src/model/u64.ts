@@ -10,6 +10,8 @@ export function writeU64(view: DataView, offset: number, value: number): void {
 /** Returns -1 where the stored value is no safe integer; callers turn that into their own typed error. */
 export function readU64(view: DataView, offset: number): number {
   const high = view.getUint32(offset + 4, true);
-  if (high > MAX_HIGH) return -1;
-  return high * TWO_32 + view.getUint32(offset, true);
+  const low = view.getUint32(offset, true);
+  // Without floating point, if it can: an engine keeps such a result in an object of its own.
+  if (high === 0) return low;
+  return high > MAX_HIGH ? -1 : high * TWO_32 + low;
 }

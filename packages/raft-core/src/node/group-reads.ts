@@ -73,6 +73,7 @@ export class GroupReads {
         deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
         resolve: settle.resolve,
         reject: settle.reject,
+        place: 0,
       };
       if (level.type !== 'local') {
         this.#queue.queue(read, level.type);

@@ -14,6 +14,8 @@ export interface PendingRead {
   readonly deadline: number;
   readonly resolve: (result: ReadResult) => void;
   readonly reject: (error: RaftError) => void;
+  /** For the queue: where it is among those that the app answers. */
+  place: number;
 }
 
 /** Levels at which a leader tells the index. */
@@ -30,7 +32,8 @@ export class ReadQueue {
   readonly #queued: Record<RoundLevel, PendingRead[]> = { linearizable: [], lease: [] };
   readonly #confirming = new Map<number, PendingRead[]>();
   #waiting: { index: number; read: PendingRead }[] = [];
-  readonly #answering = new Set<PendingRead>();
+  /** Each knows its place. Not a `Set`, whose old tables keep all reads that have passed until all memory is searched for garbage. */
+  #answering: PendingRead[] = [];
   #nextId = 1;
   #count = 0;
   /** No read's deadline is before this; may lie earlier than all of them. */
@@ -114,19 +117,27 @@ export class ReadQueue {
   /** The app has the read, or will have it next, and answers later. */
   answering(read: PendingRead): void {
     this.#admit(read);
-    this.#answering.add(read);
+    read.place = this.#answering.push(read) - 1;
   }
 
   /** Whether somebody still waits for the app's answer. */
   isAnswering(read: PendingRead): boolean {
-    return this.#answering.has(read);
+    return this.#answering[read.place] === read;
   }
 
   /** The app has answered; false where the read was settled meanwhile. */
   answered(read: PendingRead): boolean {
-    if (!this.#answering.delete(read)) return false;
+    if (!this.isAnswering(read)) return false;
+    this.#leave(read);
     this.#count--;
     return true;
+  }
+
+  #leave({ place }: PendingRead): void {
+    const last = this.#answering.pop() as PendingRead;
+    if (last.place === place) return;
+    last.place = place;
+    this.#answering[place] = last;
   }
 
   #settle(read: PendingRead, error: RaftError): void {
@@ -164,7 +175,7 @@ export class ReadQueue {
       );
     }
     this.#waiting = this.#waiting.filter((item) => !late(item.read));
-    for (const read of this.#answering) if (late(read)) this.#answering.delete(read);
+    for (const read of this.#answering.filter(late)) this.#leave(read);
     this.#earliest = Infinity;
     for (const read of this.#all()) this.#earliest = Math.min(this.#earliest, read.deadline);
   }
@@ -174,7 +185,7 @@ export class ReadQueue {
     for (const level of ROUND_LEVELS) this.#queued[level] = [];
     this.#confirming.clear();
     this.#waiting = [];
-    this.#answering.clear();
+    this.#answering = [];
     for (const read of all) this.#settle(read, error());
   }
 }

@@ -62,12 +62,7 @@ export class Service {
             .then((terms) => ({ type: 'session', ...terms }));
         }
         case 'query': {
-          const timeout = context.remaining;
-          const options = {
-            level: request.level,
-            ...(timeout === undefined ? undefined : { timeout }),
-            ...(context.room === undefined ? undefined : { room: () => context.room?.() }),
-          };
+          const options = { level: request.level, timeout: context.remaining, room: () => context.room?.() };
           return group.read(request.payload, options).then(queryResponse);
         }
         case 'status':

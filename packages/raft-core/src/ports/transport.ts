@@ -199,6 +199,12 @@ export interface CallOptions {
   readonly forwarded?: boolean;
 }
 
+/** Hears once how a call has ended, as a promise would. Neither function throws. */
+export interface ResponseEnd {
+  readonly resolve: (response: ServiceResponse) => void;
+  readonly reject: (error: unknown) => void;
+}
+
 /** One client connection. Many calls may be in flight. */
 export interface ClientConnection {
   /**
@@ -208,6 +214,11 @@ export interface ClientConnection {
    * may have arrived.
    */
   call(request: ServiceRequest, options?: CallOptions): Promise<ServiceResponse>;
+  /**
+   * Optional: as `call`, without a promise and without a copy, for a caller that never changes the request. `end` is not told before this
+   * has returned.
+   */
+  callThen?(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void;
   /** Ends when the server ends it, when the caller leaves the loop, or when `signal` fires; throws as `call` does. */
   stream(request: StreamRequest, options?: CallOptions): AsyncIterable<StreamItem>;
   /**

@@ -1,12 +1,12 @@
 import type { GroupSettings } from '../model/group-settings.js';
-import { dropUpTo } from './drop-up-to.js';
 import { LinkedList, type Linked } from './linked-list.js';
+import { SequenceMap } from './sequence-map.js';
 
 /** What a kept response takes besides its bytes. */
 const OVERHEAD_BYTES = 64;
 
 /** Responses of one session, by sequence number, oldest first. Shared with frozen copies: changed in place only within the epoch that made it. */
-type Responses = Map<number, Uint8Array>;
+type Responses = SequenceMap<Uint8Array>;
 
 interface CachedSession extends Linked<CachedSession> {
   readonly id: number;
@@ -58,17 +58,16 @@ export class ResponseCache {
     this.#order.moveToEnd(session);
     if (floor <= session.floor) return;
     const own = this.#own(session);
-    dropUpTo(own, session.floor + 1, floor, (value) => {
+    for (let value = own.takeUpTo(floor); value !== undefined; value = own.takeUpTo(floor))
       this.#forget(session, value);
-    });
     session.floor = floor;
     if (own.size === 0) this.end(id);
   }
 
   /** The bytes are the cache's from here on. */
   add(id: number, sequence: number, value: Uint8Array): void {
-    const session = this.#sessions.get(id) ?? this.#begin(id, new Map());
-    this.#own(session).set(sequence, value);
+    const session = this.#sessions.get(id) ?? this.#begin(id, new SequenceMap());
+    this.#own(session).add(sequence, value);
     this.#count(session, value.length + OVERHEAD_BYTES);
     this.#evict(session);
     this.#evictOldest();
@@ -83,7 +82,7 @@ export class ResponseCache {
 
   #own(session: CachedSession): Responses {
     if (session.epoch !== this.#epoch) {
-      session.responses = new Map(session.responses);
+      session.responses = new SequenceMap(session.responses);
       session.epoch = this.#epoch;
     }
     return session.responses;
@@ -116,11 +115,8 @@ export class ResponseCache {
 
   #evictFrom(session: CachedSession): void {
     const own = this.#own(session);
-    for (const [sequence, value] of own) {
-      own.delete(sequence);
-      this.#forget(session, value);
-      break;
-    }
+    const value = own.takeOldest();
+    if (value !== undefined) this.#forget(session, value);
     if (own.size === 0) this.end(session.id);
   }
 
@@ -141,9 +137,9 @@ export class ResponseCache {
   }
 
   /** Takes up the responses of a session that was frozen elsewhere; in the order of their last activity. */
-  restore(id: number, responses: Responses): void {
+  restore(id: number, responses: ReadonlyMap<number, Uint8Array>): void {
     if (responses.size === 0) return;
-    const session = this.#begin(id, responses);
+    const session = this.#begin(id, new SequenceMap(responses));
     for (const value of responses.values()) this.#count(session, value.length + OVERHEAD_BYTES);
   }
 }

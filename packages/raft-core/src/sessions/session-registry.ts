@@ -8,8 +8,8 @@ import {
   TooManySessionsError,
 } from '../model/errors.js';
 import type { GroupSettings } from '../model/group-settings.js';
-import { dropUpTo } from './drop-up-to.js';
 import { LinkedList, type Linked } from './linked-list.js';
+import { SequenceMap } from './sequence-map.js';
 import { readSessionPayload } from './session-payload.js';
 
 /** What a session entry or a command in a session says of itself, apart from what it is to do. */
@@ -38,7 +38,7 @@ export type Verdict =
 const APPLY: Verdict = { type: 'apply' };
 const DONE: Verdict = { type: 'done' };
 
-/** What is known of one session. Shared with frozen copies: changed in place only within the epoch that made it. */
+/** What is known of one session. */
 export interface SessionState {
   /** Log time of the last entry that named it, in milliseconds. */
   active: number;
@@ -48,9 +48,14 @@ export interface SessionState {
   readonly applied: Map<number, number>;
 }
 
+/** The same as the registry has it. Shared with frozen copies: changed in place only within the epoch that made it. */
+interface HeldState extends Omit<SessionState, 'applied'> {
+  readonly applied: SequenceMap<number>;
+}
+
 interface Session extends Linked<Session> {
   readonly id: number;
-  state: SessionState;
+  state: HeldState;
   epoch: number;
 }
 
@@ -64,6 +69,10 @@ export function verdictWithoutSession({ kind, session }: SessionEntry): Verdict 
   if (kind === EntryKind.Session) return undefined;
   if (kind !== EntryKind.Command) return DONE;
   return session === 0 ? APPLY : undefined;
+}
+
+function copyOf({ active, floor, applied }: FrozenSession['state']): HeldState {
+  return { active, floor, applied: new SequenceMap(applied) };
 }
 
 /** Told of what the registry has forgotten. */
@@ -145,11 +154,11 @@ export class SessionRegistry {
   #open(id: number, time: number): Verdict {
     const { maxSessions } = this.#settings;
     if (this.#sessions.size >= maxSessions) return { type: 'refused', error: new TooManySessionsError(maxSessions) };
-    this.#add(id, { active: time, floor: 0, applied: new Map() });
+    this.#add(id, { active: time, floor: 0, applied: new SequenceMap() });
     return DONE;
   }
 
-  #add(id: number, state: SessionState): void {
+  #add(id: number, state: HeldState): void {
     const session: Session = { id, state, epoch: this.#epoch, previous: undefined, next: undefined };
     this.#sessions.set(id, session);
     this.#order.push(session);
@@ -177,14 +186,14 @@ export class SessionRegistry {
         type: 'refused',
         error: new OverloadedError(`${maxSessionSequences} commands of sessions are not acknowledged by their clients`),
       };
-    state.applied.set(sequence, index);
+    state.applied.add(sequence, index);
     this.#sequences++;
     return APPLY;
   }
 
-  #touched(session: Session, time: number): SessionState {
+  #touched(session: Session, time: number): HeldState {
     if (session.epoch !== this.#epoch) {
-      session.state = { ...session.state, applied: new Map(session.state.applied) };
+      session.state = copyOf(session.state);
       session.epoch = this.#epoch;
     }
     session.state.active = time;
@@ -193,11 +202,9 @@ export class SessionRegistry {
   }
 
   /** A delayed copy of an older command knows an older floor: it never falls. */
-  #raise(state: SessionState, floor: number): void {
+  #raise(state: HeldState, floor: number): void {
     if (floor <= state.floor) return;
-    dropUpTo(state.applied, state.floor + 1, floor, () => {
-      this.#sequences--;
-    });
+    while (state.applied.takeUpTo(floor) !== undefined) this.#sequences--;
     state.floor = floor;
   }
 
@@ -216,7 +223,7 @@ export class SessionRegistry {
 
   /** Takes up a session that was frozen elsewhere; in the order of `freeze`. */
   restore(id: number, state: SessionState): void {
-    this.#add(id, state);
+    this.#add(id, copyOf(state));
     this.#sequences += state.applied.size;
   }
 }

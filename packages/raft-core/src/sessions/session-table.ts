@@ -159,7 +159,7 @@ export class SessionTable {
     return { sessions: registry?.freeze() ?? [], responses: cache?.freeze() ?? new Map() };
   }
 
-  /** Takes up a session of a frozen table, in its order; this table is new. The maps are the table's from here on. */
+  /** Takes up a session of a frozen table, in its order; this table is new. The responses are the table's from here on. */
   restore({ id, state, responses }: StoredSession): void {
     const { registry, cache } = this.#made;
     registry.restore(id, state);

@@ -46,6 +46,7 @@ function read(deadline: number): { readonly it: PendingRead; ending: Ending } {
     it: {
       payload: new Uint8Array(0),
       deadline,
+      place: 0,
       resolve: (): void => {
         record.ending = 'done';
       },

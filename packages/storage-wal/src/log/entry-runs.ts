@@ -42,7 +42,8 @@ export function joinRun(pieces: readonly EntryBatch[], isMoved: boolean): Packed
   const firstIndex = pieces[0]?.firstIndex ?? 0;
   const lastIndex = pieces.at(-1)?.lastIndex ?? 0;
   const byteLength = pieces.reduce((sum, piece) => sum + piece.byteLength, 0);
-  const terms = pieces.flatMap(termsOf);
+  const terms: number[] = [];
+  for (const piece of pieces) for (const number of termsOf(piece)) terms.push(number);
   return { run: { firstIndex, lastIndex, byteLength, terms, isMoved }, bytes: pieces.map(({ bytes }) => bytes) };
 }
 

@@ -1,0 +1,118 @@
+/**
+ * Values by the sequence numbers of a session. As a `Map`, it goes through them in the order in which they were added.
+ *
+ * They lie in the order of their numbers, since nearly all come at the upper end and go at the lower one. A `Map` makes a new table
+ * again and again for that, and its old tables keep what has gone until all memory is searched for garbage.
+ */
+export class SequenceMap<V> implements ReadonlyMap<number, V> {
+  /** Rising, behind `#first` places that are not used any more. */
+  #slots: Slot<V>[] = [];
+  #first = 0;
+  #arrivals = 0;
+  /** All above this number have come in their order. */
+  #orderedAbove = -1;
+
+  /** @param entries have each number once. */
+  constructor(entries: Iterable<readonly [number, V]> = []) {
+    for (const [sequence, value] of entries) this.add(sequence, value);
+  }
+
+  get size(): number {
+    return this.#slots.length - this.#first;
+  }
+
+  /** Where the number is, or would be. */
+  #placeOf(sequence: number): number {
+    let low = this.#first;
+    let high = this.#slots.length;
+    if (low === high || this.#at(high - 1).sequence < sequence) return high;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (this.#at(middle).sequence < sequence) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  #at(place: number): Slot<V> {
+    return this.#slots[place] as Slot<V>;
+  }
+
+  get(sequence: number): V | undefined {
+    const place = this.#placeOf(sequence);
+    return place < this.#slots.length && this.#at(place).sequence === sequence ? this.#at(place).value : undefined;
+  }
+
+  has(sequence: number): boolean {
+    return this.get(sequence) !== undefined;
+  }
+
+  /** @param sequence is not there yet. */
+  add(sequence: number, value: V): void {
+    const slot = { sequence, value, arrival: this.#arrivals++ };
+    const place = this.#placeOf(sequence);
+    if (this.#slots.length === 0) {
+      // The first `push` would make room for 17, and most sessions have one command at a time.
+      this.#slots = [slot];
+    } else if (place === this.#slots.length) {
+      this.#slots.push(slot);
+    } else {
+      this.#orderedAbove = this.#at(this.#slots.length - 1).sequence;
+      this.#slots.splice(place, 0, slot);
+    }
+  }
+
+  /** Removes the one with the lowest number, if that is not above `sequence`. */
+  takeUpTo(sequence: number): V | undefined {
+    if (this.size === 0 || this.#at(this.#first).sequence > sequence) return undefined;
+    const slot = this.#at(this.#first++);
+    const { value } = slot;
+    slot.value = undefined;
+    if (this.#first >= this.size) {
+      this.#slots = this.#slots.slice(this.#first);
+      this.#first = 0;
+    }
+    return value;
+  }
+
+  /** Removes the one that was added first. */
+  takeOldest(): V | undefined {
+    let oldest = this.#first;
+    for (let at = oldest + 1; at < this.#slots.length && this.#at(at).sequence <= this.#orderedAbove; at++)
+      if (this.#at(at).arrival < this.#at(oldest).arrival) oldest = at;
+    return oldest === this.#first ? this.takeUpTo(Infinity) : this.#slots.splice(oldest, 1)[0]?.value;
+  }
+
+  #toMap(): Map<number, V> {
+    const slots = this.#slots.slice(this.#first).sort((a, b) => a.arrival - b.arrival);
+    return new Map(slots.map(({ sequence, value }) => [sequence, value as V]));
+  }
+
+  [Symbol.iterator](): MapIterator<[number, V]> {
+    return this.entries();
+  }
+
+  entries(): MapIterator<[number, V]> {
+    return this.#toMap().entries();
+  }
+
+  keys(): MapIterator<number> {
+    return this.#toMap().keys();
+  }
+
+  values(): MapIterator<V> {
+    return this.#toMap().values();
+  }
+
+  forEach(visit: (value: V, sequence: number, map: ReadonlyMap<number, V>) => void, self?: unknown): void {
+    this.#toMap().forEach(visit, self);
+  }
+}
+
+interface Slot<V> {
+  readonly sequence: number;
+  /** Undefined once it has gone. */
+  value: V | undefined;
+  /** How many were added before it. */
+  readonly arrival: number;
+}
