@@ -10,7 +10,7 @@ export class CallQueue {
   #tidyAt = TIDY_AT_LEAST;
 
   get isEmpty(): boolean {
-    while (this.#calls[this.#first]?.isSettled === true) this.#first++;
+    while (this.#first < this.#calls.length && this.#calls[this.#first]?.isSettled === true) this.#first++;
     return this.#first === this.#calls.length;
   }
 
@@ -30,7 +30,9 @@ export class CallQueue {
 
   /** The first call that still waits. */
   shift(): Call | undefined {
-    return this.isEmpty ? undefined : this.#calls[this.#first++];
+    if (this.isEmpty) return undefined;
+    // Mostly it is the only one, and must not stay in memory until the next thousand have passed.
+    return this.#first === this.#calls.length - 1 ? this.#calls.pop() : this.#calls[this.#first++];
   }
 
   /** All that still wait. */

@@ -55,6 +55,8 @@ export class Call {
   readonly repeatable: boolean;
   readonly #end: CallEnd;
   readonly #keeper: CallKeeper;
+  /** Among the deadlines of its keeper. */
+  place = 0;
   failures = 0;
   lastError: RaftError | undefined;
   /** If a node failed for reasons of its own. */

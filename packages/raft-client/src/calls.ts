@@ -75,13 +75,13 @@ export class Calls implements CallKeeper {
   #begin(request: ServiceRequest, timeout: number, terms: CallTerms, dispatcher: Dispatcher, end: CallEnd): void {
     const deadline = this.#options.clock.now() + timeout;
     const call = new Call(request, ++this.#lastNumber, deadline, terms, end, this);
-    this.#pending.add(call, deadline);
+    call.place = this.#pending.add(call, deadline);
     this.#bytes += call.bytes;
     dispatcher.dispatch(call);
   }
 
   settled(call: Call): void {
-    this.#pending.remove(call, call.deadline);
+    this.#pending.remove(call, call.deadline, call.place);
     this.#bytes -= call.bytes;
   }
 

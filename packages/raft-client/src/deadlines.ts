@@ -3,6 +3,14 @@ import type { Clock, Timer } from '@lolraft/raft-core';
 /** Milliseconds by which a deadline may be late; none is early. */
 const SLOT = 4;
 
+interface Slot<T> {
+  /** Undefined in the place of one that is removed. */
+  readonly items: (T | undefined)[];
+  /** Such places: calls without a deadline share one slot for ever. */
+  readonly free: number[];
+  size: number;
+}
+
 /**
  * Items that have deadlines, with one timer for all. Those that fall into the same few milliseconds share a slot, because nearly all
  * are taken out again long before they are due.
@@ -10,7 +18,7 @@ const SLOT = 4;
 export class Deadlines<T> {
   readonly #clock: Clock;
   readonly #expired: (item: T) => void;
-  readonly #slots = new Map<number, Set<T>>();
+  readonly #slots = new Map<number, Slot<T>>();
   #timer: Timer | undefined;
   #timerSlot = Infinity;
   #size = 0;
@@ -26,29 +34,34 @@ export class Deadlines<T> {
   }
 
   *[Symbol.iterator](): IterableIterator<T> {
-    for (const items of this.#slots.values()) yield* items;
+    for (const { items } of this.#slots.values()) for (const item of items) if (item !== undefined) yield item;
   }
 
-  /** `at` in the clock's milliseconds. */
-  add(item: T, at: number): void {
+  /** `at` in the clock's milliseconds. @returns its place, for `remove`. */
+  add(item: T, at: number): number {
     const slot = Math.ceil(at / SLOT);
-    let items = this.#slots.get(slot);
-    if (items === undefined) {
-      items = new Set();
-      this.#slots.set(slot, items);
+    let due = this.#slots.get(slot);
+    if (due === undefined) {
+      due = { items: [], size: 0, free: [] };
+      this.#slots.set(slot, due);
     }
-    items.add(item);
+    const place = due.free.pop() ?? due.items.length;
+    due.items[place] = item;
+    due.size++;
     this.#size++;
     if (slot < this.#timerSlot) this.#arm(slot);
+    return place;
   }
 
   /** With the same `at` as it was added. */
-  remove(item: T, at: number): void {
+  remove(item: T, at: number, place: number): void {
     const slot = Math.ceil(at / SLOT);
-    const items = this.#slots.get(slot);
-    if (items?.delete(item) !== true) return;
+    const due = this.#slots.get(slot);
+    if (due === undefined || due.items[place] !== item) return;
+    due.items[place] = undefined;
+    due.free.push(place);
     this.#size--;
-    if (items.size === 0) this.#slots.delete(slot);
+    if (--due.size === 0) this.#slots.delete(slot);
   }
 
   stop(): void {
@@ -73,14 +86,14 @@ export class Deadlines<T> {
   #expire(): void {
     const now = this.#clock.now();
     let next = Infinity;
-    for (const [slot, items] of [...this.#slots]) {
+    for (const [slot, { items, size }] of [...this.#slots]) {
       if (slot * SLOT > now) {
         next = Math.min(next, slot);
         continue;
       }
       this.#slots.delete(slot);
-      this.#size -= items.size;
-      for (const item of items) this.#expired(item);
+      this.#size -= size;
+      for (const item of items) if (item !== undefined) this.#expired(item);
     }
     if (next < this.#timerSlot) this.#arm(next);
   }

@@ -10,6 +10,7 @@ import {
   MethodNotFoundError,
   type Outcome,
   RaftError,
+  type ResponseEnd,
   type ServiceRequest,
   type StatusResponse,
   type StreamItem,
@@ -101,19 +102,22 @@ export class Link {
     attempt.place = this.#attempts.push(attempt) - 1;
     this.#owedSince ??= this.#options.clock.now();
     if (this.#timer === undefined) this.#watch(this.#options.silence);
-    this.#connection.call(request, this.#withCredential(options)).then(
-      (response) => {
+    const end: ResponseEnd = {
+      resolve: (response) => {
         this.forget(attempt);
         this.#heard();
         attempt.answer(response);
       },
-      (thrown: unknown) => {
+      reject: (thrown) => {
         const error = asRaftError(thrown);
         this.forget(attempt);
         if (!MAY_BE_LOCAL.has(error.code)) this.#heard();
         attempt.fail(this.#explained(error));
       },
-    );
+    };
+    const connection = this.#connection;
+    if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), end);
+    else connection.call(request, this.#withCredential(options)).then(end.resolve, end.reject);
   }
 
   /**

@@ -16,11 +16,11 @@ describe('deadlines of many items', () => {
     const expired: [number, number][] = [];
     const deadlines = new Deadlines<number>(clock, (delay) => expired.push([delay, clock.now() - begun]));
     const delays = [500, 7, 7.5, 3, 1_000, 12, 499, 3];
-    for (const delay of delays) deadlines.add(delay, begun + delay);
+    const places = delays.map((delay) => deadlines.add(delay, begun + delay));
     expect(clock.pendingTimers).to.equal(1);
-    deadlines.remove(12, begun + 12);
+    deadlines.remove(12, begun + 12, places[delays.indexOf(12)] ?? NaN);
     await clock.advance(2_000);
-    expect(expired.map(([delay]) => delay).sort((a, b) => a - b)).to.deep.equal([3, 7, 7.5, 499, 500, 1_000]);
+    expect(expired.map(([delay]) => delay).sort((a, b) => a - b)).to.deep.equal([3, 3, 7, 7.5, 499, 500, 1_000]);
     for (const [delay, after] of expired) expect(after - delay).to.be.within(0, 5);
     expect(clock.pendingTimers).to.equal(0);
   });

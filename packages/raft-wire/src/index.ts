@@ -3,13 +3,13 @@ export { decodeHello, encodeHello } from './handshake/hello-codec.js';
 export { decodeHelloReply, encodeHelloReply } from './handshake/hello-reply-codec.js';
 
 export { decodePeerBatch } from './peer/decode-peer-batch.js';
-export { encodePeerBatch } from './peer/encode-peer-batch.js';
+export { encodePeerBatch, writePeerBatch } from './peer/encode-peer-batch.js';
 export { MAX_BATCH_MESSAGES } from './peer/batch-fields.js';
 
 export type * from './service/messages.js';
 export { creditFor, MAX_SERVICE_MESSAGES, STREAM_WINDOW } from './service/limits.js';
-export { decodeClientFrame, encodeClientFrame } from './service/client-frame.js';
-export { decodeServerFrame, encodeServerFrame } from './service/server-frame.js';
+export { decodeClientFrame, encodeClientFrame, writeClientFrame } from './service/client-frame.js';
+export { decodeServerFrame, encodeServerFrame, writeServerFrame } from './service/server-frame.js';
 
 export { fromWireError, toWireError, type WireError } from './error/wire-error.js';
 export { decodeError, encodeError } from './error/error-codec.js';
@@ -45,3 +45,4 @@ export {
   SERVICE_METHODS,
 } from './grpc/method-codec.js';
 export { PROTO_FOLDER } from './grpc/proto-folder.js';
+export type { Allocate } from './allocate.js';

@@ -34,6 +34,8 @@ export interface Channel {
   readonly isOpen: boolean;
   /** Bytes that were written and that the network has not taken. */
   readonly unsent: number;
+  /** Whether the memory of frames may be used again once nothing is unsent, and that mostly is so right after a write. */
+  readonly freesFrames?: boolean;
   /** Grows with whatever proves that the other side lives. */
   readonly received: number;
   /** Grows with what the other side takes. */

@@ -1,13 +1,12 @@
 import {
   AbortedError,
-  copyRequest,
   mayHaveEffect,
   ProtocolError,
   type AnyRequest,
   type CallOptions,
   type Outcome,
+  type ResponseEnd,
   type ServiceRequest,
-  type ServiceResponse,
 } from '@lolraft/raft-core';
 import type { CallMessage, ServerMessage } from '@lolraft/raft-wire';
 import type { Mortal } from './deadlines.js';
@@ -35,10 +34,10 @@ export abstract class ClientCall implements Mortal, CallMessage {
   #onAbort: (() => void) | undefined;
   #state: 'waiting' | 'sent' | 'over' = 'waiting';
 
+  /** @param request stays as it is. */
   constructor(id: number, request: AnyRequest, options: CallOptions) {
     this.id = id;
-    // It may wait for the socket, while its caller uses the memory again.
-    this.request = copyRequest(request);
+    this.request = request;
     this.size = CALL_BYTES + ('payload' in request ? request.payload.length : 0);
     this.traceparent = options.traceparent;
     this.tracestate = options.tracestate;
@@ -95,31 +94,28 @@ export abstract class ClientCall implements Mortal, CallMessage {
   abstract fail(error: Error): void;
 }
 
+/** Calls fail in the middle of whatever a connection does, and who hears of it may call again at once. */
+export function rejectSoon(end: ResponseEnd, error: Error): void {
+  queueMicrotask(() => end.reject(error));
+}
+
 /** A call with one answer. */
 export class UnaryCall extends ClientCall {
-  readonly #resolve: (response: ServiceResponse) => void;
-  readonly #reject: (error: Error) => void;
+  readonly #end: ResponseEnd;
 
-  constructor(
-    id: number,
-    request: ServiceRequest,
-    options: CallOptions,
-    resolve: (response: ServiceResponse) => void,
-    reject: (error: Error) => void,
-  ) {
+  constructor(id: number, request: ServiceRequest, options: CallOptions, end: ResponseEnd) {
     super(id, request, options);
-    this.#resolve = resolve;
-    this.#reject = reject;
+    this.#end = end;
   }
 
   override onServerMessage(message: ServerMessage): void {
     if (message.type === 'failure') this.fail(message.error);
     else if (message.type !== 'reply' || message.response.type !== this.request.type) {
       throw new ProtocolError(`a ${this.request.type} was answered with a ${message.type} of another kind`);
-    } else if (this.finish()) this.#resolve(message.response);
+    } else if (this.finish()) this.#end.resolve(message.response);
   }
 
   override fail(error: Error): void {
-    if (this.finish()) this.#reject(error);
+    if (this.finish()) rejectSoon(this.#end, error);
   }
 }

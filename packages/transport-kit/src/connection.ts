@@ -1,7 +1,8 @@
-import type { FrameClass, FrameType } from '@lolraft/raft-wire';
+import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
 import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';
 import type { Framing } from './framing.js';
+import { SendMemory } from './send-memory.js';
 import { Silence, type KeepAliveOptions } from './silence.js';
 import type { Flushable, Turn } from './turn.js';
 
@@ -54,6 +55,7 @@ export class Connection implements Flushable, ChannelEvents {
   readonly #writer: Framing['writer'];
   readonly #reader: Framing['reader'];
   readonly #silence = new Silence();
+  readonly #memory = new SendMemory();
   #scheduled = false;
   #paused = false;
   #failure: { readonly code: number; readonly reason: string } | undefined;
@@ -101,14 +103,34 @@ export class Connection implements Flushable, ChannelEvents {
     this.#writer.offer(type, cls, bytes, count);
   }
 
+  /** Memory for a message that is offered at once, within `onFlush`. */
+  get allocate(): Allocate {
+    return this.#memory.allocate;
+  }
+
   flush(): void {
+    this.#send(false);
+  }
+
+  /** @param isScheduled Whether a flush is still to come in this turn. */
+  #send(isScheduled: boolean): void {
+    // Not behind what waits: a reader that has stopped would keep a block for each turn.
+    const hasBorrowed = this.channel.freesFrames === true && this.#isDrained && this.#memory.borrow();
     try {
-      this.owner.onFlush();
+      try {
+        this.owner.onFlush();
+      } finally {
+        // Only now: what is offered meanwhile is written below, and needs no other flush.
+        this.#scheduled &&= isScheduled;
+      }
+      this.#pump();
     } finally {
-      // Only now: what is offered meanwhile is written below, and needs no other flush.
-      this.#scheduled = false;
+      if (hasBorrowed) this.#memory.release(this.#isDrained);
     }
-    this.#pump();
+  }
+
+  get #isDrained(): boolean {
+    return this.channel.unsent === 0 && this.#writer.pendingBytes() === 0;
   }
 
   /**
@@ -119,8 +141,7 @@ export class Connection implements Flushable, ChannelEvents {
    */
   hasten(messages: number, open: number): void {
     if (messages < HASTY_MESSAGES || messages * HASTY_PARTS < open || this.channel.unsent > 0) return;
-    this.owner.onFlush();
-    this.#pump();
+    this.#send(true);
   }
 
   /** Messages that wait for the socket to have room; of all classes where none is named. */
@@ -147,7 +168,7 @@ export class Connection implements Flushable, ChannelEvents {
     const { channel } = this;
     let wrote = false;
     while (channel.unsent <= ENOUGH_UNSENT) {
-      const frame = this.#writer.nextFrame();
+      const frame = this.#writer.nextFrame(undefined, this.allocate);
       if (frame === undefined) {
         if (this.#farewell !== undefined) channel.close(this.#farewell.code, this.#farewell.reason);
         break;

@@ -8,7 +8,7 @@ import {
   type PeerMessage,
   type PeerTraffic,
 } from '@lolraft/raft-core';
-import { decodePeerBatch, encodePeerBatch, type FrameType } from '@lolraft/raft-wire';
+import { decodePeerBatch, writePeerBatch, type FrameType } from '@lolraft/raft-wire';
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import type { CloseCode } from './close-codes.js';
 import type { Connection, ConnectionOwner } from './connection.js';
@@ -133,11 +133,12 @@ export class PeerSession implements ConnectionOwner {
   }
 
   #offer(cls: MessageClass, envelopes: readonly PeerEnvelope[]): void {
+    if (envelopes.length === 0) return;
     encodeBatches(
       envelopes,
       sizeOf,
       BATCH_LIMITS,
-      encodePeerBatch,
+      (batch) => writePeerBatch(batch, this.connection.allocate),
       (bytes, batch) => {
         this.connection.offer('peer', cls, bytes, batch.length);
         const { counts } = this.#events;

@@ -2,6 +2,7 @@ import {
   AwakeClock,
   AbortedError,
   ClosedError,
+  copyRequest,
   DeadlineExceededError,
   InvalidArgumentError,
   MethodNotFoundError,
@@ -14,15 +15,16 @@ import {
   type InvokeDuplexRequest,
   type InvokeItem,
   type RaftError,
+  type ResponseEnd,
   type ServiceRequest,
   type ServiceResponse,
   type StreamItem,
   type StreamRequest,
 } from '@lolraft/raft-core';
-import { decodeServerFrame, encodeClientFrame, type ClientMessage, type FrameType } from '@lolraft/raft-wire';
+import { decodeServerFrame, writeClientFrame, type ClientMessage, type FrameType } from '@lolraft/raft-wire';
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import { CallTable } from './call-table.js';
-import { UnaryCall, type ClientCall } from './client-call.js';
+import { rejectSoon, UnaryCall, type ClientCall } from './client-call.js';
 import { ClientDuplex, type DuplexSite } from './client-duplex.js';
 import { ClientStream } from './client-stream.js';
 import { CloseCode } from './close-codes.js';
@@ -81,11 +83,14 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   call(request: ServiceRequest, options: CallOptions = {}): Promise<ServiceResponse> {
-    return new Promise((resolve, reject) => {
-      const problem = this.#problem(request, options);
-      if (problem !== undefined) reject(problem);
-      else this.#begin(new UnaryCall(++this.#lastId, request, options, resolve, reject));
-    });
+    // It may wait for the socket, while its caller uses the memory again.
+    return new Promise((resolve, reject) => this.callThen(copyRequest(request), options, { resolve, reject }));
+  }
+
+  callThen(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
+    const problem = this.#problem(request, options);
+    if (problem !== undefined) rejectSoon(end, problem);
+    else this.#begin(new UnaryCall(++this.#lastId, request, options, end));
   }
 
   stream(request: StreamRequest, options: CallOptions = {}): AsyncIterable<StreamItem> {
@@ -95,7 +100,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   #iterate(request: StreamRequest, options: CallOptions): ClientStream {
     const stream = new ClientStream(
       ++this.#lastId,
-      request,
+      copyRequest(request),
       options,
       ({ id }) => this.#note({ type: 'pull', id, count: 1 }),
       (ended) => this.#forget(ended),
@@ -113,7 +118,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   ): AsyncIterable<InvokeItem> {
     return {
       [Symbol.asyncIterator]: () => {
-        const call = new ClientDuplex(++this.#lastId, request, messages, options, this.#site);
+        const call = new ClientDuplex(++this.#lastId, copyRequest(request), messages, options, this.#site);
         const problem = this.#problem(request, options);
         if (problem === undefined) this.#begin(call);
         else call.fail(problem);
@@ -223,7 +228,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       messages,
       sizeOf,
       BATCH_LIMITS,
-      encodeClientFrame,
+      (batch) => writeClientFrame(batch, this.#connection.allocate),
       (encoded) => this.#connection.offer('client', 'service', encoded),
       ({ id }, error) => {
         // It has not left: nobody needs to hear of its end.

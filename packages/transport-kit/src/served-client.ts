@@ -20,6 +20,7 @@ import {
   decodeClientFrame,
   encodeServerFrame,
   STREAM_WINDOW,
+  writeServerFrame,
   type CallMessage,
   type ClientMessage,
   type FrameType,
@@ -399,7 +400,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       answers,
       sizeOf,
       BATCH_LIMITS,
-      encodeServerFrame,
+      (batch) => writeServerFrame(batch, this.connection.allocate),
       (bytes) => this.connection.offer('server', 'service', bytes),
       (message, error) => {
         const failure = this.#toError(error);

@@ -9,6 +9,7 @@ export class WsChannel implements Channel {
   readonly remote: string;
   readonly ended: Promise<void>;
   readonly socket: Socket;
+  readonly freesFrames: boolean;
   readonly #ws: WebSocket;
   #events: ChannelEvents | undefined;
   #error: string | undefined;
@@ -17,6 +18,8 @@ export class WsChannel implements Channel {
     this.#ws = ws;
     this.socket = socket;
     this.remote = remote;
+    // A write to a socket with TLS always ends later.
+    this.freesFrames = !('encrypted' in socket);
     ws.on('message', (data, isBinary) => {
       if (isBinary) this.#events?.onFrame(data as Buffer);
       else this.#events?.onViolation('a text message');

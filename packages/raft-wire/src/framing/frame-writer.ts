@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { type Allocate, allocateNew } from '../allocate.js';
 import {
   checkClass,
   FRAME_CLASSES,
@@ -64,14 +65,14 @@ export class FrameWriter {
   }
 
   /**
-   * The next frame to send, of one class and at most `maxBytes` (or the largest frame, if that is smaller) long; a new
-   * array that belongs to the caller. Undefined where nothing waits, or where `maxBytes` is under 1 KiB.
+   * The next frame to send, of one class and at most `maxBytes` (or the largest frame, if that is smaller) long; an
+   * array from `allocate` that belongs to the caller. Undefined where nothing waits, or where `maxBytes` is under 1 KiB.
    */
-  nextFrame(maxBytes: number = this.limits.maxFrameBytes): Uint8Array | undefined {
+  nextFrame(maxBytes: number = this.limits.maxFrameBytes, allocate: Allocate = allocateNew): Uint8Array | undefined {
     const room = Math.min(maxBytes, this.limits.maxFrameBytes);
     if (room < MIN_FRAME_BYTES) return undefined;
     const cls = this.#next();
-    return cls === undefined ? undefined : cut(this.#queue(cls), cls, room);
+    return cls === undefined ? undefined : cut(this.#queue(cls), cls, room, allocate);
   }
 
   #next(): FrameClass | undefined {
@@ -106,7 +107,7 @@ export class FrameWriter {
 }
 
 /** Takes from a queue that is not empty as many messages as fit into `room`, or a piece of the first one. */
-function cut(queue: FrameQueue, cls: FrameClass, room: number): Uint8Array {
+function cut(queue: FrameQueue, cls: FrameClass, room: number, allocate: Allocate): Uint8Array {
   const pieces: { message: QueuedMessage; from: number; to: number }[] = [];
   let size = 0;
   for (;;) {
@@ -122,8 +123,8 @@ function cut(queue: FrameQueue, cls: FrameClass, room: number): Uint8Array {
     size += FRAME_HEADER_BYTES + (to - from);
     queue.take(to - from);
   }
-  const frame = new Uint8Array(size);
-  const view = new DataView(frame.buffer);
+  const frame = allocate(size);
+  const view = new DataView(frame.buffer, frame.byteOffset, size);
   let at = 0;
   for (const { message, from, to } of pieces) {
     const total = message.bytes.length;

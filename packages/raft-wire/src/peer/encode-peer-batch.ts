@@ -1,5 +1,6 @@
 import { WireWriter } from '@lolraft/proto-kit';
 import { MAX_NAMED_GROUPS, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
+import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, wholeNumber } from '../arguments.js';
 import { proto } from '../protobuf/generated.js';
 import { messageTag } from '../protobuf/repeated.js';
@@ -17,12 +18,17 @@ const EXPECTED_BYTES = 96;
  * message of a snapshot that no receiver takes.
  */
 export function encodePeerBatch(envelopes: readonly PeerEnvelope[]): Uint8Array {
+  return writePeerBatch(envelopes, allocateNew);
+}
+
+/** As `encodePeerBatch`, into memory that the caller gives. */
+export function writePeerBatch(envelopes: readonly PeerEnvelope[], allocate: Allocate): Uint8Array {
   atMost(envelopes.length, MAX_BATCH_MESSAGES);
   let capacity = 0;
   for (const { message } of envelopes) {
     capacity += EXPECTED_BYTES + contentBytes(message);
   }
-  const writer = new WireWriter(capacity);
+  const writer = new WireWriter(allocate(capacity));
   for (const envelope of envelopes) {
     proto.PeerMessage.encode(toProto(envelope), writer.uint32(messageTag(MESSAGES)).fork());
     writer.ldelim();
@@ -35,7 +41,6 @@ function contentBytes(message: PeerMessage): number {
   return message.type === 'snapshotChunk' ? message.bytes.length : 0;
 }
 
-/** Copies field by field: generated code sees own properties only, and would skip a getter in silence. */
 function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Properties {
   switch (message.type) {
     case 'preVoteRequest': {

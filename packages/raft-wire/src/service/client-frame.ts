@@ -3,6 +3,7 @@ import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { messageTag, readRepeated } from '../protobuf/repeated.js';
+import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, printable, wholeNumber } from '../arguments.js';
 import { callId } from './call-id.js';
 import { MAX_CREDENTIAL, MAX_SERVICE_MESSAGES, MAX_TRACEPARENT, MAX_TRACESTATE } from './limits.js';
@@ -25,10 +26,15 @@ const EXPECTED_BYTES = 96;
  * @throws {InvalidArgumentError} over `MAX_SERVICE_MESSAGES`, or on a number or text that is out of its range.
  */
 export function encodeClientFrame(messages: readonly ClientMessage[]): Uint8Array {
+  return writeClientFrame(messages, allocateNew);
+}
+
+/** As `encodeClientFrame`, into memory that the caller gives. */
+export function writeClientFrame(messages: readonly ClientMessage[], allocate: Allocate): Uint8Array {
   atMost(messages.length, MAX_SERVICE_MESSAGES);
   let capacity = 0;
   for (const message of messages) capacity += EXPECTED_BYTES + variableBytes(message);
-  const writer = new WireWriter(capacity);
+  const writer = new WireWriter(allocate(capacity));
   for (const message of messages) {
     const id = wholeNumber('id', message.id, 1, Number.MAX_SAFE_INTEGER);
     switch (message.type) {

@@ -1,4 +1,5 @@
 import { asReader, WireReader, WireWriter } from '@lolraft/proto-kit';
+import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, wholeNumber } from '../arguments.js';
 import { errorFromProto, errorToProto } from '../error/error-codec.js';
 import { fromWireError, toWireError } from '../error/wire-error.js';
@@ -25,16 +26,24 @@ const EXPECTED_BYTES = 48;
  * @throws {InvalidArgumentError} over `MAX_SERVICE_MESSAGES`, or on a number out of its range.
  */
 export function encodeServerFrame(messages: readonly ServerMessage[]): Uint8Array {
+  return writeServerFrame(messages, allocateNew);
+}
+
+/** As `encodeServerFrame`, into memory that the caller gives. */
+export function writeServerFrame(messages: readonly ServerMessage[], allocate: Allocate): Uint8Array {
   atMost(messages.length, MAX_SERVICE_MESSAGES);
   let capacity = 0;
   for (const message of messages) capacity += EXPECTED_BYTES + valueBytes(message);
-  const writer = new WireWriter(capacity);
+  const writer = new WireWriter(allocate(capacity));
   for (const message of messages) {
     const id = wholeNumber('id', message.id, 1, Number.MAX_SAFE_INTEGER);
     switch (message.type) {
-      case 'reply':
-        proto.Reply.encode({ id, ...responseToProto(message.response) }, writer.uint32(messageTag(REPLIES)).fork());
+      case 'reply': {
+        const reply: proto.Reply.$Properties = responseToProto(message.response);
+        reply.id = id;
+        proto.Reply.encode(reply, writer.uint32(messageTag(REPLIES)).fork());
         break;
+      }
       case 'failure': {
         const error = errorToProto(toWireError(message.error));
         proto.Reply.encode({ id, error }, writer.uint32(messageTag(REPLIES)).fork());

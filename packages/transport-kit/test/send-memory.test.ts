@@ -1,0 +1,68 @@
+import { FrameReader, FrameWriter } from '@lolraft/raft-wire';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import type { Channel } from '../src/channel.js';
+import { Connection, NOBODY } from '../src/connection.js';
+import { piecewise } from '../src/framing.js';
+import { Turn } from '../src/turn.js';
+
+/** A connection whose channel keeps each frame as it is given; one that is stuck says that they are unsent. */
+function sender({ freesFrames = true, isStuck = false } = {}) {
+  const frames: Uint8Array[] = [];
+  const nothing = (): void => undefined;
+  const channel = {
+    ...{ freesFrames, isOpen: true, unsent: 0, attach: nothing, cork: nothing, uncork: nothing },
+    write(frame: Uint8Array): void {
+      frames.push(frame);
+      if (isStuck) this.unsent += frame.length;
+    },
+  };
+  const options = { framing: () => piecewise(new FrameWriter().limits), closeTimeout: 1 };
+  const connection = new Connection(channel as unknown as Channel, NOBODY, new Turn(), options);
+  const send = (byte: number, size = 100): void => {
+    const onFlush = (): void => connection.offer('client', 'service', connection.allocate(size).fill(byte));
+    connection.owner = { ...NOBODY, onFlush };
+    connection.flush();
+    connection.owner = NOBODY;
+  };
+  const received = (): string[] => {
+    const reader = new FrameReader(['client']);
+    const messages = frames.flatMap((frame) => reader.read(frame));
+    return messages.map(({ bytes }) => `${bytes.length} of ${[...new Set(bytes)].join()}`);
+  };
+  return { frames, send, received };
+}
+
+describe('the memory of what is sent', () => {
+  it('is one block for all connections whose frames leave at once', () => {
+    const [a, b] = [sender(), sender()];
+    for (let i = 0; i < 10; i++) for (const each of [a, b]) each.send(i);
+    expect(new Set([...a.frames, ...b.frames].map(({ buffer }) => buffer)).size).to.equal(1);
+  });
+
+  for (const [what, options] of [
+    ['a frame is unsent', { isStuck: true }],
+    ['the channel does not say when it is done with a frame', { freesFrames: false }],
+  ] as const)
+    it(`is not used again if ${what}`, () => {
+      const slow = sender(options);
+      slow.send(1);
+      sender().send(2);
+      slow.send(3);
+      expect(slow.received()).to.deep.equal(['100 of 1', '100 of 3']);
+    });
+
+  it('is one block at most for a reader that has stopped', () => {
+    const slow = sender({ isStuck: true });
+    for (let i = 0; i < 10; i++) slow.send(i);
+    expect(slow.frames.filter(({ buffer, length }) => buffer.byteLength > length)).to.have.length(1);
+  });
+
+  it('is new for what does not fit', () => {
+    for (const size of [200_000, 300_000]) {
+      const one = sender();
+      one.send(7, size);
+      expect(one.received()).to.deep.equal([`${size} of 7`]);
+    }
+  });
+});
