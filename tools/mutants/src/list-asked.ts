@@ -25,9 +25,23 @@ export const ASKED: readonly Mutant[] = [
   kit(
     'a-call-that-waits-for-the-socket-is-the-memory-of-its-caller',
     'J1',
-    'client-call',
-    'this.request = copyRequest(request);',
-    'this.request = request;',
+    'pipelined-client',
+    'this.callThen(copyRequest(request),',
+    'this.callThen(request,',
+  ),
+  kit(
+    'the-memory-of-an-unsent-frame-is-used-again',
+    'J1',
+    'connection',
+    'this.#memory.release(this.#isDrained)',
+    'this.#memory.release(true)',
+  ),
+  kit(
+    'the-memory-of-frames-is-used-again-with-every-channel',
+    'J1',
+    'connection',
+    'this.channel.freesFrames === true && ',
+    '',
   ),
   node(
     'what-no-message-can-carry-is-appended',

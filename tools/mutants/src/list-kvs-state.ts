@@ -81,8 +81,22 @@ export const KVS_STATE: readonly Mutant[] = [
     'a-page-finds-a-key-that-begins-otherwise-by-its-hints-alone',
     KEYS,
     'page',
-    'return -1 - this.#placeOf(key, low);',
+    'return this.#checked(key, 0, -1 - low);',
     'return -1 - low;',
+  ),
+  state(
+    'a-page-finds-a-key-by-its-end-alone',
+    KEYS,
+    'page',
+    'return this.#checked(key, middle, middle);',
+    'return middle;',
+  ),
+  state(
+    'a-link-leads-to-the-past-of-another-key',
+    PAST,
+    'change-log',
+    'then.compareWith(replaced) === 0',
+    'then.exists',
   ),
   state(
     'hints-stay-as-they-were-when-keys-share-less',

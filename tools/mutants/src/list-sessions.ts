@@ -6,6 +6,13 @@ const client = mutantsOf('packages/raft-client/src');
 /** Faults of sessions: in the table, on its way through snapshots, and in the client. */
 export const SESSIONS: readonly Mutant[] = [
   core(
+    'the-response-with-the-lowest-number-goes-first',
+    'rule 15',
+    'sessions/sequence-map',
+    'this.#orderedAbove = this.#at(this.#slots.length - 1).sequence;',
+    '',
+  ),
+  core(
     'a-command-that-is-sent-again-is-applied-again',
     'C1, rule 15',
     'sessions/session-registry',
@@ -99,9 +106,9 @@ export const SESSIONS: readonly Mutant[] = [
   core(
     'the-youngest-response-goes-first',
     'rule 15',
-    'sessions/response-cache',
-    'for (const [sequence, value] of own) {',
-    'for (const [sequence, value] of [...own].reverse()) {',
+    'sessions/sequence-map',
+    'let oldest = this.#first;',
+    'let oldest = this.#slots.length - 1;',
   ),
   core(
     'responses-of-all-sessions-have-no-bound',

@@ -5,6 +5,20 @@ const core = mutantsOf('packages/raft-core/src');
 /** Faults in how the commands of one turn travel together. */
 export const TURNS: readonly Mutant[] = [
   core(
+    'entries-that-are-held-back-wait-for-the-next-write',
+    'a follower catches up',
+    'consensus/thrift',
+    'l.appendAt = Math.min(l.appendAt, dueAt);',
+    '',
+  ),
+  core(
+    'entries-that-are-held-back-are-compacted',
+    'a follower catches up',
+    'consensus/snapshots',
+    'if (l !== undefined) for',
+    'if (l !== undefined && to < 0) for',
+  ),
+  core(
     'what-was-proposed-is-proposed-again',
     'C3',
     'node/group-writes',

@@ -1,9 +1,13 @@
+import { crc32c } from '@lolraft/raft-core';
 import { Chunk, CHUNK_CHANGES, type Link, type LoggedChange } from './chunk.js';
 import type { Version } from './version.js';
 
 /** So many versions of a key have one link at least. */
 const LINK_VERSIONS = 16;
 const FIRST_LINK: Link = { ordinal: 0, farBack: 0 };
+
+/** The low 32 bits of the numbers of the newest links, by a hash of their keys. They are guesses that a log checks, so all logs share them. */
+const lastLinks = new Int32Array(64 * 1024);
 
 /**
  * Whether the change that replaces a version is a link: one that leads far back. It has to look for the link before it, in
@@ -82,17 +86,30 @@ export class ChangeLog {
    * @returns its number.
    */
   push(exists: boolean, revision: number, replaced: Version, isMove = false): number {
-    const link = isLink(replaced) ? this.#linkAfter(replaced.change) : undefined;
+    const link = isLink(replaced) ? this.#linkAfter(this.#towardsLink(replaced)) : undefined;
     const chunk = this.#writable();
     chunk.push({ exists, isMove, revision }, link, replaced);
     if (exists !== replaced.exists) chunk.changesPresence = true;
     return this.end - 1;
   }
 
+  /** A change of the key with no link behind it, as far back as is known without looking at each. Notes that the next change is a link. */
+  #towardsLink(replaced: Version): number {
+    const slot = crc32c(replaced.bytes, replaced.keyAt, replaced.keyAt + replaced.keyLength) % lastLinks.length;
+    const guess = this.end - ((this.end - (lastLinks[slot] as number)) | 0);
+    lastLinks[slot] = this.end;
+    const then = this.at(guess)?.replaced;
+    const isRight =
+      then?.version === replaced.version - LINK_VERSIONS &&
+      then.createRevision === replaced.createRevision &&
+      then.compareWith(replaced) === 0;
+    return isRight ? guess : replaced.change;
+  }
+
   /**
    * How the next link of a key leads back: to the one whose ordinal is its own without the lowest bit that is set. So any
    * earlier change of the key is reached in some steps, however many there are.
-   * @param number of the newest change of the key.
+   * @param number of a change of the key that has no link behind it.
    */
   #linkAfter(number: number): Link {
     let at = number;

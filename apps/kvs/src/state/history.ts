@@ -166,19 +166,15 @@ export class History {
     }
   }
 
-  /** Drops the changes of all revisions up to this one, which is committed. */
-  *dropUpTo(revision: number, effort: Effort): Stepwise<void> {
-    for (;;) {
-      const number = this.#log.first;
-      const oldest = this.#log.at(number);
-      if (oldest === undefined || oldest.revision > revision) return;
-      const { replaced } = oldest;
-      this.#bytes -= bytesOf(replaced);
-      // What is left of a deleted key, unless it has changed since.
-      if (!oldest.exists && this.#deleted.seek(replaced.keyBytes)?.change === number) this.#deleted.remove();
-      this.#log.shift();
-      if (effort.spend(replaced.keyLength)) yield;
-    }
+  /** Drops the oldest change, which is committed. @returns the length of its key. */
+  dropOldest(): number {
+    const number = this.#log.first;
+    const { exists, replaced } = this.#log.at(number) as LoggedChange;
+    this.#bytes -= bytesOf(replaced);
+    // What is left of a deleted key, unless it has changed since.
+    if (!exists && this.#deleted.seek(replaced.keyBytes)?.change === number) this.#deleted.remove();
+    this.#log.shift();
+    return replaced.keyLength;
   }
 
   /**

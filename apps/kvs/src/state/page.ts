@@ -82,8 +82,8 @@ export class Page {
   }
 
   #hint(index: number): void {
-    const { bytes, keyAt, keyLength } = this.at(index);
-    const hint = hintOf(bytes, keyAt + this.#shared, keyAt + keyLength);
+    const { bytes, start, end } = this.#keyAt(index);
+    const hint = hintOf(bytes, start + this.#shared, end);
     this.#setNumber(this.#slot(index) + NUMBER_BYTES, hint);
   }
 
@@ -98,29 +98,39 @@ export class Page {
 
   /** Where the key is; if it is not there: -1 minus where it would be. */
   search(key: Uint8Array): number {
-    const hint = hintOf(key, this.#shared, key.length);
+    const shared = this.#shared;
+    const hint = hintOf(key, shared, key.length);
     let low = 0;
     let high = this.#count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const order = this.#number(this.#slot(middle) + NUMBER_BYTES) - hint || this.#compare(middle, key, 0, ALL);
-      if (order === 0) return middle;
+      const order = this.#number(this.#slot(middle) + NUMBER_BYTES) - hint || this.#compare(middle, key, shared, ALL);
+      if (order === 0) return this.#checked(key, middle, middle);
       if (order < 0) low = middle + 1;
       else high = middle;
     }
-    return -1 - this.#placeOf(key, low);
+    return this.#checked(key, 0, -1 - low);
   }
 
-  /** Where a key would be that is not there. @param found if it begins as all keys do, which the hints take for granted. */
-  #placeOf(key: Uint8Array, found: number): number {
+  /**
+   * @param found is right if the key begins as all keys do, which the search takes for granted.
+   * @param index of any entry, to compare that beginning with.
+   */
+  #checked(key: Uint8Array, index: number, found: number): number {
     if (this.#shared === 0 || this.#count === 0) return found;
-    const order = this.#compare(0, key, 0, this.#shared);
+    const order = this.#compare(index, key, 0, this.#shared);
     if (order === 0) return found;
-    return order > 0 ? 0 : this.#count;
+    return -1 - (order > 0 ? 0 : this.#count);
   }
 
   /** Compares the bytes between the two places only. */
   #compare(index: number, key: Uint8Array, from: number, to: number): number {
+    const { bytes, start, end } = this.#keyAt(index);
+    return compareWith(bytes, start + from, Math.min(end - start, to) - from, key, from, Math.min(key.length, to));
+  }
+
+  /** Where the key of an entry lies. */
+  #keyAt(index: number): Span {
     let at = this.#placeAt(index);
     let bytes = this.#bytes;
     const length = this.#number(at);
@@ -136,12 +146,12 @@ export class Page {
       // The longest key has 64 KiB.
       if (next >= 0x80) keyLength += ((bytes[at++] as number) - 1) * 0x4000;
     }
-    return compareWith(bytes, at + from, Math.min(keyLength, to) - from, key, from, Math.min(key.length, to));
+    return { bytes, start: at, end: at + keyLength };
   }
 
   /** After the first key or the last one has changed. @param from Entries from here on have no hint yet. */
   #share(from = this.#count): void {
-    const shared = this.#count === 0 ? 0 : this.at(0).commonKeyLength(this.at(this.#count - 1));
+    const shared = this.#count === 0 ? 0 : sharedBy(this.#keyAt(0), this.#keyAt(this.#count - 1));
     const first = shared === this.#shared ? from : 0;
     this.#shared = shared;
     for (let i = first; i < this.#count; i++) this.#hint(i);
@@ -311,6 +321,14 @@ export class Page {
     joined.#append(right, 0, right.#count);
     this.#take(joined);
   }
+}
+
+/** How many bytes two keys begin with together. */
+function sharedBy(a: Span, b: Span): number {
+  const length = Math.min(a.end - a.start, b.end - b.start);
+  let at = 0;
+  while (at < length && a.bytes[a.start + at] === b.bytes[b.start + at]) at++;
+  return at;
 }
 
 /** The first two bytes from `start` on, as one number; 0 for what is behind the end. */

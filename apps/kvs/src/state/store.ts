@@ -425,12 +425,13 @@ export class Store {
   /** Gives up what retention does not keep: whole revisions, the oldest first. */
   *#retain(effort: Effort): Stepwise<void> {
     this.#compactRevision = Math.max(this.#compactRevision, this.#revision - this.#retention.revisions);
-    yield* this.#history.dropUpTo(this.#compactRevision, effort);
-    while (this.#history.bytes > this.#retention.bytes) {
-      const oldest = this.#history.oldestRevision;
-      if (oldest === undefined) return;
-      this.#compactRevision = oldest;
-      yield* this.#history.dropUpTo(oldest, effort);
+    const history = this.#history;
+    for (let oldest = history.oldestRevision; oldest !== undefined; oldest = history.oldestRevision) {
+      if (oldest > this.#compactRevision) {
+        if (history.bytes <= this.#retention.bytes) return;
+        this.#compactRevision = oldest;
+      }
+      if (effort.spend(history.dropOldest())) yield;
     }
   }
 }

@@ -99,14 +99,6 @@ export class Version extends Numbers {
     );
   }
 
-  /** How many bytes the two keys begin with together. */
-  commonKeyLength(other: Version): number {
-    const length = Math.min(this.keyLength, other.keyLength);
-    let at = 0;
-    while (at < length && this.bytes[this.keyAt + at] === other.bytes[other.keyAt + at]) at++;
-    return at;
-  }
-
   /** The same for its value. */
   compareValue(value: Uint8Array): number {
     return this.bytes.compare(value, 0, value.length, this.valueAt, this.recordEnd);

@@ -170,7 +170,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     }
   });
 
-  it('costs a key nothing that changes some times, and another one a look for each change', () => {
+  it('costs a key nothing that changes some times, and another one a look for every few changes', () => {
     const store = Store.empty();
     const changing = (key: string, from: number, to: number): number =>
       looks(() => {
@@ -178,7 +178,19 @@ describe('the past, against a copy of all keys for each revision', function () {
       });
     // One look of each change is for what retention may drop.
     expect(changing('a', 0, 16)).to.be.at.most(16);
-    expect(changing('b', 0, 10_000)).to.be.below(2.5 * 10_000);
+    expect(changing('b', 0, 10_000)).to.be.below(1.3 * 10_000);
+  });
+
+  it("is not taken for that of another key, whose change has the same number as this key's in another store", () => {
+    const [first, second] = [Store.empty(), Store.empty()];
+    const change = (store: Store, keys: string[], from: number, to: number): void => {
+      for (let i = from; i < to; i++)
+        execute(store, { type: 'txn', compare: [], success: keys.map((key) => put(key, key + i)), failure: [] });
+    };
+    change(first, ['a', 'b'], 0, 20);
+    change(second, ['b', 'a'], 0, 20);
+    change(first, ['a', 'b'], 20, 40);
+    expect(listing(answer(first, range('a', '', { revision: 5 })))).to.deep.equal(['a=a3@5']);
   });
 });
 
