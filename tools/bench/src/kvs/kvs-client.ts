@@ -8,10 +8,17 @@ export class KvsBenchClient implements BenchClient {
   readonly #clients: readonly KvsClient[];
   #next = 0;
 
-  /** `addresses` of the nodes, the leader first: it is where calls go from the start. */
-  constructor(addresses: readonly string[], connections: number) {
+  /**
+   * @param addresses of the nodes, the leader first: it is where calls go from the start.
+   * @param retry milliseconds between two tries, instead of pauses that grow.
+   */
+  constructor(addresses: readonly string[], connections: number, retry?: number) {
+    const backoff = retry === undefined ? {} : { min: retry, max: retry };
     const transport = new WsClientTransport();
-    this.#clients = Array.from({ length: connections }, () => new KvsClient({ transport, endpoints: addresses }));
+    this.#clients = Array.from(
+      { length: connections },
+      () => new KvsClient({ transport, endpoints: addresses, backoff }),
+    );
   }
 
   #client(): KvsClient {

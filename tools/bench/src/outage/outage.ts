@@ -5,8 +5,8 @@ import { openClient } from '../load/open-client.js';
 import type { TargetName } from '../options.js';
 
 const KEY = new TextEncoder().encode('outage');
-/** Between two tries of a node that does not answer. */
-const RETRY_MS = 5;
+/** Between two tries of a node that does not answer: the same for both targets, so that it is the servers that are measured. */
+const RETRY_MS = 25;
 /** Between two writes of a client whose leader has gone. */
 const NEXT_MS = 20;
 const PATIENCE_MS = 60_000;
@@ -15,7 +15,7 @@ const PATIENCE_MS = 60_000;
 async function putThrough(target: TargetName, { address }: ClusterNode, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     try {
-      const client = await openClient(target, [address], 1);
+      const client = await openClient(target, [address], 1, RETRY_MS);
       try {
         await client.put(KEY, KEY);
         return;
@@ -29,13 +29,15 @@ async function putThrough(target: TargetName, { address }: ClusterNode, signal: 
   }
 }
 
-/** Waits until one of the nodes takes a write. */
-async function served(target: TargetName, nodes: readonly ClusterNode[]): Promise<void> {
+/** Waits until one of the nodes takes a write. @returns `performance.now()` of then. */
+async function served(target: TargetName, nodes: readonly ClusterNode[]): Promise<number> {
   const found = new AbortController();
   const tries = nodes.map((node) => putThrough(target, node, found.signal));
   await Promise.race(tries);
+  const at = performance.now();
   found.abort();
   await Promise.all(tries);
+  return at;
 }
 
 /** Kills all nodes at once, and starts them again. Returns the milliseconds from that start until a write was acknowledged. */
@@ -44,8 +46,7 @@ export async function restartAll(cluster: Cluster): Promise<number> {
   await Promise.all(cluster.nodes.map(({ id }) => cluster.end(id, 'SIGKILL')));
   const begun = performance.now();
   await Promise.all(cluster.nodes.map(({ id }) => cluster.restart(id)));
-  await served(cluster.target, cluster.nodes);
-  return performance.now() - begun;
+  return (await served(cluster.target, cluster.nodes)) - begun;
 }
 
 /**
