@@ -70,7 +70,7 @@ export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
   logCacheBytes: { kind: 'number', unit: 'bytes', min: 0, max: FINITE },
   snapshotPatience: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
   commitNoticeDelay: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
-  appendDelay: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
+  appendDelay: { kind: 'number', unit: 'ms', min: 0, max: 1_000 },
   rest: { kind: 'switch' },
 };
 

@@ -306,11 +306,10 @@ export class RaftHost {
       onPeerDown: (peer, reason) => {
         if (!this.#peers.has(peer.node)) this.#receives.delete(peer.node);
         this.#peersUp.delete(peer.node);
+        this.#outbox.drop(peer.node);
         this.#liveness.peerDown(peer.node);
         this.#groups.peerDown(peer.node);
         this.events.emit('peerDown', { peer: peer.node, reason });
-        // A follower that has lost its leader has an earlier deadline now, and nothing else to do.
-        this.#turns.ask();
       },
       onFound: (node, address) => {
         this.events.emit('memberFound', { node, address });

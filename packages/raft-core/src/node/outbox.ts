@@ -20,6 +20,14 @@ export class Outbox {
     else pending.push(envelope);
   }
 
+  /**
+   * The connection has ended. What was meant for it must not take the next one: a heartbeat could let a group rest that this host does not vouch
+   * for any more.
+   */
+  drop(to: NodeId): void {
+    this.#pending.delete(to);
+  }
+
   flush(): void {
     if (this.#pending.size === 0) return;
     const pending = this.#pending;

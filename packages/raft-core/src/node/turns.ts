@@ -25,6 +25,8 @@ export class Turns {
   /** Whose apps have work, the one that has waited longest first. */
   readonly #atWork = new Set<Wakeable>();
   #isDue = false;
+  /** From the beginning of a turn until it has set the timer. */
+  #isInTurn = false;
   #timer: Timer | undefined;
   #timerAt = Infinity;
   #closed = false;
@@ -54,6 +56,8 @@ export class Turns {
   /** Its deadline may have come nearer. */
   retime(group: Wakeable): void {
     this.#retimed.add(group);
+    // The timer is set at the end of a turn, and nothing else may bring one about.
+    if (!this.#isInTurn) this.ask();
   }
 
   /** There is something to do at the end of the turn. */
@@ -73,6 +77,7 @@ export class Turns {
    */
   #turn(): void {
     if (this.#closed) return;
+    this.#isInTurn = true;
     const awake = this.#awake;
     this.#awake = this.#awakeNext ?? new Set();
     this.#awakeNext = undefined;
@@ -93,6 +98,7 @@ export class Turns {
       if (this.#clock.now() >= end) break;
     }
     if (this.#atWork.size > 0) this.ask();
+    this.#isInTurn = false;
     this.#arm();
   };
 
@@ -115,6 +121,7 @@ export class Turns {
       // What arrived while the loop was blocked is delivered before any timeout is judged.
       this.#clock.defer(() => {
         if (this.#closed) return;
+        this.#isInTurn = true;
         for (const group of this.#known.due(this.#clock.now())) group.tick();
         this.#turn();
       });

@@ -2,6 +2,28 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { systemClock } from '../../src/node/system-clock.js';
 import { Turns } from '../../src/node/turns.js';
+import { ManualClock } from '../support/manual-clock.js';
+
+describe('a deadline that has come nearer', () => {
+  it('is kept though nothing else happens, as when the last node of a new cluster has connected', async () => {
+    const clock = new ManualClock();
+    const turns = new Turns(clock, () => undefined);
+    const group = {
+      deadline: clock.now() + 10_000,
+      tick: () => void (group.deadline = Infinity),
+      takeQueued: () => undefined,
+      runApp: () => undefined,
+    };
+    turns.add(group);
+    turns.wake(group);
+    await clock.settle();
+    turns.retime(group);
+    group.deadline = clock.now() + 50;
+    await clock.settle();
+    await clock.advance(50);
+    expect(group.deadline).to.equal(Infinity);
+  });
+});
 
 describe('a turn on the clock of the machine', () => {
   it('lets network and disk begin before an app works, though they begin behind ticks and promises', async () => {

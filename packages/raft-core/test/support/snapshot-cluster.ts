@@ -376,7 +376,7 @@ export class SnapshotCluster {
   }
 
   #isCut(id: string): boolean {
-    return this.cuts.has(`${id}>${this.#ids.find((other) => other !== id) ?? ''}`);
+    return this.#ids.length > 1 && this.#ids.every((other) => other === id || this.cuts.has(`${id}>${other}`));
   }
 
   async write(node: SnapshotNode, ...texts: string[]): Promise<void> {

@@ -69,6 +69,11 @@ export class DiskLosses {
       });
     }
     this.#later(this.#random.between(0, this.#settings.neglect), () => {
+      // A cluster that was being founded may have taken the new disk, and need it by now: to empty it would be another loss.
+      if (!isOld && this.#cluster.ledgers.every((_, index) => node.group(index)?.consensusState.seated === true)) {
+        this.#confirm(node);
+        return;
+      }
       // By the book it joins with an empty disk; its usual command does as well.
       if (isOld || this.#random.chance(0.5)) {
         node.loseDisk();
@@ -184,7 +189,8 @@ export class DiskLosses {
       leader,
       group,
       [{ type: 'renew', id: node.id }],
-      { timeout: 5_000 },
+      // It may wait for the node, which is down until all groups are told.
+      { timeout: this.#cluster.consensus.electionTimeoutMax },
       (end: CallEnd) => {
         if (end.type === 'ok') this.#replace(node, group + 1);
         else again();

@@ -3,8 +3,8 @@
  * or of what the simulator draws, changes them: where that is meant, `lol-sim --seed N --trace` ends with the new one.
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
-  [1, 'c7c36da08531aa77'],
-  [5, '4d1384e658d2a376'],
-  [3, '11972d1d29fac124'],
-  [11, '40025d14dae83ab3'],
+  [1, '082ff097cc290d43'],
+  [5, 'b9d821cabd3e991c'],
+  [3, 'faf9b7fee520cb92'],
+  [11, 'f4b73eba16807ac8'],
 ]);

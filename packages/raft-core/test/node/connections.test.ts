@@ -1,0 +1,38 @@
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { DEFAULT_GROUP } from '../../src/model/ids.js';
+import { SnapshotCluster } from '../support/snapshot-cluster.js';
+
+describe('hosts that connect', () => {
+  let all: SnapshotCluster;
+  beforeEach(() => {
+    all = new SnapshotCluster(['a', 'b', 'c'], {});
+  });
+  afterEach(() => all.close());
+
+  it('elect a leader without waiting for an election timeout', async () => {
+    for (const id of ['a', 'b', 'c']) await all.start(id);
+    await all.clock.settle();
+    await all.clock.advance(200);
+    expect([...all.nodes.values()].filter(({ group }) => group.status().role === 'leader')).to.have.length(1);
+  });
+
+  it('do not send what they had to say on the connection before', async () => {
+    const leader = await all.up();
+    const { identity } = leader;
+    const { handlers } = all.node(leader.id === 'c' ? 'b' : 'c');
+    if (identity === undefined || handlers === undefined) expect.fail('both run');
+    const answers = async (round: number, meanwhile: () => void): Promise<boolean> => {
+      const message = { type: 'heartbeat', term: leader.group.status().term, commit: 0, round } as const;
+      handlers.onMessages(identity, [{ group: DEFAULT_GROUP, message }]);
+      meanwhile();
+      await all.clock.settle();
+      return all.sent.some(({ message: sent }) => sent.type === 'heartbeatReply' && sent.round === round);
+    };
+    const reconnect = (): void => {
+      handlers.onPeerDown(identity, 'reset');
+      handlers.onPeerUp(identity);
+    };
+    expect([await answers(1_000, () => undefined), await answers(1_001, reconnect)]).to.deep.equal([true, false]);
+  });
+});
