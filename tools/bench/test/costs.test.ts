@@ -1,0 +1,121 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { promiseHooks } from 'node:v8';
+import { KvsApp } from '@lolraft/kvs';
+import { KvsClient } from '@lolraft/kvs-client';
+import { DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
+import { WalStorage } from '@lolraft/storage-wal';
+import { freePorts, makeDataFolder, until } from '@lolraft/tool-process-kit';
+import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+
+const IO = '/proc/self/io';
+const VALUE = new Uint8Array(256).fill(1);
+/** Larger arrays have memory of their own. */
+const INLINE_BYTES = 64;
+
+/** For one call, in three nodes and their client together. */
+interface Costs {
+  /** System calls that write: to sockets, to files, and to wake another thread. */
+  writes: number;
+  syncs: number;
+  promises: number;
+  /** New arrays of bytes with memory of their own. */
+  arrays: number;
+  /** Bytes that went into a new array or through `set`, in sizes of the value. */
+  copies: number;
+}
+
+const writeCalls = (): number => Number(/^syscw: (\d+)/m.exec(readFileSync(IO, 'utf8'))?.[1]);
+
+/** Counts until the function is called that it returns. */
+function countMemory(costs: Costs): () => void {
+  const Plain = Uint8Array;
+  const set = Reflect.get(Plain.prototype, 'set');
+  Plain.prototype.set = function (source, offset) {
+    costs.copies += source.length / VALUE.length;
+    set.call(this, source, offset);
+  };
+  globalThis.Uint8Array = new Proxy(Plain, {
+    construct(target, args) {
+      const made = Reflect.construct(target, args) as Uint8Array;
+      if (!(args[0] instanceof ArrayBuffer) && made.length > INLINE_BYTES) costs.arrays++;
+      if (args[0] instanceof Plain) costs.copies += made.length / VALUE.length;
+      return made;
+    },
+  });
+  return () => {
+    globalThis.Uint8Array = Plain;
+    Reflect.deleteProperty(Plain.prototype, 'set');
+  };
+}
+
+/** Counts, not times. A slow machine cuts a turn into more parts, and the bounds leave room for that. */
+describe('what a call of kvs costs, over sockets and on a disk', function () {
+  this.timeout(120_000);
+  let folder: ReturnType<typeof makeDataFolder> | undefined;
+  const hosts: RaftHost[] = [];
+  let client: KvsClient | undefined;
+
+  before(async function () {
+    if (!existsSync(IO)) {
+      console.log('      skipped: this system does not count the system calls of a process');
+      this.skip();
+    }
+    folder = makeDataFolder(undefined, 'costs');
+    const members = (await freePorts(3)).map((port, i) => ({ id: `n${i}`, address: `ws://127.0.0.1:${port}` }));
+    for (const { id, address } of members)
+      hosts.push(
+        await RaftHost.start({
+          ...{ id, members, cluster: { name: 'costs', token: 'costs' }, initial: 'new' },
+          groups: { [DEFAULT_GROUP]: { app: new KvsApp() } },
+          // What happens by the clock is to count for little.
+          consensus: {
+            heartbeatInterval: 1_000,
+            electionTimeoutMin: 10_000,
+            electionTimeoutMax: 10_000,
+            commitNoticeDelay: 1_000,
+          },
+          transport: new WsTransport({ listen: new URL(address).host }),
+          storage: await WalStorage.open(path.join(folder.path, id), { markIntervalMs: 60_000 }),
+        }),
+      );
+    await until(() => hosts.some((host) => host.group(DEFAULT_GROUP).status().role === 'leader'), 'a leader');
+    client = new KvsClient({ transport: new WsClientTransport(), endpoints: members.map(({ address }) => address) });
+    await Promise.all(Array.from({ length: 256 }, (_, i) => put(i)));
+  });
+  after(async () => {
+    await client?.close();
+    await Promise.all(hosts.map((host) => host.close()));
+    folder?.remove();
+  });
+
+  const put = (i: number) => (client as KvsClient).put(`key/${i}`, VALUE);
+  const get = (i: number) => (client as KvsClient).get(`key/${i}`);
+
+  async function expectCosts(call: (i: number) => Promise<unknown>, together: number, bounds: Costs): Promise<void> {
+    const rounds = together === 1 ? 100 : 10;
+    const costs: Costs = { writes: -writeCalls(), syncs: 0, promises: 0, arrays: 0, copies: 0 };
+    const ends = [
+      countMemory(costs),
+      promiseHooks.onInit(() => costs.promises++) as () => void,
+      ...hosts.map(({ events }) => events.on('diskWritten', () => costs.syncs++)),
+    ];
+    try {
+      for (let round = 0; round < rounds; round++)
+        await Promise.all(Array.from({ length: together }, (_, i) => call(i)));
+    } finally {
+      for (const end of ends) end();
+    }
+    costs.writes += writeCalls();
+    for (const name of Object.keys(bounds) as (keyof Costs)[])
+      expect(costs[name] / (rounds * together), name).to.be.at.most(bounds[name]);
+  }
+
+  it('a put among many', () =>
+    expectCosts(put, 256, { writes: 0.8, syncs: 0.2, promises: 6.3, arrays: 0.1, copies: 28 }));
+  it('a put alone', () => expectCosts(put, 1, { writes: 13, syncs: 3.1, promises: 95, arrays: 3, copies: 50 }));
+  it('a read among many', () =>
+    expectCosts(get, 256, { writes: 0.5, syncs: 0.01, promises: 5.9, arrays: 1.1, copies: 5.8 }));
+});
