@@ -1,4 +1,4 @@
-export { ownBytes, plainBytes } from './bytes.js';
+export { INLINE_BYTES, ownBytes, plainBytes } from './bytes.js';
 export { encodeWith, lendEncoded } from './encode-with.js';
 export { decodeMessage, decodeWith, encodeMessage, type MessageType } from './message.js';
 export { type Scalars, scalars } from './scalars.js';

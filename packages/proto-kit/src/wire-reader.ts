@@ -57,6 +57,7 @@ export class WireReader extends Reader {
   /** What protobufjs gives for a `bytes` field. */
   raw(start: number, end: number): Uint8Array {
     const { buf } = this;
+    // eslint-disable-next-line lol/no-byte-slice -- the constructor has made it a plain array.
     return buf.length <= INLINE_BYTES ? buf.slice(start, end) : buf.subarray(start, end);
   }
 

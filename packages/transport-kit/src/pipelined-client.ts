@@ -84,10 +84,16 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
 
   call(request: ServiceRequest, options: CallOptions = {}): Promise<ServiceResponse> {
     // It may wait for the socket, while its caller uses the memory again.
-    return new Promise((resolve, reject) => this.callThen(copyRequest(request), options, { resolve, reject }));
+    return new Promise((resolve, reject) => this.#call(copyRequest(request), options, { resolve, reject }));
   }
 
   callThen(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
+    // Who has put another `call` in its place, to trace calls say, has to see them all.
+    if (this.call === PipelinedClient.prototype.call) this.#call(request, options, end);
+    else this.call(request, options).then(end.resolve, end.reject);
+  }
+
+  #call(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
     const problem = this.#problem(request, options);
     if (problem !== undefined) rejectSoon(end, problem);
     else this.#begin(new UnaryCall(++this.#lastId, request, options, end));

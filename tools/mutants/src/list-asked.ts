@@ -26,8 +26,8 @@ export const ASKED: readonly Mutant[] = [
     'a-call-that-waits-for-the-socket-is-the-memory-of-its-caller',
     'J1',
     'pipelined-client',
-    'this.callThen(copyRequest(request),',
-    'this.callThen(request,',
+    'this.#call(copyRequest(request),',
+    'this.#call(request,',
   ),
   kit(
     'the-memory-of-an-unsent-frame-is-used-again',

@@ -225,7 +225,7 @@ export const DRIVER: readonly Mutant[] = [
     'timeouts-are-judged-before-what-has-arrived',
     'J3',
     'node/turns',
-    'this.#clock.defer(() => {\n        if (this.#closed) return;\n        for (const group of this.#known.due(this.#clock.now())) group.tick();\n        this.#turn();\n      });',
+    'this.#clock.defer(() => {\n        if (this.#closed) return;\n        this.#isInTurn = true;\n        for (const group of this.#known.due(this.#clock.now())) group.tick();\n        this.#turn();\n      });',
     'if (this.#closed) return;\n      for (const group of this.#known.due(this.#clock.now())) group.tick();\n      this.#turn();',
   ),
   one(

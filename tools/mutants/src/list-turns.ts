@@ -5,6 +5,20 @@ const core = mutantsOf('packages/raft-core/src');
 /** Faults in how the commands of one turn travel together. */
 export const TURNS: readonly Mutant[] = [
   core(
+    'what-was-meant-for-one-connection-takes-the-next',
+    'a group at rest finds out that it has no leader',
+    'node/host',
+    'this.#outbox.drop(peer.node);',
+    '',
+  ),
+  core(
+    'a-nearer-deadline-waits-for-the-next-turn',
+    'a group is called by its deadline',
+    'node/turns',
+    'if (!this.#isInTurn) this.ask();',
+    'if (!this.#isInTurn && this.#closed) this.ask();',
+  ),
+  core(
     'entries-that-are-held-back-wait-for-the-next-write',
     'a follower catches up',
     'consensus/thrift',

@@ -185,7 +185,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     const [first, second] = [Store.empty(), Store.empty()];
     const change = (store: Store, keys: string[], from: number, to: number): void => {
       for (let i = from; i < to; i++)
-        execute(store, { type: 'txn', compare: [], success: keys.map((key) => put(key, key + i)), failure: [] });
+        execute(store, { type: 'txn', compare: [], success: keys.map((key) => put(key, `${key}${i}`)), failure: [] });
     };
     change(first, ['a', 'b'], 0, 20);
     change(second, ['b', 'a'], 0, 20);

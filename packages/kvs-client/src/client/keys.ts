@@ -1,3 +1,4 @@
+import { INLINE_BYTES } from '@lolraft/proto-kit';
 import { copyBytes, InvalidArgumentError } from '@lolraft/raft-core';
 import { MAX_KEY_BYTES } from '../model/limits.js';
 import type { KeyRange } from '../model/requests.js';
@@ -8,7 +9,19 @@ export type Bytes = Uint8Array | string;
 const encoder = new TextEncoder();
 
 export function toBytes(value: Bytes): Uint8Array {
-  return typeof value === 'string' ? encoder.encode(value) : value;
+  return typeof value === 'string' ? (shortAscii(value) ?? encoder.encode(value)) : value;
+}
+
+/** As most keys are. An encoder gives each array memory of its own, which takes far longer than this. */
+function shortAscii(text: string): Uint8Array | undefined {
+  if (text.length > INLINE_BYTES) return undefined;
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code >= 0x80) return undefined;
+    bytes[i] = code;
+  }
+  return bytes;
 }
 
 /** A `rangeEnd` that means: from the key on to the end. */

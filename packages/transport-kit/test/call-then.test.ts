@@ -1,0 +1,33 @@
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { linked } from './support/linked.js';
+
+const REQUEST = { type: 'takeSnapshot', group: DEFAULT_GROUP } as const;
+const RESPONSE = { type: 'takeSnapshot', index: 1, size: 2 } as const;
+
+describe('a call without a promise', () => {
+  it('is answered, and goes through what a user has put around `call`', async () => {
+    const { client } = linked({ onCall: () => Promise.resolve(RESPONSE) });
+    const ask = () => new Promise((resolve, reject) => client.callThen(REQUEST, {}, { resolve, reject }));
+    expect(await ask()).to.deep.equal(RESPONSE);
+    const call = client.call.bind(client);
+    const seen: unknown[] = [];
+    client.call = (request, options) => {
+      seen.push(request);
+      return call(request, options);
+    };
+    expect([await ask(), seen]).to.deep.equal([RESPONSE, [REQUEST]]);
+    await client.close();
+  });
+
+  it('is not refused before it has returned', async () => {
+    const { client } = linked({});
+    await client.close();
+    const ends: unknown[] = [];
+    client.callThen(REQUEST, {}, { resolve: () => expect.fail('answered'), reject: (error) => void ends.push(error) });
+    expect(ends).to.deep.equal([]);
+    await Promise.resolve();
+    expect(ends[0]).to.include({ code: 'CLOSED' });
+  });
+});
