@@ -35,11 +35,13 @@ describe('a program that is asked to end', function () {
         child.stderr.on('data', (chunk) => (errors += String(chunk)));
         const ended = once(child, 'exit');
         try {
-          for await (const chunk of child.stdout) {
+          // The pipe stays open: a program that prints to a closed one ends with EPIPE.
+          for await (const chunk of child.stdout.iterator({ destroyOnReturn: false })) {
             said += String(chunk);
             if (said.includes(goal)) break;
           }
           expect(said, errors).to.include(goal);
+          child.stdout.resume();
           child.kill(signal);
           expect(await ended).to.deep.equal([null, signal]);
           expect(errors).to.not.include('Error');

@@ -212,7 +212,9 @@ export function snapshots(surroundings: Surroundings): void {
     await fill(cluster, 60, 'x');
     const back = await cluster.start(victim.id);
     expect(await cluster.agree()).to.have.length(180);
-    expect(back.status().snapshot.activity).to.equal('idle');
+    // Having caught up, it may be taking one of its own.
+    expect(back.status().snapshot.activity).to.be.oneOf(['idle', 'taking']);
+    await until(() => back.status().snapshot.activity === 'idle', 'it is done with snapshots');
   });
 
   it('a new cluster starts from the snapshot of another', async () => {
