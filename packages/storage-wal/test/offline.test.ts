@@ -1,11 +1,11 @@
-import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DamagedDirectoryError, type InspectedEntry } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { walFormat, WalStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
+import { copyStore, temporaryFolder } from './support/folder.js';
 import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
 
 describe('a damaged directory of a node that does not run', () => {
@@ -165,7 +165,7 @@ describe('a damaged directory of a node that does not run', () => {
       { group: AB, entries: [torn] },
     ]);
     const copy = path.join(folder.path, 'copy');
-    await cp(directory, copy, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
+    await copyStore(directory, copy);
     await storage.close();
     directory = copy;
     await damage(torn.bytes, (log, at) => {

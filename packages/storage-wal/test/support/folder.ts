@@ -1,4 +1,4 @@
-import { cp, mkdtemp, rm, statfs } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, rm, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -24,7 +24,23 @@ async function hasRoomInMemory(): Promise<boolean> {
   }
 }
 
-/** The files as they are now, without the lock: what a process that is killed at this moment leaves behind. */
+/**
+ * The files as they are now, without the lock: what a process that is killed at this moment leaves behind. An open store
+ * deletes old segments in the background. If one goes meanwhile, the copy may have a gap that no crash leaves, and is made again.
+ */
 export async function copyStore(from: string, to: string): Promise<void> {
-  await cp(from, to, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
+  for (;;) {
+    const before = await namesIn(from);
+    try {
+      await cp(from, to, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
+      return;
+    } catch (error) {
+      if ((await namesIn(from)) === before) throw error;
+    }
+    await rm(to, { recursive: true, force: true });
+  }
+}
+
+async function namesIn(folder: string): Promise<string> {
+  return (await readdir(folder, { recursive: true })).sort().join('\n');
 }
