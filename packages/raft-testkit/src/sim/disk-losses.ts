@@ -69,13 +69,14 @@ export class DiskLosses {
       });
     }
     this.#later(this.#random.between(0, this.#settings.neglect), () => {
-      // A cluster that was being founded may have taken the new disk, and need it by now: to empty it would be another loss.
-      if (!isOld && this.#cluster.ledgers.every((_, index) => node.group(index)?.consensusState.seated === true)) {
+      const { ledgers } = this.#cluster;
+      // A cluster that was being founded may have taken the new disk, and need it by now.
+      if (!isOld && ledgers.every((_, index) => node.group(index)?.consensusState.seated === true)) {
         this.#confirm(node);
         return;
       }
-      // By the book it joins with an empty disk; its usual command does as well.
-      if (isOld || this.#random.chance(0.5)) {
+      // By the book it joins with an empty disk; its usual command does as well. To empty one that a group has taken would be another loss.
+      if (isOld || (this.#random.chance(0.5) && !ledgers.some((_, index) => this.#hasTaken(index, node)))) {
         node.loseDisk();
         node.begins = 'joins';
       }
@@ -110,13 +111,24 @@ export class DiskLosses {
       }
       // Who is down may be the only one that has the newest configuration.
       if ([node, ...part].some((other) => other.group(index) === undefined)) return false;
-      const has = (half: Configuration['voters']): number =>
-        half.filter(({ id }) => [...part].some((other) => other.id === id)).length;
+      const has = (half: Configuration['voters']): number => {
+        // Once there are seats, a voter without one has no vote (rule 19), whatever entries it has from an earlier leader.
+        const seated = half.filter(({ store }) => store !== undefined);
+        return (seated.length > 0 ? seated : half).filter(({ id }) => [...part].some((other) => other.id === id)).length;
+      };
       const known = nodes.flatMap((other) => other.group(index)?.consensusState.configurations.possibleFrom(0) ?? []);
       const halves = known
         .flatMap(({ configuration: { voters, outgoing } }) => [voters, outgoing])
         .filter((half) => half.some(({ id }) => id === node.id));
       return known.length > 0 && halves.every((half) => half.length >= 3 && has(half) > half.length / 2);
+    });
+  }
+
+  /** Whether a group has given a seat to the disk that the node has now, as far as a running node knows. */
+  #hasTaken(group: number, { id, disk }: SimNode): boolean {
+    return this.#cluster.nodes.some((other) => {
+      const configuration = other.group(group)?.consensusState.configuration;
+      return configuration !== undefined && findMember(configuration, id)?.store === disk.store;
     });
   }
 
@@ -175,7 +187,9 @@ export class DiskLosses {
     const leader = this.#cluster.leader(group);
     const state = leader?.group(group)?.consensusState;
     if (leader === undefined || state === undefined || !nodes.includes(leader)) {
-      again();
+      // One that has taken the new disk may need it to elect anybody.
+      if (this.#hasTaken(group, node)) this.#replace(node, group + 1);
+      else again();
       return;
     }
     const { configuration, index } = state.configurations.current;

@@ -35,6 +35,14 @@ describe('random clusters under random faults', () => {
     for (const seed of FOUND) await pass(seed);
   }).timeout(300_000);
 
+  it('lose no disk that a group needs since another voter has no seat', async () => {
+    await pass(5253);
+  }).timeout(300_000);
+
+  it('keep no node down whose new disk a group has taken, and needs', async () => {
+    await pass(6355);
+  }).timeout(300_000);
+
   // By time and not by number, so that a slow machine does not take longer.
   (IN_CI ? it : it.skip)('fresh seeds, for as long as there is time', async () => {
     const end = performance.now() + CI_MS;
