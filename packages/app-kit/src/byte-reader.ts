@@ -5,14 +5,28 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Reads fields from bytes that may be damaged. It accepts only the one correct form of each field. */
 export class ByteReader {
-  readonly #bytes: Uint8Array;
+  #bytes: Uint8Array;
   readonly #malformed: (why: string) => Error;
   #at = 0;
+  #end: number;
 
   /** @param malformed makes the error to throw if the bytes are wrong. */
   constructor(bytes: Uint8Array, malformed: (why: string) => Error) {
     this.#bytes = bytes;
+    this.#end = bytes.length;
     this.#malformed = malformed;
+  }
+
+  /** Reads `bytes[start, end)` from now on. For millions of items, that is much faster than a view and a reader for each. */
+  moveTo(bytes: Uint8Array, start: number, end: number): void {
+    this.#bytes = bytes;
+    this.#at = start;
+    this.#end = end;
+  }
+
+  /** Where the next field begins in the array that is read. */
+  get position(): number {
+    return this.#at;
   }
 
   fail(why: string): never {
@@ -20,8 +34,8 @@ export class ByteReader {
   }
 
   byte(): number {
-    const value = this.#bytes[this.#at++];
-    return value ?? this.fail('it is cut short');
+    if (this.#at >= this.#end) this.fail('it is cut short');
+    return this.#bytes[this.#at++] as number;
   }
 
   /** 32 bits, little endian. */
@@ -49,23 +63,20 @@ export class ByteReader {
 
   /** Returns a view, not a copy. */
   raw(length: number): Uint8Array {
-    const end = this.#at + length;
-    if (end > this.#bytes.length) this.fail('it is cut short');
-    const view = this.#bytes.subarray(this.#at, end);
-    this.#at = end;
-    return view;
+    const start = this.#at;
+    return this.#bytes.subarray(start, start + this.skip(length));
   }
 
   /** Returns a view of all remaining bytes. */
   rest(): Uint8Array {
-    return this.raw(this.#bytes.length - this.#at);
+    return this.raw(this.#end - this.#at);
   }
 
-  /** Passes over all remaining bytes. @returns how many there are. */
-  skip(): number {
-    const left = this.#bytes.length - this.#at;
-    this.#at = this.#bytes.length;
-    return left;
+  /** Passes over so many bytes, or over all that remain. @returns how many there are. */
+  skip(length = this.#end - this.#at): number {
+    if (this.#at + length > this.#end) this.fail('it is cut short');
+    this.#at += length;
+    return length;
   }
 
   /** Returns a copy. */
@@ -90,6 +101,6 @@ export class ByteReader {
 
   /** Throws if bytes remain. */
   end(): void {
-    if (this.#at !== this.#bytes.length) this.fail('it goes on behind its end');
+    if (this.#at !== this.#end) this.fail('it goes on behind its end');
   }
 }

@@ -14,6 +14,9 @@ export class ItemSplitter {
   #started = false;
   /** Where the items are that `add` is finding. */
   #bytes: Uint8Array = NOTHING;
+  #view: DataView | undefined;
+  /** Where the next item begins. */
+  #at = 0;
   /** Where the last item begins that was returned; behind the last one once all are. */
   #last = 0;
   /** Of all before `#summed`. */
@@ -54,6 +57,17 @@ export class ItemSplitter {
    * @throws {CorruptionError}
    */
   *add(piece: Uint8Array): Generator<Uint8Array, void, undefined> {
+    this.#take(piece);
+    while (this.#next()) yield this.#bytes.subarray(this.#last + LENGTH_BYTES, this.#at);
+  }
+
+  /** As `add`, for millions of items: `visit` gets each as `bytes[start, end)`, which needs no view. */
+  visit(piece: Uint8Array, visit: (bytes: Uint8Array, start: number, end: number) => void): void {
+    this.#take(piece);
+    while (this.#next()) visit(this.#bytes, this.#last + LENGTH_BYTES, this.#at);
+  }
+
+  #take(piece: Uint8Array): void {
     this.#held += piece.length;
     if (this.#held < this.#needed) {
       // Copied, because its owner may use it again; a Buffer's own slice() would not.
@@ -63,23 +77,29 @@ export class ItemSplitter {
     const { buffer, byteOffset, length } = Buffer.concat([...this.#waiting, piece]);
     // A plain array: views of a `Buffer` cost more.
     const bytes = new Uint8Array(buffer, byteOffset, length);
-    const view = new DataView(buffer, byteOffset, length);
-    let at = this.#start(bytes);
+    this.#at = this.#start(bytes);
     this.#bytes = bytes;
+    this.#view = new DataView(buffer, byteOffset, length);
+  }
+
+  /** Goes to the next item. If it is not whole, keeps what there is of it, and returns false. */
+  #next(): boolean {
+    if (this.#view === undefined) return false;
+    const bytes = this.#bytes;
+    const at = this.#at;
     this.#last = at;
-    for (;;) {
-      this.#needed = this.#neededAt(view, at);
-      if (at + this.#needed > bytes.length) break;
-      this.#last = at;
-      at += this.#needed;
-      yield bytes.subarray(this.#last + LENGTH_BYTES, at);
+    this.#needed = this.#neededAt(this.#view, at);
+    if (at + this.#needed <= bytes.length) {
+      this.#at += this.#needed;
+      return true;
     }
-    this.#last = at;
     this.#sumUp();
     this.#bytes = NOTHING;
+    this.#view = undefined;
     this.#last = this.#summed = 0;
     this.#waiting = at === bytes.length ? [] : [bytes.subarray(at)];
     this.#held = bytes.length - at;
+    return false;
   }
 
   #start(bytes: Uint8Array): number {
@@ -92,7 +112,7 @@ export class ItemSplitter {
 
   /** How long the item is that begins here, its length included, as far as that is known. */
   #neededAt(view: DataView, at: number): number {
-    if (at + LENGTH_BYTES > view.byteLength) return LENGTH_BYTES;
+    if (at + LENGTH_BYTES > this.#bytes.length) return LENGTH_BYTES;
     const length = view.getUint32(at, true);
     if (length > this.#maxItemBytes) throw new CorruptionError(`an item of the state claims ${String(length)} bytes`);
     return LENGTH_BYTES + length;

@@ -17,6 +17,11 @@ export class Slices {
   areDue(): boolean {
     if (++this.#steps < STEPS) return false;
     this.#steps = 0;
+    return this.areOver();
+  }
+
+  /** As `areDue`, after a step that is long enough for a look at the clock. */
+  areOver(): boolean {
     return performance.now() - this.#begun >= SLICE_MS;
   }
 

@@ -67,8 +67,8 @@ export const KVS_STATE: readonly Mutant[] = [
     'a-bound-is-not-told-from-the-key-before',
     KEYS,
     'version-tree',
-    'commonLength(last, first) + 1',
-    'commonLength(last, first)',
+    'first.subarray(0, shared + 1)',
+    'first.subarray(0, shared)',
   ),
   state(
     'a-page-believes-that-a-new-last-key-begins-as-the-others',

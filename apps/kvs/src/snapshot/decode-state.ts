@@ -4,6 +4,9 @@ import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, CROWDED_STATE_VERSION, STATE_VERSION } from './format.js';
 import { StateBuilder } from './state-builder.js';
 
+/** Between two looks at the clock: some thousand items. */
+const STEP_BYTES = 64 * 1024;
+
 /**
  * Builds a store from the bytes of a state (see `format.ts`), in slices. Ends well only where they are whole and make sense.
  * @throws {CorruptionError} on damage.
@@ -17,10 +20,11 @@ export async function decodeState(source: AsyncIterable<Uint8Array>): Promise<St
     builder.begin(version);
   }, MAX_ITEM_BYTES);
   const checksum = (): number => items.checksum;
+  const add = (bytes: Uint8Array, start: number, end: number): void => builder.add(bytes, start, end, checksum);
   for await (const piece of source) {
-    for (const item of items.add(piece)) {
-      builder.add(item, checksum);
-      if (slices.areDue()) await slices.pause();
+    for (let at = 0; at < piece.length; at += STEP_BYTES) {
+      items.visit(piece.subarray(at, at + STEP_BYTES), add);
+      if (slices.areOver()) await slices.pause();
     }
   }
   return builder.finish(items.left, slices);

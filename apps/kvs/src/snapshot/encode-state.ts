@@ -1,5 +1,8 @@
 import type { GivenBytes } from '@lolraft/raft-core';
+import type { History } from '../state/history.js';
 import type { Store } from '../state/store.js';
+import type { Version } from '../state/version.js';
+import type { Walk } from '../state/walk.js';
 import { FIRST_REVISION } from '../users/users.js';
 import { toKey } from '../state/keys.js';
 import { MAX_GUARDS, MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
@@ -47,19 +50,13 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
     items.end();
   }
   const walk = store.walk();
-  for (let found = walk.next(); found !== undefined; found = walk.next()) {
-    if (!items.hasRoom(found.size)) yield* items.pieces(found.size);
-    items.begin();
-    items.record(found);
-    items.end();
-  }
-  for (const { revision, replaced, isMove } of store.history.changes()) {
-    if (!items.hasRoom(replaced.size)) yield* items.pieces(replaced.size);
-    items.begin();
-    items.varint(revision);
-    items.byte((replaced.exists ? 1 : 0) + (isMove ? 2 : 0));
-    items.record(replaced);
-    items.end();
+  for (let left = writeRecords(items, walk, walk.next()); left !== undefined; left = writeRecords(items, walk, left))
+    yield* items.pieces(left.size);
+  const { history } = store;
+  for (let left = writeChanges(items, history, history.firstAfter(0)); ; left = writeChanges(items, history, left)) {
+    const change = history.logged(left);
+    if (change === undefined) break;
+    yield* items.pieces(change.replaced.size);
   }
   for (const [guard, token] of store.guards.entries()) {
     const name = toKey(Buffer.from(guard));
@@ -75,6 +72,34 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
   items.uint32(items.checksum);
   items.end();
   yield* items.pieces();
+}
+
+// The two loops that take the time are no generators, which keep their variables in memory, and are compiled as a whole.
+
+/** Writes `first` and those behind it while there is room. @returns the next one that is to be written. */
+function writeRecords(items: ItemWriter, walk: Walk, first: Version | undefined): Version | undefined {
+  let found = first;
+  for (; found !== undefined && items.hasRoom(found.size); found = walk.next()) {
+    items.begin();
+    items.record(found);
+    items.end();
+  }
+  return found;
+}
+
+/** The same for changes, by their numbers. */
+function writeChanges(items: ItemWriter, history: History, first: number): number {
+  for (let number = first; ; number++) {
+    const change = history.logged(number);
+    if (change === undefined) return number;
+    const { revision, replaced, isMove } = change;
+    if (!items.hasRoom(replaced.size)) return number;
+    items.begin();
+    items.varint(revision);
+    items.byte((replaced.exists ? 1 : 0) + (isMove ? 2 : 0));
+    items.record(replaced);
+    items.end();
+  }
 }
 
 /** The oldest one that has room for the state: what older builds can read, they are given. */

@@ -1,45 +1,46 @@
 import { ByteReader } from '@lolraft/app-kit';
 import { CorruptionError } from '@lolraft/raft-core';
+import { encodeRecord } from '../state/encode-version.js';
 import { type Key, toKey } from '../state/keys.js';
+import { Version } from '../state/version.js';
 
-/** What an item says of a key that is, or was, there. */
-export interface RecordItem {
-  /** Valid as long as the item is. */
-  readonly key: Uint8Array;
-  readonly createRevision: number;
-  readonly modRevision: number;
-  readonly version: number;
-  readonly lease: number;
-  /** Bytes of the value, which is the rest of the item. */
-  readonly valueLength: number;
-}
+/** createRevision, modRevision, version and lease. */
+const RECORD_NUMBERS = 4;
 
 function malformed(why: string): Error {
   return new CorruptionError(`an item of the state does not decode: ${why}`);
 }
 
-/** Reads the fields of one item. All that it throws is `CorruptionError`. */
+/** Reads the fields of one item after the other. All that it throws is `CorruptionError`. */
 export class ItemReader extends ByteReader {
-  constructor(item: Uint8Array) {
+  #source: Uint8Array;
+
+  constructor(item: Uint8Array = new Uint8Array(0)) {
     super(item, malformed);
+    this.#source = item;
+  }
+
+  override moveTo(bytes: Uint8Array, start: number, end: number): void {
+    super.moveTo(bytes, start, end);
+    this.#source = bytes;
   }
 
   key(): Key {
-    return toKey(this.keyView());
+    return toKey(this.raw(this.varint()));
   }
 
-  /** A key that is valid as long as the item is. */
-  keyView(): Uint8Array {
-    return this.raw(this.varint());
-  }
-
-  /** The rest of the item. */
-  record(): RecordItem {
-    const key = this.keyView();
-    const createRevision = this.varint();
-    const modRevision = this.varint();
-    const version = this.varint();
-    const lease = this.varint();
-    return { key, createRevision, modRevision, version, lease, valueLength: this.skip() };
+  /**
+   * A record, which is the rest of the item; or only a key that is not there. Nothing has made it yet.
+   * Valid until the next version is encoded.
+   */
+  version(exists: boolean): Version {
+    const from = this.position;
+    this.skip(this.varint());
+    if (exists) {
+      for (let i = 0; i < RECORD_NUMBERS; i++) this.varint();
+      this.skip();
+    }
+    const { bytes, start, end } = encodeRecord(0, exists, this.#source, from, this.position);
+    return new Version(bytes, start, end);
   }
 }

@@ -1,6 +1,6 @@
 import { LENGTH_BYTES, PIECE_BYTES } from '@lolraft/app-kit';
 import { crc32c, type GivenBytes } from '@lolraft/raft-core';
-import { writeVarint } from '../state/bytes.js';
+import { copyInto, writeVarint } from '../state/bytes.js';
 import type { Version } from '../state/version.js';
 
 /** Room for an item around the key and value that it holds. */
@@ -52,7 +52,8 @@ export class ItemWriter {
   }
 
   end(): void {
-    this.#buffer.writeUInt32LE(this.#at - this.#start - LENGTH_BYTES, this.#start);
+    const length = this.#at - this.#start - LENGTH_BYTES;
+    for (let i = 0; i < LENGTH_BYTES; i++) this.#buffer[this.#start + i] = length >>> (8 * i);
   }
 
   byte(value: number): void {
@@ -75,6 +76,7 @@ export class ItemWriter {
 
   /** As it lies in memory; of a key that is not there only its name. */
   record({ bytes, start, recordEnd }: Version): void {
-    this.#at += bytes.copy(this.#buffer, this.#at, start, recordEnd);
+    copyInto(this.#buffer, this.#at, bytes, start, recordEnd);
+    this.#at += recordEnd - start;
   }
 }

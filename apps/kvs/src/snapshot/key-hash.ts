@@ -12,8 +12,7 @@ const FINAL_ROUNDS = 3;
  * HalfSipHash-1-3 with 32 bits: SipHash for short keys in a language that computes with 32 bits. As its authors say, it is good for tables, not for
  * signatures.
  */
-export function hashOf(bytes: Uint8Array, seed: HashSeed): number {
-  const { length } = bytes;
+export function hashOf(bytes: Uint8Array, seed: HashSeed, start = 0, length = bytes.length - start): number {
   const k0 = seed[0] as number;
   const k1 = seed[1] as number;
   let v0 = k0;
@@ -26,13 +25,13 @@ export function hashOf(bytes: Uint8Array, seed: HashSeed): number {
     let m = 0;
     if (at < whole) {
       m =
-        (bytes[at] as number) |
-        ((bytes[at + 1] as number) << 8) |
-        ((bytes[at + 2] as number) << 16) |
-        ((bytes[at + 3] as number) << 24);
+        (bytes[start + at] as number) |
+        ((bytes[start + at + 1] as number) << 8) |
+        ((bytes[start + at + 2] as number) << 16) |
+        ((bytes[start + at + 3] as number) << 24);
     } else if (at === whole) {
       m = length << 24;
-      for (let i = whole; i < length; i++) m |= (bytes[i] as number) << (8 * (i - whole));
+      for (let i = whole; i < length; i++) m |= (bytes[start + i] as number) << (8 * (i - whole));
     } else if (at === whole + 4) v2 ^= 0xff;
     v3 ^= m;
     v0 = (v0 + v1) | 0;

@@ -1,3 +1,4 @@
+import type { Version } from '../state/version.js';
 import { hashOf, type HashSeed, newHashSeed } from './key-hash.js';
 
 const FIRST_PLACES = 1_024;
@@ -7,7 +8,7 @@ const FIRST_PLACES = 1_024;
  * take 16 MB, and the garbage collector has nothing to look at.
  */
 export class KeyNumbers {
-  readonly #isOf: (number: number, key: Uint8Array) => boolean;
+  readonly #isOf: (number: number, key: Version) => boolean;
   readonly #seed: HashSeed = newHashSeed();
   /** For each place the hash of a key and its number, beside each other in memory; the number is 0 if the place is free. */
   #slots = new Int32Array(2 * FIRST_PLACES);
@@ -17,15 +18,15 @@ export class KeyNumbers {
   #at = 1;
 
   /** @param isOf says whether a number that was set belongs to a key. */
-  constructor(isOf: (number: number, key: Uint8Array) => boolean) {
+  constructor(isOf: (number: number, key: Version) => boolean) {
     this.#isOf = isOf;
   }
 
-  /** Looks for a key, which `set` is about until the next call. @returns its number; 0 if it has none. */
-  seek(key: Uint8Array): number {
+  /** Looks for the key of a version, which `set` is about until the next call. @returns its number; 0 if it has none. */
+  seek(key: Version): number {
     const slots = this.#slots;
     const mask = slots.length - 1;
-    const hash = hashOf(key, this.#seed);
+    const hash = hashOf(key.bytes, this.#seed, key.keyAt, key.keyLength);
     let at = ((2 * hash) & mask) + 1;
     for (let number = slots[at] as number; number !== 0; number = slots[at] as number) {
       if (slots[at - 1] === hash && this.#isOf(number, key)) break;

@@ -1,18 +1,15 @@
 import type { Slices } from '@lolraft/app-kit';
 import { MAX_KEY_BYTES } from '@lolraft/kvs-client';
 import type { LoggedChange } from '../state/chunk.js';
-import { encodeRecord, setMaker } from '../state/encode-version.js';
+import { setMaker } from '../state/encode-version.js';
 import type { History } from '../state/history.js';
-import type { KeyRecord } from '../state/records.js';
 import { Version } from '../state/version.js';
 import type { VersionTree } from '../state/version-tree.js';
+import type { Walk } from '../state/walk.js';
 import { check } from './check.js';
 import type { Head } from './format.js';
-import { ItemReader } from './item-reader.js';
+import type { ItemReader } from './item-reader.js';
 import { KeyNumbers } from './key-numbers.js';
-
-/** What tells whether one version of a key can follow from another. */
-export type Numbered = Pick<KeyRecord, 'createRevision' | 'modRevision' | 'version'>;
 
 /**
  * Puts the history together, change by change, behind the keys as they are now. What a change has made of its key is not written: it is what the key's
@@ -25,7 +22,7 @@ export class PastBuilder {
   /** Keys have come and gone, so the history does not lead to all that there is. */
   readonly #hasMoved: boolean;
   /** Of the last change of each key; below 0 once it is known what that has made. */
-  readonly #last = new KeyNumbers((number, key) => this.#changeOf(number).replaced.compareKey(key) === 0);
+  readonly #last = new KeyNumbers((number, key) => this.#changeOf(number).replaced.compareWith(key) === 0);
   /** Keys that are there and have changed. */
   #joined = 0;
   /** Revision of the last change. */
@@ -47,27 +44,23 @@ export class PastBuilder {
     const kind = reader.byte();
     check(kind <= (this.#hasMoved ? 3 : 1), 'a change is neither of a key that was there nor of one that was not');
     const isMove = kind >= 2;
-    const bytes = reader.rest();
-    const was = new ItemReader(bytes);
-    const replaced = kind % 2 === 1 ? was.record() : undefined;
-    const key = replaced?.key ?? was.keyView();
-    was.end();
+    const replaced = reader.version(kind % 2 === 1);
     this.#checkOrder(revision);
-    const maker = this.#last.seek(key);
+    const maker = this.#last.seek(replaced);
     const before = maker === 0 ? undefined : this.#changeOf(maker);
     check(
       before === undefined || before.revision < revision || (isMove && before.revision === revision),
       'a key has changed twice at one revision',
     );
     check(
-      replaced === undefined
-        ? isKey(key)
-        : isRecord(key, replaced) && replaced.modRevision <= (before?.revision ?? this.#oldest(revision)),
+      replaced.exists
+        ? isRecord(replaced) && replaced.modRevision <= (before?.revision ?? this.#oldest(revision))
+        : hasKey(replaced),
       'a change does not make sense',
     );
-    if (before !== undefined) this.#settle(maker, before, replaced);
-    const { bytes: memory, start, end } = encodeRecord(maker, replaced !== undefined, bytes);
-    this.#last.set(this.#history.load(revision, new Version(memory, start, end), isMove));
+    if (before !== undefined) this.#settle(maker, before, replaced.exists ? replaced : undefined);
+    setMaker(replaced, maker);
+    this.#last.set(this.#history.load(revision, new Version(replaced.bytes, replaced.start, replaced.end), isMove));
     this.#newest = revision;
   }
 
@@ -96,7 +89,7 @@ export class PastBuilder {
   }
 
   /** It is known what a change has made of its key. */
-  #settle(number: number, change: LoggedChange, record: Numbered | undefined): void {
+  #settle(number: number, change: LoggedChange, record: Version | undefined): void {
     checkChange(change, record);
     this.#history.settle(number, record !== undefined);
   }
@@ -113,10 +106,16 @@ export class PastBuilder {
   /** Each key that is there leads to the change that made it. */
   async #joinKeys(slices: Slices): Promise<void> {
     const walk = this.#live.walk();
-    for (let found = walk.next(); found !== undefined; found = walk.next()) {
-      if (slices.areDue()) await slices.pause();
+    while (!this.#joinSome(walk, slices)) await slices.pause();
+  }
+
+  /** @returns whether there are no more. */
+  #joinSome(walk: Walk, slices: Slices): boolean {
+    while (!slices.areDue()) {
+      const found = walk.next();
+      if (found === undefined) return true;
       if (found.modRevision <= this.#head.compactRevision && !this.#hasMoved) continue;
-      const maker = this.#last.seek(found.keyBytes);
+      const maker = this.#last.seek(found);
       check(maker !== 0 || this.#hasMoved, 'a key has changed, and the history does not know');
       if (maker === 0) continue;
       this.#settle(maker, this.#changeOf(maker), found);
@@ -124,6 +123,7 @@ export class PastBuilder {
       this.#last.set(-maker);
       this.#joined++;
     }
+    return false;
   }
 
   /** Where the last change of a key has made nothing, it has deleted the key. */
@@ -144,7 +144,7 @@ export class PastBuilder {
 const WRONG_CHANGE = 'a change does not lead to what its key is';
 
 /** What a change has made of its key must follow from what it was. */
-function checkChange({ revision, replaced, isMove }: LoggedChange, record: Numbered | undefined): void {
+function checkChange({ revision, replaced, isMove }: LoggedChange, record: Version | undefined): void {
   if (isMove) {
     check(replaced.exists !== (record !== undefined), 'a key has neither come nor gone');
     return;
@@ -159,13 +159,14 @@ function checkChange({ revision, replaced, isMove }: LoggedChange, record: Numbe
   );
 }
 
-function isKey(key: Uint8Array): boolean {
-  return key.length > 0 && key.length <= MAX_KEY_BYTES;
+function hasKey({ keyLength }: Version): boolean {
+  return keyLength > 0 && keyLength <= MAX_KEY_BYTES;
 }
 
-export function isRecord(key: Uint8Array, { createRevision, modRevision, version }: Numbered): boolean {
+export function isRecord(record: Version): boolean {
+  const { createRevision, modRevision, version } = record;
   return (
-    isKey(key) &&
+    hasKey(record) &&
     createRevision > 1 &&
     version > 0 &&
     (version === 1 ? modRevision === createRevision : modRevision - createRevision >= version - 1)

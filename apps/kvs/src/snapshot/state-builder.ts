@@ -7,11 +7,11 @@ import {
   MIN_LEASE_TTL,
 } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
-import { encodeRecord } from '../state/encode-version.js';
 import { History } from '../state/history.js';
 import { compareKeys, keyBytes } from '../state/keys.js';
 import { Leases } from '../state/leases.js';
 import { Store } from '../state/store.js';
+import type { Version } from '../state/version.js';
 import { VersionTree } from '../state/version-tree.js';
 import {
   CROWDED_STATE_VERSION,
@@ -49,6 +49,7 @@ export class StateBuilder {
   #counts: Counts | undefined;
   #moveRevision = 0;
   #ended = false;
+  readonly #reader = new ItemReader();
 
   /** Before the first item. */
   begin(version: number): void {
@@ -56,9 +57,10 @@ export class StateBuilder {
     if (version === STATE_VERSION) this.#counts = { guards: 0, leases: 0 };
   }
 
-  /** @param checksum tells that of everything before the item. */
-  add(item: Uint8Array, checksum: () => number): void {
-    const reader = new ItemReader(item);
+  /** Takes the item `bytes[start, end)`. @param checksum tells that of everything before it. */
+  add(bytes: Uint8Array, start: number, end: number, checksum: () => number): void {
+    const reader = this.#reader;
+    reader.moveTo(bytes, start, end);
     const head = this.#head;
     const counts = this.#counts;
     if (head === undefined) this.#head = readHead(reader, this.#version);
@@ -68,7 +70,7 @@ export class StateBuilder {
         this.#users = new UsersBuilder(reader.varint(), reader.varint(), !this.#hasMoved);
       if (this.#hasMoved) this.#moveRevision = readMoveRevision(reader, head);
     } else if (this.#leases.size < counts.leases) this.#addLease(reader);
-    else if (this.#live.size < head.keys) this.#addRecord(reader, item, head);
+    else if (this.#live.size < head.keys) this.#addRecord(reader.version(true), head);
     else if (this.#history.size < head.changes) this.#pastBehind(head).add(reader);
     else if (this.#guards.size < counts.guards) this.#addGuard(reader);
     else if (this.#users?.isWhole === false) this.#users.add(reader);
@@ -91,17 +93,17 @@ export class StateBuilder {
     this.#leases.grant(id, { ttl, epoch });
   }
 
-  #addRecord(reader: ItemReader, item: Uint8Array, head: Head): void {
-    const record = reader.record();
-    const { key, modRevision, lease, valueLength } = record;
+  #addRecord(record: Version, head: Head): void {
+    const { modRevision, lease } = record;
     const isLeased = lease === 0 || this.#leases.has(lease) || this.#hasMoved;
     check(isLeased, 'a key is attached to a lease that there is not');
-    check(isRecord(key, record) && modRevision <= head.revision, 'a key does not make sense');
+    check(isRecord(record) && modRevision <= head.revision, 'a key does not make sense');
     const last = this.#live.seekEnd();
-    check(last === undefined || last.compareKey(key) < 0, 'keys are out of order');
-    this.#live.put(encodeRecord(0, true, item));
-    if (lease !== 0) this.#leases.move(key, 0, lease);
-    this.#bytes += key.length + valueLength;
+    check(last === undefined || last.compareWith(record) < 0, 'keys are out of order');
+    const key = lease === 0 ? undefined : record.keyBytes;
+    this.#bytes += record.size;
+    this.#live.put(record);
+    if (key !== undefined) this.#leases.move(key, 0, lease);
   }
 
   #pastBehind(head: Head): PastBuilder {

@@ -1,8 +1,13 @@
 /** Up to so many bytes a loop is faster than a call of native code. */
 const LOOP_BYTES = 48;
+/** The same if all of an array is copied, which needs no view. */
+const WHOLE_LOOP_BYTES = 16;
 
 export function copyInto(target: Uint8Array, at: number, source: Uint8Array, start: number, end: number): void {
-  if (end - start > LOOP_BYTES) target.set(end - start === source.length ? source : source.subarray(start, end), at);
+  const length = end - start;
+  if (length === source.length && length > WHOLE_LOOP_BYTES) target.set(source, at);
+  // Not `subarray`, which takes longer than the copy if the source is a `Buffer`.
+  else if (length > LOOP_BYTES) target.set(new Uint8Array(source.buffer, source.byteOffset + start, length), at);
   else for (let from = start, to = at; from < end; ) target[to++] = source[from++] as number;
 }
 
@@ -35,48 +40,46 @@ export function compareWith(
   return length - (to - from);
 }
 
+/** Some bytes of an array. */
+export interface Part {
+  readonly bytes: Uint8Array;
+  readonly start: number;
+  readonly end: number;
+}
+
 /** How many bytes two keys begin with together. */
-export function commonLength(a: Uint8Array, b: Uint8Array): number {
-  const length = Math.min(a.length, b.length);
+export function commonLength(a: Part, b: Part): number {
+  const length = Math.min(a.end - a.start, b.end - b.start);
   let at = 0;
-  while (at < length && a[at] === b[at]) at++;
+  while (at < length && a.bytes[a.start + at] === b.bytes[b.start + at]) at++;
   return at;
 }
 
+/** Numbers up to here are counted with bits: V8 needs no floating point for them. */
+const SMALL_BITS = 28;
+
 /**
- * Reads numbers that `writeVarint` has written: base 128, as in Protocol Buffers, up to 2^53 - 1. The bytes are the
- * state's own and not checked.
+ * Reads a number that `writeVarint` has written: base 128, as in Protocol Buffers, up to 2^53 - 1. It takes `varintLength` bytes.
+ * They are the state's own and not checked.
  */
-export class Numbers {
-  readonly bytes: Buffer;
-  /** Where the next one begins. */
-  protected at: number;
-
-  constructor(bytes: Buffer, at: number) {
-    this.bytes = bytes;
-    this.at = at;
+export function readVarint(bytes: Uint8Array, start: number): number {
+  let at = start;
+  let small = 0;
+  for (let shift = 0; shift < SMALL_BITS; shift += 7) {
+    const byte = bytes[at++] as number;
+    small |= (byte & 0x7f) << shift;
+    if (byte < 0x80) return small;
   }
-
-  protected next(): number {
-    const { bytes } = this;
-    let byte = bytes[this.at++] as number;
-    if (byte < 0x80) return byte;
-    let value = byte & 0x7f;
-    for (let unit = 0x80; ; unit *= 0x80) {
-      byte = bytes[this.at++] as number;
-      value += (byte & 0x7f) * unit;
-      if (byte < 0x80) return value;
-    }
-  }
+  return small + readVarint(bytes, at) * 2 ** SMALL_BITS;
 }
 
 /** What fits into 31 bits. */
 const MAX_SMALL = 0x7fff_ffff;
 
 export function varintLength(value: number): number {
-  let length = 1;
-  for (let rest = value; rest >= 0x80; rest /= 0x80) length++;
-  return length;
+  if (value < 0x4000) return value < 0x80 ? 1 : 2;
+  if (value < 0x1000_0000) return value < 0x20_0000 ? 3 : 4;
+  return 4 + varintLength(Math.floor(value / 2 ** SMALL_BITS));
 }
 
 /** @param value is a safe integer that is not negative. @returns where it ends. */

@@ -1,5 +1,5 @@
-import { copyInto, Numbers, writeVarint } from './bytes.js';
-import { MAX_INLINE_BYTES, ORIGIN_BYTES, readOrigin, type Span } from './encode-version.js';
+import { copyInto, readVarint, varintLength, writeVarint } from './bytes.js';
+import { MAX_INLINE_BYTES, readMaker, type Span } from './encode-version.js';
 import type { NetChanges } from './net-changes.js';
 import { Version } from './version.js';
 
@@ -25,40 +25,48 @@ export interface Link {
 }
 
 /** One change of one key. Valid until the log changes. */
-export class LoggedChange extends Numbers {
-  readonly revision: number;
+export class LoggedChange {
+  // Declared, and not defined: see `Version`.
+  declare readonly revision: number;
   /** Most changes have none: see `ChangeLog`. */
-  readonly link: Link | undefined;
+  declare readonly link: Link | undefined;
   /** Whether the key was there from then on. */
-  readonly exists: boolean;
+  declare readonly exists: boolean;
   /** The key has come from another store, or gone there: no change for anybody who reads or watches it. */
-  readonly isMove: boolean;
-  readonly #end: number;
-  readonly #large: Buffer | undefined;
+  declare readonly isMove: boolean;
+  /** Where the version lies that it has replaced. */
+  declare readonly bytes: Buffer;
+  declare readonly start: number;
+  declare readonly end: number;
 
   /** @param large is the version that was replaced, if it has memory of its own. */
   constructor(bytes: Buffer, start: number, end: number, large: Buffer | undefined) {
-    super(bytes, start + 1);
     const kind = bytes[start] as number;
     this.exists = (kind & EXISTS) !== 0;
     this.isMove = (kind & MOVED) !== 0;
-    this.#end = end;
-    this.#large = large;
-    this.revision = this.next();
-    this.link = (kind & LINKED) === 0 ? undefined : { ordinal: this.next(), farBack: this.next() };
+    this.revision = readVarint(bytes, start + 1);
+    let at = start + 1 + varintLength(this.revision);
+    let link: Link | undefined;
+    if ((kind & LINKED) !== 0) {
+      const ordinal = readVarint(bytes, at);
+      at += varintLength(ordinal);
+      link = { ordinal, farBack: readVarint(bytes, at) };
+      at += varintLength(link.farBack);
+    }
+    this.link = link;
+    this.bytes = large ?? bytes;
+    this.start = large === undefined ? at : 0;
+    this.end = large?.length ?? end;
   }
 
   /** Number of the change that made what it has replaced. */
   get madeBefore(): number {
-    const end = this.#large?.length ?? this.#end;
-    return Math.floor(readOrigin(this.#large ?? this.bytes, end - ORIGIN_BYTES) / 2);
+    return readMaker(this.bytes, this.end);
   }
 
   /** What the key was before. */
   get replaced(): Version {
-    return this.#large === undefined
-      ? new Version(this.bytes, this.at, this.#end)
-      : new Version(this.#large, 0, this.#large.length);
+    return new Version(this.bytes, this.start, this.end);
   }
 }
 

@@ -15,14 +15,23 @@ export interface Span {
 
 /** Where small versions are written: each is copied to its place before the next one is made. */
 const scratch = Buffer.allocUnsafeSlow(MAX_INLINE_BYTES);
+/** Its first bytes, by their number: a whole array is copied several times as fast as a part of one. */
+const scratches = new Array<Buffer | undefined>(MAX_INLINE_BYTES + 1).fill(undefined);
 
 /** Enough for the changes of forty years, at a hundred thousand in a second. */
 export const ORIGIN_BYTES = 6;
 
-export function readOrigin(bytes: Buffer, at: number): number {
-  const low = (bytes[at] as number) + (bytes[at + 1] as number) * 0x100 + (bytes[at + 2] as number) * 0x1_0000;
-  const high = (bytes[at + 3] as number) + (bytes[at + 4] as number) * 0x100 + (bytes[at + 5] as number) * 0x1_0000;
-  return low + high * 0x100_0000;
+/** The change that has made the version which ends there. */
+export function readMaker(bytes: Buffer, end: number): number {
+  const at = end - ORIGIN_BYTES;
+  const low = (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16);
+  const high = (bytes[at + 3] as number) | ((bytes[at + 4] as number) << 8) | ((bytes[at + 5] as number) << 16);
+  return (low >> 1) + high * 0x80_0000;
+}
+
+/** Whether the key was there. */
+export function readExists(bytes: Buffer, end: number): boolean {
+  return ((bytes[end - ORIGIN_BYTES] as number) & 1) === 1;
 }
 
 function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean): void {
@@ -52,7 +61,9 @@ export function setMaker(version: Placed, change: number): void {
 }
 
 function spaceFor(length: number): Buffer {
-  return length > MAX_INLINE_BYTES ? Buffer.allocUnsafeSlow(length) : scratch;
+  return length > MAX_INLINE_BYTES
+    ? Buffer.allocUnsafeSlow(length)
+    : (scratches[length] ??= scratch.subarray(0, length));
 }
 
 /** A key that is there, see `Version`. */
@@ -85,11 +96,11 @@ export function encodeVersion(
 }
 
 /** The same from a record as a snapshot has it; of a key that is not there only its name. */
-export function encodeRecord(change: number, exists: boolean, record: Uint8Array): Span {
-  const end = record.length + ORIGIN_BYTES;
+export function encodeRecord(change: number, exists: boolean, record: Uint8Array, from = 0, to = record.length): Span {
+  const end = to - from + ORIGIN_BYTES;
   const bytes = spaceFor(end);
-  copyInto(bytes, 0, record, 0, record.length);
-  writeOrigin(bytes, record.length, change, exists);
+  copyInto(bytes, 0, record, from, to);
+  writeOrigin(bytes, to - from, change, exists);
   return { bytes, start: 0, end };
 }
 

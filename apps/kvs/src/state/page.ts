@@ -1,4 +1,4 @@
-import { compareWith, copyInto } from './bytes.js';
+import { commonLength, compareWith, copyInto } from './bytes.js';
 import { MAX_INLINE_BYTES, type Span } from './encode-version.js';
 import { Version } from './version.js';
 
@@ -151,7 +151,7 @@ export class Page {
 
   /** After the first key or the last one has changed. @param from Entries from here on have no hint yet. */
   #share(from = this.#count): void {
-    const shared = this.#count === 0 ? 0 : sharedBy(this.#keyAt(0), this.#keyAt(this.#count - 1));
+    const shared = this.#count === 0 ? 0 : commonLength(this.#keyAt(0), this.#keyAt(this.#count - 1));
     const first = shared === this.#shared ? from : 0;
     this.#shared = shared;
     for (let i = first; i < this.#count; i++) this.#hint(i);
@@ -321,14 +321,6 @@ export class Page {
     joined.#append(right, 0, right.#count);
     this.#take(joined);
   }
-}
-
-/** How many bytes two keys begin with together. */
-function sharedBy(a: Span, b: Span): number {
-  const length = Math.min(a.end - a.start, b.end - b.start);
-  let at = 0;
-  while (at < length && a.bytes[a.start + at] === b.bytes[b.start + at]) at++;
-  return at;
 }
 
 /** The first two bytes from `start` on, as one number; 0 for what is behind the end. */

@@ -144,9 +144,13 @@ export class VersionTree {
     const isLast = this.#index === -1 - leaf.size;
     const right = isLast ? new Page(this.#owner, MAX_PAGE_BYTES) : leaf.split(leaf.middle);
     const first = isLast ? key : right.at(0).keyBytes;
-    const last = leaf.at(leaf.size - 1).keyBytes;
+    const { bytes, keyAt, keyLength } = leaf.at(leaf.size - 1);
+    const shared = commonLength(
+      { bytes, start: keyAt, end: keyAt + keyLength },
+      { bytes: first, start: 0, end: first.length },
+    );
     // As much of it as tells it from the key before.
-    this.#insert(this.#depth - 1, first.subarray(0, commonLength(last, first) + 1), right);
+    this.#insert(this.#depth - 1, first.subarray(0, shared + 1), right);
   }
 
   /** Puts a node behind the one at which the way goes on from the branch of this depth. */

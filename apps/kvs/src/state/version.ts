@@ -1,5 +1,5 @@
-import { compareWith, copyOf, Numbers } from './bytes.js';
-import { MAX_INLINE_BYTES, ORIGIN_BYTES, readOrigin } from './encode-version.js';
+import { compareWith, copyOf, readVarint, varintLength } from './bytes.js';
+import { MAX_INLINE_BYTES, ORIGIN_BYTES, readExists, readMaker } from './encode-version.js';
 import type { Key } from './keys.js';
 import type { KeyRecord } from './records.js';
 
@@ -14,44 +14,52 @@ import type { KeyRecord } from './records.js';
  * The numbers of a record are base-128 varints. So it costs some fifteen bytes beside key and value, and a snapshot
  * copies it as it is.
  */
-export class Version extends Numbers {
+export class Version {
+  // Declared, and not defined: millions of versions are made, and each field that is defined is written twice.
+  declare readonly bytes: Buffer;
   /** Where the record begins. */
-  readonly start: number;
+  declare readonly start: number;
   /** Behind the origin. */
-  readonly end: number;
+  declare readonly end: number;
   /** Number of the change that made it; 0 or one that is dropped if nothing is known of it. */
-  readonly change: number;
+  declare readonly change: number;
   /** Whether the key was there. If not, it has no numbers and no value. */
-  readonly exists: boolean;
-  readonly keyAt: number;
-  readonly keyLength: number;
-  readonly createRevision: number = 0;
-  readonly modRevision: number = 0;
-  readonly version: number = 0;
-  readonly lease: number = 0;
-  readonly valueAt: number;
-  /** Where the record ends, and with it the value. */
-  readonly recordEnd: number;
+  declare readonly exists: boolean;
+  declare readonly keyAt: number;
+  declare readonly keyLength: number;
+  declare readonly createRevision: number;
+  declare readonly modRevision: number;
+  declare readonly version: number;
+  declare readonly lease: number;
+  declare readonly valueAt: number;
 
   /** The bytes may change after the call that gave it: nobody keeps it. */
   constructor(bytes: Buffer, start: number, end: number) {
-    super(bytes, start);
+    this.bytes = bytes;
     this.start = start;
     this.end = end;
-    this.recordEnd = end - ORIGIN_BYTES;
-    const origin = readOrigin(bytes, this.recordEnd);
-    this.exists = origin % 2 === 1;
-    this.change = Math.floor(origin / 2);
-    this.keyLength = this.next();
-    this.keyAt = this.at;
-    this.at += this.keyLength;
+    this.change = readMaker(bytes, end);
+    this.exists = readExists(bytes, end);
+    this.keyLength = readVarint(bytes, start);
+    this.keyAt = start + varintLength(this.keyLength);
+    let at = this.keyAt + this.keyLength;
     if (this.exists) {
-      this.createRevision = this.next();
-      this.modRevision = this.next();
-      this.version = this.next();
-      this.lease = this.next();
+      at += varintLength((this.createRevision = readVarint(bytes, at)));
+      at += varintLength((this.modRevision = readVarint(bytes, at)));
+      at += varintLength((this.version = readVarint(bytes, at)));
+      at += varintLength((this.lease = readVarint(bytes, at)));
+    } else {
+      this.createRevision = 0;
+      this.modRevision = 0;
+      this.version = 0;
+      this.lease = 0;
     }
-    this.valueAt = this.at;
+    this.valueAt = at;
+  }
+
+  /** Where the record ends, and with it the value. */
+  get recordEnd(): number {
+    return this.end - ORIGIN_BYTES;
   }
 
   get valueLength(): number {
@@ -90,13 +98,7 @@ export class Version extends Numbers {
 
   /** The same for the key of another version. */
   compareWith(other: Version): number {
-    return this.bytes.compare(
-      other.bytes,
-      other.keyAt,
-      other.keyAt + other.keyLength,
-      this.keyAt,
-      this.keyAt + this.keyLength,
-    );
+    return compareWith(this.bytes, this.keyAt, this.keyLength, other.bytes, other.keyAt, other.keyAt + other.keyLength);
   }
 
   /** The same for its value. */

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { hashOf, newHashSeed } from '../../src/snapshot/key-hash.js';
 import { KeyNumbers } from '../../src/snapshot/key-numbers.js';
+import { neverThere } from '../../src/state/history.js';
 
 describe('a hash of keys', () => {
   it('follows from every byte, the length and the seed', () => {
@@ -27,16 +28,16 @@ describe('a hash of keys', () => {
 describe('a table of numbers of keys', () => {
   it('holds what a map does, whatever falls on one place', () => {
     const names = Array.from({ length: 5_000 }, (_, i) => Buffer.from(`${i % 7}/${i}`));
-    const table = new KeyNumbers((number, key) => names[Math.abs(number) - 1]?.equals(key) === true);
+    const table = new KeyNumbers((number, key) => names[Math.abs(number) - 1]?.equals(key.keyBytes) === true);
     for (const [i, name] of names.entries()) {
-      expect(table.seek(name)).to.equal(0);
+      expect(table.seek(neverThere(name))).to.equal(0);
       table.set(i + 1);
     }
     for (const [i, name] of names.entries()) {
-      expect(table.seek(name)).to.equal(i + 1);
+      expect(table.seek(neverThere(name))).to.equal(i + 1);
       if (i % 3 === 0) table.set(-(i + 1));
     }
-    expect(table.seek(Buffer.from('none'))).to.equal(0);
+    expect(table.seek(neverThere(Buffer.from('none')))).to.equal(0);
     expect(table.size).to.equal(names.length);
     expect([...table.values()].sort((a, b) => Math.abs(a) - Math.abs(b))).to.deep.equal(
       names.map((_, i) => (i % 3 === 0 ? -(i + 1) : i + 1)),

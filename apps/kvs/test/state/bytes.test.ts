@@ -1,12 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Numbers, varintLength, writeVarint } from '../../src/state/bytes.js';
-
-class Reader extends Numbers {
-  read() {
-    return { value: this.next(), end: this.at };
-  }
-}
+import { readVarint, varintLength, writeVarint } from '../../src/state/bytes.js';
 
 describe('numbers of varying length', () => {
   it('come back as they were, on both sides of every length and of what fits into 31 and 32 bits', () => {
@@ -15,7 +9,7 @@ describe('numbers of varying length', () => {
       const bytes = Buffer.alloc(12, 0xff);
       const end = writeVarint(bytes, 1, value);
       expect(end, `the end of ${value}`).to.equal(1 + varintLength(value));
-      expect(new Reader(bytes, 1).read()).to.deep.equal({ value, end });
+      expect(readVarint(bytes, 1)).to.equal(value);
       expect(bytes[end], `the byte after ${value}`).to.equal(0xff);
     }
   });

@@ -114,7 +114,8 @@ export class DiskLosses {
       const has = (half: Configuration['voters']): number => {
         // Once there are seats, a voter without one has no vote (rule 19), whatever entries it has from an earlier leader.
         const seated = half.filter(({ store }) => store !== undefined);
-        return (seated.length > 0 ? seated : half).filter(({ id }) => [...part].some((other) => other.id === id)).length;
+        return (seated.length > 0 ? seated : half).filter(({ id }) => [...part].some((other) => other.id === id))
+          .length;
       };
       const known = nodes.flatMap((other) => other.group(index)?.consensusState.configurations.possibleFrom(0) ?? []);
       const halves = known
