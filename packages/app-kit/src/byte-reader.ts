@@ -45,9 +45,14 @@ export class ByteReader {
 
   /** Base 128, as in Protocol Buffers, up to 2^53 - 1. */
   varint(): number {
-    let value = 0;
-    let unit = 1;
-    for (let i = 0; i < MAX_VARINT_BYTES; i++) {
+    const first = this.byte();
+    return first < 0x80 ? first : this.#longVarint(first);
+  }
+
+  #longVarint(first: number): number {
+    let value = first & 0x7f;
+    let unit = 0x80;
+    for (let i = 1; i < MAX_VARINT_BYTES; i++) {
       const byte = this.byte();
       value += (byte & 0x7f) * unit;
       if (byte >= 0x80) {
@@ -55,7 +60,7 @@ export class ByteReader {
         continue;
       }
       // The shortest form only, so that a value has one form.
-      if (!Number.isSafeInteger(value) || (byte === 0 && i > 0)) break;
+      if (!Number.isSafeInteger(value) || byte === 0) break;
       return value;
     }
     return this.fail('a number is not in its form');

@@ -2,7 +2,7 @@ import { CorruptionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { itemPieces, ItemSplitter, PIECE_BYTES } from '../src/index.js';
+import { ByteReader, itemPieces, ItemSplitter, PIECE_BYTES } from '../src/index.js';
 
 const MAX_ITEM = PIECE_BYTES - 4;
 
@@ -41,6 +41,39 @@ describe('a state as items', () => {
       }),
       { numRuns: 200 },
     );
+  });
+
+  it('is visited as it is read', () => {
+    fc.assert(
+      fc.property(fc.array(fc.uint8Array({ maxLength: 40 })), fc.integer({ min: 1, max: 100 }), (items, step) => {
+        const stream = new Uint8Array(Buffer.concat([...itemPieces(7, items)]));
+        const splitter = new ItemSplitter(() => undefined, MAX_ITEM);
+        const visited = { items: [] as Uint8Array[], checksum: 0, left: 0 };
+        for (let at = 0; at < stream.length; at += step)
+          splitter.visit(stream.slice(at, at + step), (bytes, start, end) => {
+            visited.items.push(bytes.slice(start, end));
+            visited.checksum = splitter.checksum;
+          });
+        expect({ ...visited, left: splitter.left }).to.deep.equal(read(stream, []));
+      }),
+    );
+  });
+
+  it('is read no further than an item goes, though more bytes lie behind it', () => {
+    const reader = new ByteReader(new Uint8Array(0), (why) => new CorruptionError(why));
+    const bytes = Uint8Array.of(9, 0x81, 0x01, 2, 5, 6, 7);
+    const at = (start: number, end: number): ByteReader => {
+      reader.moveTo(bytes, start, end);
+      return reader;
+    };
+    expect([at(1, 6).varint(), reader.position, [...reader.bytes()]]).to.deep.equal([129, 3, [5, 6]]);
+    reader.end();
+    expect([...at(4, 6).rest()]).to.deep.equal([5, 6]);
+    expect(at(4, 6).skip()).to.equal(2);
+    expect(() => at(1, 2).varint()).to.throw(CorruptionError, 'cut short');
+    expect(() => at(3, 5).bytes()).to.throw(CorruptionError, 'cut short');
+    expect(() => at(3, 5).skip(3)).to.throw(CorruptionError, 'cut short');
+    expect(() => at(3, 5).end()).to.throw(CorruptionError, 'behind its end');
   });
 
   it('asks for items no sooner than it is asked for pieces', () => {

@@ -20,7 +20,7 @@ export function encodeError({ appCode, message }: AppError): Uint8Array {
 
 /** The answer to a command as it is. @throws {AppError} where it is one. */
 export function readAnswer(bytes: Uint8Array): Uint8Array {
-  if (MARK.some((byte, i) => bytes[i] !== byte)) return bytes;
+  if (bytes[0] !== MARK[0] || MARK.some((byte, i) => bytes[i] !== byte)) return bytes;
   const [code = '', ...message] = decoder.decode(bytes.subarray(MARK.length)).split('\n');
   throw new AppError(code, message.join('\n'));
 }
