@@ -9,11 +9,11 @@ const path = require('node:path');
 const LOCAL = path.join(__dirname, '../local');
 const isLocal = existsSync(LOCAL);
 
-function readIfThere(file) {
+function readIfThere(file, absent = ['ENOENT']) {
   try {
     return readFileSync(file);
   } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
+    if (!absent.includes(error.code)) throw error;
     return undefined;
   }
 }
@@ -76,6 +76,8 @@ function load(bundle) {
   const file = path.join(__dirname, bundle);
   if (nodeModule.enableCompileCache !== undefined) {
     nodeModule.enableCompileCache();
+    // Node writes it when the process ends, which a node may never do in order.
+    setTimeout(() => nodeModule.flushCompileCache?.(), STARTED_MS).unref();
     return require(file);
   }
   // Only what is required can be mapped to its sources.
@@ -85,7 +87,8 @@ function load(bundle) {
   // V8 would take the code of another bundle that is as long.
   const key = [bundle, statSync(file).mtimeMs, process.version, /^[a-z-]+$/.test(command) ? command : ''];
   const cache = path.join(LOCAL, key.join('-'));
-  const cachedData = readIfThere(cache);
+  // A node keeps its files from other users.
+  const cachedData = readIfThere(cache, ['ENOENT', 'EACCES']);
   // A bundle is ASCII, which Node need not look at that way.
   const script = new vm.Script(nodeModule.wrap(readFileSync(file, 'latin1')), {
     ...{ filename: file, importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER },
@@ -97,30 +100,44 @@ function load(bundle) {
   return loaded.exports;
 }
 
-/**
- * What suits a server on Node 20; newer versions do well without:
- * - It optimizes a function only after it has run for long, which one of a node that has little to do takes minutes for.
- *   Newer ones have a compiler between the two.
- * - It marks the whole heap whenever 8 MiB of buffers were made, where the heap is small: several times in a second under load.
- *   The heap may triple first.
- */
-const SERVER_FLAGS = '--interrupt-budget=20000 --heap-growing-percent=200';
+/** Modules of Node that every server needs. Node has their code compiled already, but V8 takes it only with the flags that it was made with. */
+const SERVER_MODULES = ['crypto', 'fs/promises', 'http', 'https', 'os', 'perf_hooks', 'timers/promises', 'zlib'];
 
-/** Before a bundle is loaded: V8 takes back only code that it has made with the same flags. */
-function suitServer() {
-  const [major] = process.versions.node.split('.');
-  if (major === '20') require('node:v8').setFlagsFromString(SERVER_FLAGS);
+/**
+ * V8 marks the whole heap whenever some MiB of buffers were made, if the heap is small: several times in a second under load. The heap may
+ * triple first.
+ */
+const HEAP_FLAG = '--heap-growing-percent=200';
+
+/**
+ * How long Node 20 runs a function before it optimizes it; newer versions have a compiler between the two. By default, a node that has little
+ * to do takes minutes for it. But at the start, to optimize what reads the log once takes as long as all else.
+ */
+const BUDGET_FLAGS = { starting: '--interrupt-budget=250000', started: '--interrupt-budget=20000' };
+
+/** Runs a server with the flags of V8 that suit it. @param run loads its bundle at once. */
+function runServer(run) {
+  for (const name of SERVER_MODULES) require(`node:${name}`);
+  const { setFlagsFromString } = require('node:v8');
+  // Before the bundle: V8 takes back only code that it has made with the same flags.
+  setFlagsFromString(HEAP_FLAG);
+  if (!process.versions.node.startsWith('20.')) return run();
+  setFlagsFromString(BUDGET_FLAGS.starting);
+  const running = run();
+  // So after the code is kept, whose timer was set first.
+  setTimeout(setFlagsFromString, STARTED_MS, BUDGET_FLAGS.started).unref();
+  return running;
 }
 
 /** Runs the command line of this process. */
 async function start() {
-  if (process.argv[2] === 'serve') suitServer();
+  const isServer = process.argv[2] === 'serve';
   // Coverage is counted by module.
   const isUsed = (bundle) => process.env.NODE_V8_COVERAGE === undefined && (!isLocal || isCurrent(bundle));
   // A node would load the client for nothing.
-  if (process.argv[2] !== 'serve' && isUsed('client') && (await load('client.cjs').runClient())) return;
-  if (isUsed('whole')) await load('whole.cjs').runWhole();
-  else await import('../src/main.js');
+  if (!isServer && isUsed('client') && (await load('client.cjs').runClient())) return;
+  const runWhole = () => (isUsed('whole') ? load('whole.cjs').runWhole() : import('../src/main.js'));
+  await (isServer ? runServer(runWhole) : runWhole());
 }
 
 module.exports = Object.assign(start, { isCurrent });
