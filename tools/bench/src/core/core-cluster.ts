@@ -1,5 +1,5 @@
 import { DEFAULT_GROUP, RaftHost, type RaftGroup } from '@lolraft/raft-core';
-import { MemoryNetwork } from '@lolraft/raft-testkit';
+import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { BenchClient } from '../load/client.js';
 import { emptyApp } from './empty-app.js';
@@ -27,9 +27,11 @@ export class CoreCluster implements BenchClient {
           cluster: { name: 'bench', token: 'core' },
           initial: 'new',
           members,
-          groups: { [DEFAULT_GROUP]: { app: emptyApp } },
+          groups: { [DEFAULT_GROUP]: { app: { ...emptyApp, snapshot: () => ({ read: () => [] }) } } },
           transport: network.transport(address),
           storage: new MemoryStorage(),
+          // Without them the logs grow by gigabytes, and the time goes into getting memory from the system.
+          snapshots: new MemorySnapshots(),
         }),
       ),
     );

@@ -135,7 +135,7 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
 async function commands(options: BenchOptions): Promise<Row[]> {
   const cluster = await startKvs({ ...options, profile: undefined });
   try {
-    const [bare, ...all] = startTimes(cluster, STARTS);
+    const [bare, ...all] = await startTimes(cluster, STARTS);
     return all
       .filter(({ name }) => name === 'kvs get')
       .flatMap(({ name, cpu, wall }) => [

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Cluster } from '../cluster/cluster.js';
+import { agreedLeader, type Cluster } from '../cluster/cluster.js';
 import { TICKS_PER_SECOND } from '../cluster/usage.js';
 import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies } from '../load/latencies.js';
@@ -37,6 +37,10 @@ function runOnce({ name, args }: Program): void {
   if (status !== 0) throw new Error(`${name} ended with code ${String(status)}: ${stderr}`);
 }
 
+/** The least that a client of WebSockets has Node do: a random key, and one request. */
+const ONE_REQUEST = `const key = require('node:crypto').randomBytes(16).toString('base64');
+require('node:http').get(process.argv[1].replace('ws', 'http'), { headers: { key }, agent: false }, (answer) => answer.resume());`;
+
 function programs({ nodes }: Cluster): Program[] {
   const endpoints = ['--endpoints', nodes.map(({ address }) => address).join()];
   const program = (name: string, ...args: readonly string[]): Program => ({
@@ -47,6 +51,7 @@ function programs({ nodes }: Cluster): Program[] {
   });
   return [
     program('node -e 0', '-e', '0'),
+    program('one HTTP request', '-e', ONE_REQUEST, nodes[0]?.address ?? ''),
     program('kvs --version', KVS, '--version'),
     program('kvs put', KVS, 'put', 'key', 'value', ...endpoints),
     program('kvs get', KVS, 'get', 'key', ...endpoints),
@@ -64,7 +69,8 @@ export interface StartTime {
 }
 
 /** Starts each command so many times, in turn with a Node that does nothing, which is the first of the results. */
-export function startTimes(cluster: Cluster, times: number): StartTime[] {
+export async function startTimes(cluster: Cluster, times: number): Promise<StartTime[]> {
+  await agreedLeader(cluster);
   const all = programs(cluster);
   // The first time, Node keeps what it has compiled.
   for (const program of all) runOnce(program);
@@ -84,7 +90,7 @@ export function startTimes(cluster: Cluster, times: number): StartTime[] {
 export async function start(options: BenchOptions, times: number): Promise<void> {
   const cluster = await startKvs({ ...options, profile: undefined });
   try {
-    const results = startTimes(cluster, times);
+    const results = await startTimes(cluster, times);
     if (options.json) {
       print(JSON.stringify(results, undefined, 2));
       return;

@@ -29,7 +29,8 @@ interface Phase {
 
 /** The state of kvs alone, in this process: what so many keys take of memory and processor time. */
 export function state({ json }: BenchOptions, keys: number): void {
-  const app = new KvsApp({ quotaBytes: Number.MAX_SAFE_INTEGER });
+  // Its only warning would be that no heap is as large as this quota.
+  const app = new KvsApp({ quotaBytes: Number.MAX_SAFE_INTEGER, onWarning: () => undefined });
   let index = 0;
   const key = (i: number): Buffer => Buffer.from(`key/${String(i % keys).padStart(9, '0')}`);
   // A step that has no factor in common with the number of keys comes to each of them once.
