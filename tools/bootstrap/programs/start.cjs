@@ -110,10 +110,10 @@ const SERVER_MODULES = ['crypto', 'fs/promises', 'http', 'https', 'os', 'perf_ho
 const HEAP_FLAG = '--heap-growing-percent=200';
 
 /**
- * How long Node 20 runs a function before it optimizes it; newer versions have a compiler between the two. By default, a node that has little
- * to do takes minutes for it. But at the start, to optimize what reads the log once takes as long as all else.
+ * Node 20 optimizes a function only after it has run for long, which a node that has little to do takes minutes for. Newer versions have a
+ * compiler between the two. Not while it starts: then this would optimize much that runs only once.
  */
-const BUDGET_FLAGS = { starting: '--interrupt-budget=250000', started: '--interrupt-budget=20000' };
+const BUDGET_FLAG = '--interrupt-budget=20000';
 
 /** Runs a server with the flags of V8 that suit it. @param run loads its bundle at once. */
 function runServer(run) {
@@ -121,11 +121,9 @@ function runServer(run) {
   const { setFlagsFromString } = require('node:v8');
   // Before the bundle: V8 takes back only code that it has made with the same flags.
   setFlagsFromString(HEAP_FLAG);
-  if (!process.versions.node.startsWith('20.')) return run();
-  setFlagsFromString(BUDGET_FLAGS.starting);
   const running = run();
   // So after the code is kept, whose timer was set first.
-  setTimeout(setFlagsFromString, STARTED_MS, BUDGET_FLAGS.started).unref();
+  if (process.versions.node.startsWith('20.')) setTimeout(setFlagsFromString, STARTED_MS, BUDGET_FLAG).unref();
   return running;
 }
 

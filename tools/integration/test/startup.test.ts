@@ -78,6 +78,14 @@ describe('a client command', function () {
     });
 });
 
+const TELL_REJECTED = `const vm = require('node:vm');
+vm.Script = class extends vm.Script {
+  constructor(...args) {
+    super(...args);
+    console.error('rejected:', this.cachedDataRejected);
+  }
+};`;
+
 describe('a command', function () {
   this.timeout(300_000);
   let folder = '';
@@ -145,5 +153,10 @@ describe('a command', function () {
       node.kill('SIGKILL');
       await ended;
     }
+    // V8 refuses code that it has made with other flags, and a node changes one when it has started.
+    const tell = path.join(folder, 'tell.cjs');
+    writeFileSync(tell, TELL_REJECTED);
+    const again = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members, '--check-config'];
+    expect((await run(process.execPath, ['--require', tell, ...again])).stderr).to.equal('rejected: false\n');
   });
 });
