@@ -74,7 +74,7 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
   yield* items.pieces();
 }
 
-// The two loops that take the time are no generators, which keep their variables in memory, and are compiled as a whole.
+// These two loops take nearly all the time. They are plain functions, because a loop in a generator is slower.
 
 /** Writes `first` and those behind it while there is room. @returns the next one that is to be written. */
 function writeRecords(items: ItemWriter, walk: Walk, first: Version | undefined): Version | undefined {

@@ -7,17 +7,18 @@ import { Version } from '../state/version.js';
 /** createRevision, modRevision, version and lease. */
 const RECORD_NUMBERS = 4;
 
+const NOTHING = new Uint8Array(0);
+
 function malformed(why: string): Error {
   return new CorruptionError(`an item of the state does not decode: ${why}`);
 }
 
 /** Reads the fields of one item after the other. All that it throws is `CorruptionError`. */
 export class ItemReader extends ByteReader {
-  #source: Uint8Array;
+  #source: Uint8Array = NOTHING;
 
-  constructor(item: Uint8Array = new Uint8Array(0)) {
-    super(item, malformed);
-    this.#source = item;
+  constructor() {
+    super(NOTHING, malformed);
   }
 
   override moveTo(bytes: Uint8Array, start: number, end: number): void {
