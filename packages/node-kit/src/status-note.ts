@@ -1,4 +1,11 @@
-import type { ServiceResponse, Transport, TransportHandlers } from '@lolraft/raft-core';
+import {
+  answererOf,
+  callHandler,
+  type ResponseEnd,
+  type ServiceResponse,
+  type Transport,
+  type TransportHandlers,
+} from '@lolraft/raft-core';
 import type { FileProblems } from './security.js';
 
 /** As long as the value of a setting may be on the wire. */
@@ -16,13 +23,17 @@ export function tellInStatus<T extends Transport>(transport: T, files: FileProbl
     const note = { name: 'files', value: files.text.slice(0, MAX_TEXT) };
     return { ...response, status: { ...status, settings: [...status.settings, note] } };
   };
-  const telling = (handlers: TransportHandlers): TransportHandlers => ({
-    ...handlers,
-    onCall: (request, context) => {
-      const answer = handlers.onCall(request, context);
-      return request.type === 'status' ? answer.then(noted) : answer;
-    },
+  const noting = (end: ResponseEnd): ResponseEnd => ({
+    resolve: (response) => end.resolve(noted(response)),
+    reject: (error) => end.reject(error),
   });
+  const telling = (handlers: TransportHandlers): TransportHandlers => {
+    const answer = answererOf(handlers);
+    const onCall = callHandler((request, context, end) =>
+      answer(request, context, request.type === 'status' ? noting(end) : end),
+    );
+    return { ...handlers, onCall };
+  };
   return Object.assign(transport, {
     start: (...[identity, handlers]: Parameters<Transport['start']>) => start(identity, telling(handlers)),
   });

@@ -9,7 +9,7 @@ export const INLINE_BYTES = 64;
  * copies: one that got into the model would turn copies into aliases.
  */
 export function plainBytes(bytes: Uint8Array): Uint8Array {
-  if (Object.getPrototypeOf(bytes) === Uint8Array.prototype) return bytes;
+  if (bytes.constructor === Uint8Array.prototype.constructor) return bytes;
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 

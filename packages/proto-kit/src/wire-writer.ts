@@ -18,6 +18,13 @@ let firstMemory: Uint8Array | undefined;
  * where protobufjs would write some other number.
  */
 export class WireWriter extends protobuf.Writer {
+  /** Inner messages that are begun, and not ended. */
+  #depth = 0;
+  /** By depth: where such a message begins, behind the room for its length. */
+  readonly #starts: number[] = [];
+  /** By depth: the bytes of that room. As many as the message before it needed, so that most need not be moved. */
+  readonly #widths: number[] = [];
+
   /** `capacity` is the expected number of bytes, or memory for them. */
   constructor(capacity: number | Uint8Array) {
     firstMemory = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
@@ -54,6 +61,48 @@ export class WireWriter extends protobuf.Writer {
     if (value >>> 0 !== value)
       throw new InvalidArgumentError(`${String(value)} cannot be sent: expected a whole number from 0 to 2^32 - 1`);
     return super.uint32(value);
+  }
+
+  /** Begins an inner message. */
+  override fork(): protobuf.Writer {
+    const depth = this.#depth++;
+    if (depth === this.#widths.length) this.#widths.push(1);
+    this.#skip(this.#widths[depth] as number);
+    this.#starts[depth] = this.pos;
+    return this;
+  }
+
+  /** Ends an inner message: writes its length before it. */
+  override ldelim(): protobuf.Writer {
+    if (this.#depth === 0) return super.ldelim();
+    const depth = --this.#depth;
+    const start = this.#starts[depth] as number;
+    const length = this.pos - start;
+    const room = this.#widths[depth] as number;
+    const width = Math.ceil((32 - Math.clz32(length | 1)) / 7);
+    let at = start - room;
+    if (width !== room) {
+      this.#skip(width - room);
+      this.buf.copyWithin(at + width, start, start + length);
+      this.pos = at + width + length;
+      this.#widths[depth] = width;
+    }
+    let rest = length;
+    for (; rest >= 0x80; rest >>>= 7) this.buf[at++] = (rest & 0x7f) | 0x80;
+    this.buf[at] = rest;
+    return this;
+  }
+
+  /** Takes back the inner message that was begun last, or everything if there is none. */
+  override reset(): protobuf.Writer {
+    if (this.#depth === 0) return super.reset();
+    const depth = --this.#depth;
+    this.pos = (this.#starts[depth] as number) - (this.#widths[depth] as number);
+    return this;
+  }
+
+  #skip(bytes: number): void {
+    for (let i = 0; i < bytes; i++) super.uint32(0);
   }
 
   /** What was written; a view of the writer's memory, which nothing writes to any more. */

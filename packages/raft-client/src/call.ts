@@ -3,6 +3,7 @@ import {
   type AnyRequest,
   InternalError,
   mayHaveEffect,
+  type CallOptions,
   type Clock,
   type Outcome,
   RaftError,
@@ -10,6 +11,8 @@ import {
   type ServiceResponse,
   type Timer,
 } from '@lolraft/raft-core';
+import { Attempt, type AttemptOwner } from './attempt.js';
+import type { Link } from './link.js';
 import type { Session } from './session.js';
 
 export interface CallTerms {
@@ -41,9 +44,14 @@ export interface Dispatcher {
   dispatch(call: Call): void;
 }
 
+/** Is told when nothing more will come of an attempt: with the error if it failed and its caller still waits, else without. */
+export type Ended<L = Link> = (call: Call, link: L, error: RaftError | undefined) => void;
+
 /** What a caller asked for, through all its attempts. It is settled once. */
-export class Call {
+export class Call implements AttemptOwner {
   readonly request: ServiceRequest;
+  /** Of its payload. */
+  readonly bytes: number;
   /** Calls are sent in the order of their numbers. */
   readonly number: number;
   /** When it is over, by the clock of the client. */
@@ -63,6 +71,9 @@ export class Call {
   failedAt: string | undefined;
   /** Set while an attempt is under way. */
   attempt: Attempt | undefined;
+  /** Of the last attempt. */
+  #link: Link | undefined;
+  #ended: Ended | undefined;
   #pause: { readonly timer: Timer; readonly goOn: () => void } | undefined;
   #session: Session | undefined;
   /** Its number in the session. */
@@ -80,6 +91,7 @@ export class Call {
     keeper: CallKeeper,
   ) {
     this.request = request;
+    this.bytes = 'payload' in request ? request.payload.length : 0;
     this.number = number;
     this.deadline = deadline;
     this.repeatable = terms.repeatable;
@@ -89,14 +101,12 @@ export class Call {
     this.#end = end;
     this.#keeper = keeper;
     const { signal } = terms;
-    if (signal === undefined) return;
-    this.#onAbort = () => this.reject(new AbortedError(this.outcome, signal.reason));
-    signal.addEventListener('abort', this.#onAbort, { once: true });
+    if (signal !== undefined) this.#watch(signal);
   }
 
-  /** Bytes of its payload. */
-  get bytes(): number {
-    return 'payload' in this.request ? this.request.payload.length : 0;
+  #watch(signal: AbortSignal): void {
+    this.#onAbort = () => this.reject(new AbortedError(this.outcome, signal.reason));
+    signal.addEventListener('abort', this.#onAbort, { once: true });
   }
 
   get isSettled(): boolean {
@@ -120,12 +130,22 @@ export class Call {
     session?.end(this.#sequence);
   }
 
-  /** The request as it is sent now. */
-  get outgoing(): ServiceRequest {
+  /** Sends it once. */
+  send(link: Link, options: CallOptions, ended: Ended): void {
     const { request } = this;
-    return this.#session === undefined || request.type !== 'write'
-      ? request
-      : this.#session.stamp(request, this.#sequence);
+    const session = this.#session;
+    const outgoing =
+      session === undefined || request.type !== 'write' ? request : session.stamp(request, this.#sequence);
+    this.#link = link;
+    this.#ended = ended;
+    this.attempt = new Attempt(link, this);
+    link.send(outgoing, options, this.attempt);
+  }
+
+  attemptEnded(response: ServiceResponse | undefined, error: RaftError | undefined): void {
+    this.attempt = undefined;
+    if (response !== undefined) this.resolve(response);
+    this.#ended?.(this, this.#link as Link, this.#settled ? undefined : error);
   }
 
   /** Whether an attempt that has ended may have been applied. */
@@ -193,36 +213,6 @@ export class Call {
     this.attempt?.abandon();
     this.leave();
     return true;
-  }
-}
-
-/** One sending of a request. It ends once: with an answer, with an error, or because nobody waits for it any more. */
-export class Attempt {
-  /** Among those of its link. */
-  place = -1;
-  #end: ((response: ServiceResponse | undefined, error: RaftError | undefined) => void) | undefined;
-
-  constructor(onEnd: (response: ServiceResponse | undefined, error: RaftError | undefined) => void) {
-    this.#end = onEnd;
-  }
-
-  answer(response: ServiceResponse): void {
-    this.#finish(response, undefined);
-  }
-
-  fail(error: RaftError): void {
-    this.#finish(undefined, error);
-  }
-
-  /** Whatever still comes is ignored. */
-  abandon(): void {
-    this.#finish(undefined, undefined);
-  }
-
-  #finish(response: ServiceResponse | undefined, error: RaftError | undefined): void {
-    const end = this.#end;
-    this.#end = undefined;
-    end?.(response, error);
   }
 }
 

@@ -10,15 +10,15 @@ import {
   MethodNotFoundError,
   type Outcome,
   RaftError,
-  type ResponseEnd,
   type ServiceRequest,
   type StatusResponse,
   type StreamItem,
   type StreamRequest,
+  tellEnd,
   type Timer,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { Attempt } from './call.js';
+import { Attempt, type AttemptLink } from './attempt.js';
 
 export interface LinkOptions {
   readonly clock: Clock;
@@ -55,7 +55,7 @@ const PROBE = 30;
  * is given up, and with it the calls on it. If the transport has heard of the node meanwhile, it is only busy: to begin anew with all
  * that it has been asked would make it busier, so the connection stays.
  */
-export class Link {
+export class Link implements AttemptLink {
   readonly address: string;
   readonly #connection: ClientConnection;
   readonly #options: LinkOptions;
@@ -102,22 +102,15 @@ export class Link {
     attempt.place = this.#attempts.push(attempt) - 1;
     this.#owedSince ??= this.#options.clock.now();
     if (this.#timer === undefined) this.#watch(this.#options.silence);
-    const end: ResponseEnd = {
-      resolve: (response) => {
-        this.forget(attempt);
-        this.#heard();
-        attempt.answer(response);
-      },
-      reject: (thrown) => {
-        const error = asRaftError(thrown);
-        this.forget(attempt);
-        if (!MAY_BE_LOCAL.has(error.code)) this.#heard();
-        attempt.fail(this.#explained(error));
-      },
-    };
     const connection = this.#connection;
-    if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), end);
-    else connection.call(request, this.#withCredential(options)).then(end.resolve, end.reject);
+    if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), attempt);
+    else tellEnd(connection.call(request, this.#withCredential(options)), attempt);
+  }
+
+  failure(thrown: unknown): RaftError {
+    const error = asRaftError(thrown);
+    if (!MAY_BE_LOCAL.has(error.code)) this.heard();
+    return this.#explained(error);
   }
 
   /**
@@ -126,11 +119,12 @@ export class Link {
    */
   status(patience: number): Promise<StatusResponse> {
     return new Promise((resolve, reject) => {
-      const attempt = new Attempt((response, error) => {
-        this.forget(attempt);
-        timer.cancel();
-        if (response?.type === 'status') resolve(response);
-        else reject(error ?? new InternalError('a status was asked for, and something else was answered'));
+      const attempt = new Attempt(this, {
+        attemptEnded: (response, error) => {
+          timer.cancel();
+          if (response?.type === 'status') resolve(response);
+          else reject(error ?? new InternalError('a status was asked for, and something else was answered'));
+        },
       });
       const timer = this.#options.clock.setTimer(patience, () => {
         attempt.fail(new DeadlineExceededError('not_applied', `${this.address} has not said its status`));
@@ -193,7 +187,7 @@ export class Link {
     if (this.#isRetired) this.#leaveIfIdle();
   }
 
-  #heard(): void {
+  heard(): void {
     this.#owedSince = this.#attempts.length > 0 ? this.#options.clock.now() : undefined;
     if (!this.#suspect) return;
     this.#suspect = false;

@@ -1,7 +1,7 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
 import type { AddressBook } from './address-book.js';
 import { backoff } from './backoff.js';
-import type { Call } from './call.js';
+import type { Call, Ended } from './call.js';
 import { asRaftError, type Link } from './link.js';
 import type { Links } from './links.js';
 import type { CheckedOptions } from './options.js';
@@ -16,13 +16,16 @@ const OF_THE_HOST: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND
 /** So many calls go to one node before the next one has its turn: what is asked together goes on its way together. */
 const RUN = 16;
 
+const NOBODY: readonly string[] = [];
+
 /** One way through the nodes, for one call. */
 interface Search {
   readonly call: Call;
   readonly onAnswer: ((link: Link) => void) | undefined;
   /** The node whose turn it is; counted on and on. */
   readonly from: number;
-  readonly asked: string[];
+  /** Those that have failed. */
+  asked: readonly string[];
   /** No node that was asked can ever answer it. */
   onlyHopeless: boolean;
 }
@@ -48,7 +51,7 @@ export class NodeCalls {
 
   /** Asks one node, once. */
   askOnce(call: Call, address: string): void {
-    this.#ask(call, address, (_, error) => {
+    this.#ask(call, address, (_call, _link, error) => {
       if (error !== undefined) call.reject(error);
     });
   }
@@ -58,30 +61,29 @@ export class NodeCalls {
    * @param onAnswer is told which.
    */
   askAnybody(call: Call, onAnswer?: (link: Link) => void): void {
-    this.#askNext({ call, onAnswer, from: Math.floor(this.#turn++ / RUN), asked: [], onlyHopeless: true });
+    this.#askNext({ call, onAnswer, from: Math.floor(this.#turn++ / RUN), asked: NOBODY, onlyHopeless: true });
   }
 
   #askNext(search: Search): void {
-    const { call, onAnswer, asked } = search;
     const address = this.#nextOf(search);
-    if (address === undefined) {
-      this.#pause(search);
+    if (address === undefined) this.#pause(search);
+    else this.#ask(search.call, address, (_, link, error) => this.#asked(search, address, link, error));
+  }
+
+  #asked(search: Search, address: string, link: Link | undefined, error: RaftError | undefined): void {
+    const { call, onAnswer } = search;
+    if (error === undefined) {
+      if (link !== undefined) onAnswer?.(link);
       return;
     }
-    asked.push(address);
-    this.#ask(call, address, (link, error) => {
-      if (error === undefined) {
-        if (link !== undefined) onAnswer?.(link);
-        return;
-      }
-      if (!OF_THE_HOST.has(error.code) && decide(error, call.repeatable) === 'fail') {
-        call.reject(error);
-        return;
-      }
-      if (error.retryable) search.onlyHopeless = false;
-      call.failed(error);
-      this.#askNext(search);
-    });
+    if (!OF_THE_HOST.has(error.code) && decide(error, call.repeatable) === 'fail') {
+      call.reject(error);
+      return;
+    }
+    if (error.retryable) search.onlyHopeless = false;
+    search.asked = [...search.asked, address];
+    call.failed(error);
+    this.#askNext(search);
   }
 
   /** Undefined once all are asked. */
@@ -108,21 +110,22 @@ export class NodeCalls {
     call.pause(clock, wait, () => this.askAnybody(call, onAnswer));
   }
 
-  /** @param ended is told the error if it failed and its caller still waits. */
-  #ask(call: Call, address: string, ended: (link: Link | undefined, error: RaftError | undefined) => void): void {
+  /** @param ended has no link if the call was not sent. */
+  #ask(call: Call, address: string, ended: Ended<Link | undefined>): void {
     const link = this.#links.get(address);
-    if (link !== undefined) {
-      this.#send(call, link, ended);
-      return;
-    }
+    if (link === undefined) this.#connectFor(call, address, ended);
+    else this.#send(call, link, ended);
+  }
+
+  #connectFor(call: Call, address: string, ended: Ended<Link | undefined>): void {
     this.#links.connect(address).then(
       (connected) => this.#send(call, connected, ended),
-      (error: unknown) => ended(undefined, call.isSettled ? undefined : asRaftError(error)),
+      (error: unknown) => ended(call, undefined, call.isSettled ? undefined : asRaftError(error)),
     );
   }
 
-  #send(call: Call, link: Link, ended: (link: Link | undefined, error: RaftError | undefined) => void): void {
-    if (call.isSettled) ended(undefined, undefined);
-    else send(call, link, this.#options, (_call, _link, error) => ended(link, error));
+  #send(call: Call, link: Link, ended: Ended<Link | undefined>): void {
+    if (call.isSettled) ended(call, undefined, undefined);
+    else send(call, link, this.#options, ended);
   }
 }

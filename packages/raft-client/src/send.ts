@@ -1,9 +1,6 @@
-import type { CallOptions, Clock, RaftError } from '@lolraft/raft-core';
-import { Attempt, type Call } from './call.js';
+import type { CallOptions, Clock } from '@lolraft/raft-core';
+import type { Call, Ended } from './call.js';
 import type { Link } from './link.js';
-
-/** Is told when nothing more will come of an attempt: with the error if it failed and its caller still waits, else without. */
-export type Ended = (call: Call, link: Link, error: RaftError | undefined) => void;
 
 /** Sends a call once. */
 export function send(
@@ -12,14 +9,7 @@ export function send(
   options: { readonly clock: Clock; readonly attemptTimeout: number },
   ended: Ended,
 ): void {
-  const attempt = new Attempt((response, error) => {
-    link.forget(attempt);
-    call.attempt = undefined;
-    if (response !== undefined) call.resolve(response);
-    ended(call, link, call.isSettled ? undefined : error);
-  });
-  call.attempt = attempt;
-  link.send(call.outgoing, callOptions(call, options), attempt);
+  call.send(link, callOptions(call, options), ended);
 }
 
 function callOptions(

@@ -90,7 +90,7 @@ export class Session {
   }
 
   /** The write as it is sent now. */
-  stamp(request: WriteRequest, sequence: number): WriteRequest {
-    return { ...request, session: this.id, sequence, window: sequence - this.floor };
+  stamp({ type, group, payload, acknowledge = 'apply' }: WriteRequest, sequence: number): WriteRequest {
+    return { type, group, session: this.id, sequence, window: sequence - this.floor, payload, acknowledge };
   }
 }

@@ -7,8 +7,9 @@ import {
   type SessionResponse,
   type Timer,
 } from '@lolraft/raft-core';
+import { Attempt } from './attempt.js';
 import { CallQueue } from './call-queue.js';
-import { Attempt, type Call } from './call.js';
+import type { Call } from './call.js';
 import type { Calls } from './calls.js';
 import type { LeaderCalls } from './leader-calls.js';
 import { asRaftError, type Link } from './link.js';
@@ -172,10 +173,11 @@ export class Sessions {
     this.#lose();
     if (session === undefined || leader === undefined) return Promise.resolve();
     return new Promise((resolve) => {
-      const attempt = new Attempt(() => {
-        leader.forget(attempt);
-        timer.cancel();
-        resolve();
+      const attempt = new Attempt(leader, {
+        attemptEnded: () => {
+          timer.cancel();
+          resolve();
+        },
       });
       const timer = this.#options.clock.setTimer(PARTING_TIME, () => attempt.abandon());
       leader.send(this.#request('close', session.id, 0), { timeout: PARTING_TIME }, attempt);

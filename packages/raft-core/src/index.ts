@@ -64,6 +64,7 @@ export type * from './ports/directory-format.js';
 export { cutEntries, StoredEntries, type InspectedEntry } from './ports/stored-entries.js';
 export { checkTermOrder, planGroupWrite } from './ports/group-write.js';
 export type * from './ports/transport.js';
+export { answererOf, type CallAnswerer, callHandler, tellEnd } from './ports/call-handler.js';
 export {
   SessionTable,
   type Applied,

@@ -1,5 +1,7 @@
 import {
+  answererOf,
   AwakeClock,
+  callHandler,
   ClosedError,
   InvalidArgumentError,
   type ClusterId,
@@ -249,7 +251,7 @@ export class FrameTransport implements Transport {
       onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
       onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
       // What these throw is the caller's answer: see `ServedClient`.
-      onCall: (request, context) => handlers.onCall(request, context),
+      onCall: callHandler(answererOf(handlers)),
       onStream: (request, context) => handlers.onStream(request, context),
       onDuplex: (request, messages, context) => duplexAnswers(handlers, request, messages, context),
     };

@@ -8,6 +8,7 @@ import {
   MethodNotFoundError,
   OverloadedError,
   ProtocolError,
+  tellEnd,
   UnavailableError,
   type AnyRequest,
   type CallOptions,
@@ -90,7 +91,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   callThen(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
     // Who has put another `call` in its place, to trace calls say, has to see them all.
     if (this.call === PipelinedClient.prototype.call) this.#call(request, options, end);
-    else this.call(request, options).then(end.resolve, end.reject);
+    else tellEnd(this.call(request, options), end);
   }
 
   #call(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {

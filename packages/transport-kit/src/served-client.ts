@@ -1,11 +1,13 @@
 import {
   AbortedError,
+  answererOf,
+  type CallAnswerer,
   copyBytes,
   DeadlineExceededError,
-  InternalError,
   OverloadedError,
   type Outcome,
   ProtocolError,
+  type QueryRequest,
   type RaftError,
   UnavailableError,
   isStreamRequest,
@@ -26,6 +28,7 @@ import {
   type FrameType,
   type ServerMessage,
 } from '@lolraft/raft-wire';
+import { AwaitedAnswer, GivenAnswers } from './awaited-answer.js';
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import type { ClientShare, Piecewise } from './client-share.js';
 import { CloseCode } from './close-codes.js';
@@ -60,6 +63,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   readonly connection: Connection;
   readonly #limits: TransportLimits;
   readonly #handlers: ServiceHandlers;
+  readonly #answerer: CallAnswerer;
+  readonly #given = new GivenAnswers((answer) => this.#answered(answer));
   readonly #share: ClientShare;
   readonly #onEnd: () => void;
   /** What has come and waits for its turn. Nothing more is read meanwhile, so this is what a read has brought at most, and the frame that it ended. */
@@ -100,6 +105,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.connection = connection;
     this.#limits = limits;
     this.#handlers = handlers;
+    this.#answerer = answererOf(handlers);
     this.#share = share;
     this.#onEnd = onEnd;
     connection.owner = this;
@@ -230,21 +236,16 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 
   #handle(call: ServedCall, request: ServiceRequest): void {
-    let answer: Promise<ServiceResponse>;
-    try {
-      answer = this.#handlers.onCall(request, call);
-    } catch (error) {
-      answer = Promise.reject(toException(error));
+    this.#answerer(request, call, new AwaitedAnswer(call, request.type === 'query' ? request : undefined, this.#given));
+  }
+
+  #answered({ call, query, response, error }: AwaitedAnswer): void {
+    if (response !== undefined) {
+      this.#reply(call, query, response);
+      return;
     }
-    answer.then(
-      (response) => {
-        this.#reply(call, request, response);
-      },
-      (error: unknown) => {
-        const failure = this.#toError(error, call);
-        if (this.#end(call)) this.#answer({ type: 'failure', id: call.id, error: failure });
-      },
-    );
+    const failure = this.#toError(error, call);
+    if (this.#end(call)) this.#answer({ type: 'failure', id: call.id, error: failure });
   }
 
   /** Several questions may have found room at once that their answers have not got together. Such a one is asked again once there is some. */
@@ -258,7 +259,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     });
   }
 
-  #reply(call: ServedCall, request: ServiceRequest, response: ServiceResponse): void {
+  #reply(call: ServedCall, query: QueryRequest | undefined, response: ServiceResponse): void {
     const { id } = call;
     const answer: ServerMessage = { type: 'reply', id, response };
     const size = sizeOf(answer);
@@ -267,8 +268,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     let problem: string | undefined;
     if (size > maxMessageBytes) problem = `an answer of ${String(size)} bytes is over the limit`;
     else if (waiting > 0 && waiting + size > maxAnswerBytes) {
-      if (request.type === 'query') {
-        this.#handleLater(call, request);
+      if (query !== undefined) {
+        this.#handleLater(call, query);
         return;
       }
       problem = 'too many bytes of answers wait to be read on one connection';
@@ -461,8 +462,4 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
 /** What a method of the app has done by the time that it brings an item, only the app knows. */
 function outcomeOf(item: StreamItem): Outcome {
   return item.type === 'invokeItem' ? 'unknown' : 'not_applied';
-}
-
-function toException(error: unknown): Error {
-  return error instanceof Error ? error : new InternalError(String(error));
 }

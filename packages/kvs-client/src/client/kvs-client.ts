@@ -25,7 +25,6 @@ import type {
   Operation,
   PutRequest,
   Retention,
-  TxnRequest,
 } from '../model/requests.js';
 import type { OperationResult, StatsResult } from '../model/responses.js';
 import { findTxnExcess } from '../model/txn-bounds.js';
@@ -133,42 +132,32 @@ export class KvsClient implements AsyncDisposable {
     this.leases = new Leases(this.calls, options.group ?? '', clock);
   }
 
-  /** Makes a change, guarded or not; both are answered alike. `read` makes of the answer what the caller gets. */
+  /** Makes a change, guarded or not; both are answered alike. `read` makes of the answer what `resolve` gets. */
   #change<R>(
-    make: () => GuardedRequest['change'],
-    options: ChangeOptions = {},
+    change: GuardedRequest['change'],
+    options: ChangeOptions,
     read: (answer: Answer) => R,
-  ): Promise<R> {
-    return new Promise((resolve, reject) => {
-      const { guard } = options;
-      const change = make();
-      const command = guard === undefined ? change : ({ type: 'guarded', guard, change } as const);
-      this.calls.writeThen(command, options, read, resolve, reject);
-    });
+    resolve: (result: R) => void,
+    reject: (error: unknown) => void,
+  ): void {
+    const { guard } = options;
+    const command = guard === undefined ? change : ({ type: 'guarded', guard, change } as const);
+    this.calls.writeThen(command, options, read, resolve, reject);
   }
 
   /** Sets a key. Resolves with the revision of the change, and the previous value if you ask for it. */
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<{ revision: number; prevKv: KeyValue | undefined }> {
-    const make = (): PutRequest => {
-      const { prevKv, lease, keepLease = false } = options;
-      if (lease === undefined && !keepLease) return putKey(key, value, prevKv);
-      return putKey(key, value, prevKv, {
-        ...(lease !== undefined && { lease: typeof lease === 'number' ? lease : lease.id }),
-        ...(keepLease && { keepLease }),
-      });
-    };
-    return this.#change(make, options, (answer) => {
-      const { revision, result } = resultOf('put', answer.value);
-      return { revision, prevKv: result.prevKv };
-    });
+    return new Promise((resolve, reject) =>
+      this.#change(putOf(key, value, options), options, readPut, resolve, reject),
+    );
   }
 
   /** Reads a key; undefined if it does not exist. */
   get(key: Bytes, options: GetOptions = {}): Promise<KeyValue | undefined> {
     return new Promise((resolve, reject) => {
       const { revision = 0 } = options;
-      const read = ({ value }: Answer): KeyValue | undefined => resultOf('range', value).result.kvs[0];
-      this.calls.readThen(revision === 0 ? getKey(key) : { ...getKey(key), revision }, options, read, resolve, reject);
+      const query = revision === 0 ? getKey(key) : { ...getKey(key), revision };
+      this.calls.readThen(query, options, readKey, resolve, reject);
     });
   }
 
@@ -183,11 +172,8 @@ export class KvsClient implements AsyncDisposable {
     return this.#delete(() => deleteKeys(range), options);
   }
 
-  #delete(make: () => DeleteRangeRequest, options?: ChangeOptions): Promise<{ revision: number; deleted: number }> {
-    return this.#change(make, options, (answer) => {
-      const { revision, result } = resultOf('deleteRange', answer.value);
-      return { revision, deleted: result.deleted };
-    });
+  #delete(make: () => DeleteRangeRequest, options: ChangeOptions = {}): Promise<{ revision: number; deleted: number }> {
+    return new Promise((resolve, reject) => this.#change(make(), options, readDeletion, resolve, reject));
   }
 
   /**
@@ -338,17 +324,13 @@ export class KvsClient implements AsyncDisposable {
     compare: readonly Compare[],
     success: readonly Operation[],
     failure: readonly Operation[] = [],
-    options?: ChangeOptions,
+    options: ChangeOptions = {},
   ): Promise<TxnOutcome> {
-    const make = (): TxnRequest => {
+    return new Promise((resolve, reject) => {
       const txn = { type: 'txn', compare, success, failure } as const;
       const excess = findTxnExcess(txn);
       if (excess !== undefined) throw new InvalidArgumentError(excess);
-      return txn;
-    };
-    return this.#change(make, options, (answer) => {
-      const { revision, result } = resultOf('txn', answer.value);
-      return { succeeded: result.succeeded, revision, results: result.results };
+      this.#change(txn, options, readTxn, resolve, reject);
     });
   }
 
@@ -459,4 +441,31 @@ function targetOf(expected: Expectation): Compare['target'] {
   if (expected === 'absent') return { field: 'version', number: 0 };
   if ('value' in expected) return { field: 'value', value: toBytes(expected.value) };
   return { field: 'modRevision', number: expected.modRevision };
+}
+
+function putOf(key: Bytes, value: Bytes, { prevKv, lease, keepLease = false }: PutOptions): PutRequest {
+  if (lease === undefined && !keepLease) return putKey(key, value, prevKv);
+  return putKey(key, value, prevKv, {
+    ...(lease !== undefined && { lease: typeof lease === 'number' ? lease : lease.id }),
+    ...(keepLease && { keepLease }),
+  });
+}
+
+function readPut({ value }: Answer): { revision: number; prevKv: KeyValue | undefined } {
+  const { revision, result } = resultOf('put', value);
+  return { revision, prevKv: result.prevKv };
+}
+
+function readKey({ value }: Answer): KeyValue | undefined {
+  return resultOf('range', value).result.kvs[0];
+}
+
+function readDeletion({ value }: Answer): { revision: number; deleted: number } {
+  const { revision, result } = resultOf('deleteRange', value);
+  return { revision, deleted: result.deleted };
+}
+
+function readTxn({ value }: Answer): TxnOutcome {
+  const { revision, result } = resultOf('txn', value);
+  return { succeeded: result.succeeded, revision, results: result.results };
 }

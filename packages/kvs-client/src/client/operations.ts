@@ -14,7 +14,8 @@ export function putKey(
   prevKv = false,
   terms?: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'>,
 ): PutRequest {
-  return { type: 'put', key: toBytes(key), value: toBytes(value), prevKv, ...terms };
+  const put = { type: 'put', key: toBytes(key), value: toBytes(value), prevKv } as const;
+  return terms === undefined ? put : { ...put, ...terms };
 }
 
 export function getKey(key: Bytes): RangeRequest {

@@ -3,7 +3,7 @@ const BLOCK_BYTES = 64 * 1024;
 const LARGEST_IN_BLOCK = 4 * 1024;
 const SMALLEST_IN_BLOCK = 65;
 
-let block = new Uint8Array(0);
+let block = new ArrayBuffer(0);
 let used = 0;
 
 /**
@@ -14,11 +14,11 @@ let used = 0;
 export function copyForCall(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const size = bytes.length;
   if (size < SMALLEST_IN_BLOCK || size > LARGEST_IN_BLOCK) return new Uint8Array(bytes);
-  if (used + size > block.length) {
-    block = new Uint8Array(BLOCK_BYTES);
+  if (used + size > block.byteLength) {
+    block = new ArrayBuffer(BLOCK_BYTES);
     used = 0;
   }
-  const copy = new Uint8Array(block.buffer, used, size);
+  const copy = new Uint8Array(block, used, size);
   used += size;
   copy.set(bytes);
   return copy;

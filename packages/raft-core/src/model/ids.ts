@@ -32,9 +32,13 @@ export function nodeId(value: string): NodeId {
   return checked('node id', value, NAME, NAME_RULE) as NodeId;
 }
 
+/** Calls that follow each other mostly name the same group. */
+let lastGroup = 'default';
+
 /** @throws {InvalidArgumentError} unless `value` is 1 to 63 letters, digits, `-` or `_`. */
 export function groupId(value: string): GroupId {
-  return checked('group id', value, NAME, NAME_RULE) as GroupId;
+  if (value !== lastGroup) lastGroup = checked('group id', value, NAME, NAME_RULE);
+  return lastGroup as GroupId;
 }
 
 /** @throws {InvalidArgumentError} unless `value` is 32 lower-case hexadecimal digits. */

@@ -3,8 +3,8 @@ import type { Clock } from '../ports/clock.js';
 
 /** How a call ends. */
 export interface Settle<T> {
-  readonly resolve: (value: T) => void;
-  readonly reject: (error: RaftError) => void;
+  resolve(value: T): void;
+  reject(error: RaftError): void;
 }
 
 /** What ends a call early. */
@@ -32,16 +32,15 @@ export function bounded<T>(
   settle: Settle<T>,
 ): Settle<T> {
   if (signal === undefined && timeout === undefined) return settle;
-  const { resolve, reject } = settle;
   let isOver = false;
   const timer =
     timeout === undefined
       ? undefined
       : clock.setTimer(timeout, () => {
-          end(() => reject(new DeadlineExceededError(outcome)));
+          end(() => settle.reject(new DeadlineExceededError(outcome)));
         });
   const onAbort = (): void => {
-    end(() => reject(new AbortedError(outcome, signal?.reason)));
+    end(() => settle.reject(new AbortedError(outcome, signal?.reason)));
   };
   signal?.addEventListener('abort', onAbort, { once: true });
   /** What comes after the end is nobody's business any more: it is not counted as another one. */
@@ -54,10 +53,10 @@ export function bounded<T>(
   };
   return {
     resolve: (value) => {
-      end(() => resolve(value));
+      end(() => settle.resolve(value));
     },
     reject: (error) => {
-      end(() => reject(error));
+      end(() => settle.reject(error));
     },
   };
 }

@@ -19,6 +19,7 @@ export class CallMeter {
   readonly #watcher: CallWatcher;
   /** When those have begun that have ended well and are not told yet. */
   #done: number[] = [];
+  #isDue = false;
 
   constructor(now: () => number, watcher: CallWatcher) {
     this.#now = now;
@@ -27,24 +28,30 @@ export class CallMeter {
 
   /** A call begins, which ends by what is returned, once. */
   begin<T>(settle: Settle<T>): Settle<T> {
-    if (!this.#watcher.isWatched()) return settle;
-    const { resolve, reject } = settle;
-    const begun = this.#now();
-    return {
-      resolve: (value) => {
-        this.#done.push(begun);
-        resolve(value);
-      },
-      reject: (error) => {
-        this.#watcher.onFailed(error);
-        reject(error);
-      },
-    };
+    return this.#watcher.isWatched() ? new MeteredCall(this, this.#now(), settle) : settle;
   }
 
-  /** A call ends before it has begun. */
-  refused(error: RaftError): void {
+  /** A call that has begun at this time has ended well. */
+  done(begun: number): void {
+    this.#done.push(begun);
+  }
+
+  /** A call has failed, maybe before it has begun. */
+  failed(error: RaftError): void {
     this.#watcher.onFailed(error);
+  }
+
+  /**
+   * For calls that end as they begin: those of one callback are told together. If this comes before their end, they are told
+   * before a caller who awaits one goes on.
+   */
+  flushSoon(): void {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    void Promise.resolve().then(() => {
+      this.#isDue = false;
+      this.flush();
+    });
   }
 
   /** Tells what has ended well since the last time. */
@@ -54,5 +61,27 @@ export class CallMeter {
     const milliseconds = this.#done.map((begun) => now - begun);
     this.#done = [];
     this.#watcher.onDone(milliseconds);
+  }
+}
+
+class MeteredCall<T> implements Settle<T> {
+  readonly #meter: CallMeter;
+  readonly #begun: number;
+  readonly #caller: Settle<T>;
+
+  constructor(meter: CallMeter, begun: number, caller: Settle<T>) {
+    this.#meter = meter;
+    this.#begun = begun;
+    this.#caller = caller;
+  }
+
+  resolve(value: T): void {
+    this.#meter.done(this.#begun);
+    this.#caller.resolve(value);
+  }
+
+  reject(error: RaftError): void {
+    this.#meter.failed(error);
+    this.#caller.reject(error);
   }
 }

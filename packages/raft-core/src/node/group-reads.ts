@@ -10,7 +10,7 @@ import { notApplied, queryFailed } from './call-errors.js';
 import { CallMeter } from './call-meter.js';
 import type { ReadOptions } from './call-options.js';
 import type { HostServices } from './host-services.js';
-import { ReadQueue, type PendingRead, type ReadResult, type RoundLevel } from './read-queue.js';
+import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from './steps.js';
 
 /** What a group gives to its reads. */
@@ -53,39 +53,36 @@ export class GroupReads {
     this.#site = site;
   }
 
-  /** Asks the app, at the level of consistency that `options.level` names. */
-  read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined): Promise<ReadResult> {
+  /** Asks the app, at the level of consistency that `options.level` names. `caller` may be told before this returns. */
+  read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined, caller: ReadCaller): void {
     const { host, applier } = this.#site;
     const level = levelOf(options);
     const refusal = this.#refuse(level, options, failure);
     const meter = this.#meter(level.type);
     if (refusal !== undefined) {
-      meter.refused(refusal);
-      return Promise.reject(refusal);
+      meter.failed(refusal);
+      caller.reject(refusal);
+      return;
     }
-    return new Promise((resolve, reject) => {
+    const read: PendingRead = {
+      // It may wait, and so may the app's answer. Whoever asks may use the memory again at once.
+      payload: copyBytes(payload),
+      caller,
       // Its timeout is the queue's to watch, together with those of all other reads.
-      const settle = bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin({ resolve, reject }));
-      const read: PendingRead = {
-        // It may wait, and so may the app's answer. Whoever asks may use the memory again at once.
-        payload: copyBytes(payload),
-        room: options.room,
-        deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
-        resolve: settle.resolve,
-        reject: settle.reject,
-        place: 0,
-      };
-      if (level.type !== 'local') {
-        this.#queue.queue(read, level.type);
-        this.#site.wake();
-      } else if (level.minIndex <= applier.applied && !applier.busy) {
-        this.#askIfRoom(read);
-        this.#flush();
-      } else {
-        this.#queue.wait(read, level.minIndex);
-        this.#site.wake();
-      }
-    });
+      settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
+      deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
+      place: 0,
+    };
+    if (level.type !== 'local') {
+      this.#queue.queue(read, level.type);
+      this.#site.wake();
+    } else if (level.minIndex <= applier.applied && !applier.busy) {
+      meter.flushSoon();
+      this.#askIfRoom(read);
+    } else {
+      this.#queue.wait(read, level.minIndex);
+      this.#site.wake();
+    }
   }
 
   #meter(level: ReadLevel['type']): CallMeter {
@@ -189,7 +186,7 @@ export class GroupReads {
 
   /** Where the answer has no room, the read is ready again once it has. */
   #askIfRoom(read: PendingRead): void {
-    const room = read.room?.();
+    const room = read.caller.room();
     if (room === undefined) {
       this.#ask(read);
       return;
@@ -212,9 +209,9 @@ export class GroupReads {
         try {
           const value = stepUntil(steps, host.clock, end);
           if (value === undefined) break;
-          if (this.#queue.answered(read)) read.resolve({ index, value });
+          if (this.#queue.answered(read)) read.settle.resolve({ index, value });
         } catch (error) {
-          if (this.#queue.answered(read)) read.reject(queryFailed(error));
+          if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
         }
       }
       done++;
@@ -230,7 +227,7 @@ export class GroupReads {
       if (app.queryInSteps !== undefined) {
         const steps = app.queryInSteps(read.payload);
         const first = steps.next();
-        if (first.done === true) read.resolve({ index, value: first.value });
+        if (first.done === true) read.settle.resolve({ index, value: first.value });
         else {
           this.#queue.answering(read);
           this.#begun.push({ read, steps, index });
@@ -246,18 +243,18 @@ export class GroupReads {
         value.then(
           (v) => {
             if (!this.#queue.answered(read)) return;
-            read.resolve({ index, value: v });
+            read.settle.resolve({ index, value: v });
             this.#flush();
           },
           (error: unknown) => {
-            if (this.#queue.answered(read)) read.reject(queryFailed(error));
+            if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
           },
         );
       } else {
-        read.resolve({ index, value });
+        read.settle.resolve({ index, value });
       }
     } catch (error) {
-      read.reject(queryFailed(error));
+      read.settle.reject(queryFailed(error));
     }
   }
 }

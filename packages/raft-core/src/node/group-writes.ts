@@ -32,7 +32,7 @@ import type { CallerOptions, SessionOptions, SessionTerms, WriteOptions } from '
 import { largestCommand } from './carried.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from './limits.js';
-import { Proposals, type PendingProposal, type WriteResult } from './proposals.js';
+import { Proposals, type PendingProposal, type WriteCaller, type WriteResult } from './proposals.js';
 import { SessionRoom } from './session-room.js';
 
 const NO_ROOM = 'the disk of the leader is full: make room, or wait for compaction';
@@ -97,35 +97,53 @@ export class GroupWrites {
     return this.#proposals.bytes;
   }
 
-  /** `origin`: how it came, where it is a client's. */
+  /** `origin`: how it came, where it is a client's. `caller` may be told before this returns. */
   write(
     payload: Uint8Array,
     options: WriteOptions,
     failure: RaftError | undefined,
     origin: CallContext | undefined,
-  ): Promise<WriteResult<Uint8Array | undefined>> {
+    caller: WriteCaller,
+  ): void {
+    const refused =
+      refuseSequence(options) ??
+      this.#refuseAnywhere(payload, options, failure) ??
+      this.#take(payload, options, origin, caller);
+    if (refused === undefined) return;
+    this.#meter.failed(refused);
+    caller.reject(refused);
+  }
+
+  /** Passes a command on, answers it from its session, or appends it. @returns why it does none of these. */
+  #take(
+    payload: Uint8Array,
+    options: WriteOptions,
+    origin: CallContext | undefined,
+    caller: WriteCaller,
+  ): RaftError | undefined {
     const { session = 0, sequence = 0, acknowledge = 'apply' } = options;
     const window = options.window ?? (session === 0 ? 0 : 1);
-    const invalid = refuseSequence(options);
-    if (invalid !== undefined) return this.#rejected(invalid);
     const { group, host } = this.#site;
-    const impossible = this.#refuseAnywhere(payload, options, failure);
-    if (impossible !== undefined) return this.#rejected(impossible);
     const passOn = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
     if (passOn !== undefined) {
       // It may wait for a connection, and whoever asks may use the memory again at once.
       const command = copyForCall(payload);
       const request = { type: 'write', group, session, sequence, window, payload: command, acknowledge } as const;
-      return passOn(request, options).then(({ index, value }) => ({ index, value }));
+      tellCaller(passOn(request, options), caller);
+      return undefined;
     }
     const refused = this.#refuseHere(payload) ?? this.#refuseCommand(payload);
-    if (refused !== undefined) return this.#rejected(refused);
+    if (refused !== undefined) return refused;
     const former = session === 0 ? undefined : this.#answered(session, sequence);
-    if (former instanceof RaftError) return this.#rejected(former);
-    if (former !== undefined) return Promise.resolve(former);
+    if (former instanceof RaftError) return former;
+    if (former !== undefined) {
+      caller.resolve(former);
+      return undefined;
+    }
     const crowded = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
-    if (crowded !== undefined) return this.#rejected(crowded);
-    return this.#append({ kind: EntryKind.Command, session, sequence, window, payload }, options, acknowledge);
+    if (crowded !== undefined) return crowded;
+    this.#append({ kind: EntryKind.Command, session, sequence, window, payload }, options, acknowledge, caller);
+    return undefined;
   }
 
   /** Opens, keeps or closes a session, through the log. */
@@ -156,7 +174,9 @@ export class GroupWrites {
     // A client that goes only says so: if that gets lost, the session expires. So nobody has to wait for the disk, and
     // those who go one after the other share its writes. Callers in this process, or at another node, may build on the end.
     const acknowledge = operation === 'close' && origin?.forwarded === false ? 'append' : 'apply';
-    const { index } = await this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge);
+    const { index } = await new Promise<WriteResult<unknown>>((resolve, reject) =>
+      this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge, { resolve, reject }),
+    );
     const { sessionTtl, sessionWindow } = this.#site.applier.sessions.settings;
     return { session: operation === 'open' ? index : session, index, ttl: sessionTtl, window: sessionWindow };
   }
@@ -165,22 +185,16 @@ export class GroupWrites {
     return this.#site.consensus.state.configuration.clusterVersion;
   }
 
-  #rejected(error: RaftError): Promise<never> {
-    this.#meter.refused(error);
-    return Promise.reject(error);
-  }
-
   /** Copies the payload before it returns. */
   #append(
     proposal: Proposal,
     options: CallerOptions,
     acknowledge: PendingProposal['acknowledge'],
-  ): Promise<WriteResult<Uint8Array | undefined>> {
-    return new Promise((resolve, reject) => {
-      const settle = bounded(this.#site.host.clock, options, 'unknown', this.#meter.begin({ resolve, reject }));
-      this.#proposals.queue(proposal, settle, acknowledge, this.#clusterVersion);
-      this.#site.wake();
-    });
+    caller: WriteCaller,
+  ): void {
+    const settle = bounded(this.#site.host.clock, options, 'unknown', this.#meter.begin(caller));
+    this.#proposals.queue(proposal, settle, acknowledge, this.#clusterVersion);
+    this.#site.wake();
   }
 
   /** What a command that was applied before was answered, where that is known without the log. While a batch is with the app, nothing is. */
@@ -348,6 +362,14 @@ export class GroupWrites {
     this.sessionRoom.failAll(() => notApplied(error));
     this.#proposals.failAppendedAbove(0, () => unknownOutcome(error));
   }
+}
+
+/** Tells it what the leader has answered. */
+function tellCaller(passedOn: Promise<WriteResult<Uint8Array | undefined>>, caller: WriteCaller): void {
+  passedOn.then(
+    ({ index, value }) => caller.resolve({ index, value }),
+    (error: unknown) => caller.reject(error as RaftError),
+  );
 }
 
 function isWhole(value: number, min: number): boolean {

@@ -45,6 +45,10 @@ function areThere(changes: readonly ConfigurationChange[], configuration: Config
   );
 }
 
+function hasRoom(): undefined {
+  return undefined;
+}
+
 /** One group on this host, as its callers see it. */
 export class RaftGroup {
   readonly id: GroupId;
@@ -76,7 +80,8 @@ export class RaftGroup {
     options: WriteOptions = {},
     origin?: CallContext,
   ): Promise<WriteResult<Uint8Array | undefined>> {
-    return this.#driver.writes.write(payload, options, this.#driver.failure, origin);
+    const { writes, failure } = this.#driver;
+    return new Promise((resolve, reject) => writes.write(payload, options, failure, origin, { resolve, reject }));
   }
 
   /** The role that a client needs to write this command. @throws {RaftError} as `write` does, for bytes that are none. */
@@ -102,7 +107,9 @@ export class RaftGroup {
    * Asks the app, at the level of consistency that `options.level` names. The payload is copied before this returns.
    */
   read(payload: Uint8Array, options: ReadOptions = {}): Promise<ReadResult> {
-    return this.#driver.reads.read(payload, options, this.#driver.failure);
+    const { reads, failure } = this.#driver;
+    const { room = hasRoom } = options;
+    return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
   }
 
   /**

@@ -5,6 +5,7 @@ import { drawIncarnation } from '../model/incarnation.js';
 import { NO_GROUP } from '../model/messages.js';
 import type { NodeStatus } from '../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../model/versions.js';
+import { callHandler } from '../ports/call-handler.js';
 import type { Clock } from '../ports/clock.js';
 import type { Mounting } from '../ports/mounted-service.js';
 import type { SnapshotStore } from '../ports/snapshots.js';
@@ -14,6 +15,7 @@ import { Contacts } from './contacts.js';
 import { DiskWriter } from './disk-writer.js';
 import { Elections } from './elections.js';
 import { Events, type HostEvents } from './events.js';
+import type { GroupDriver } from './group-driver.js';
 import { establishIdentity } from './founding.js';
 import { Forwarder } from './forwarder.js';
 import { FoundMembers } from './found-members.js';
@@ -126,6 +128,7 @@ export class RaftHost {
     if (options.forward !== undefined) this.#forwarder = new Forwarder(options.forward, options.limits, options.clock);
     this.#service = new Service(
       (group) => this.group(group),
+      (group) => this.#driver(group),
       this.events,
       options.clock,
       () => this.#closed,
@@ -321,7 +324,7 @@ export class RaftHost {
       onRefused: (reason, remote) => {
         this.events.emit('connectionRefused', { reason, remote });
       },
-      onCall: (request, context) => this.#service.call(request, context),
+      onCall: callHandler((request, context, end) => this.#service.answer(request, context, end)),
       onStream: (request, context) => this.#service.stream(request, context),
       onDuplex: (request, messages, context) => this.#service.duplex(request, messages, context),
     };
@@ -337,6 +340,12 @@ export class RaftHost {
     const group = this.#groups.running.get(id as GroupId);
     if (group === undefined) throw new GroupNotFoundError(id);
     return group;
+  }
+
+  #driver(id: GroupId): GroupDriver {
+    const driver = this.#groups.drivers.get(id);
+    if (driver === undefined) throw new GroupNotFoundError(id);
+    return driver;
   }
 
   /** The groups that run, and those that have failed. It changes as groups come and go. */

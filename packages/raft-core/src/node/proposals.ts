@@ -10,8 +10,12 @@ export interface WriteResult<T = Uint8Array> {
   readonly value: T;
 }
 
-/** Who waits for a write. The command itself is in the draft, and then in the log. */
-export interface PendingProposal extends Settle<WriteResult<Uint8Array | undefined>> {
+/** Who waits for a write. */
+export type WriteCaller = Settle<WriteResult<Uint8Array | undefined>>;
+
+/** A write that is not settled. The command itself is in the draft, and then in the log. */
+export interface PendingProposal {
+  readonly caller: WriteCaller;
   /** With `append` it ends well as soon as the leader has it in its log: what becomes of it there, nobody is told. */
   readonly acknowledge: Acknowledge | 'append';
   /** Under which it was let in. */
@@ -57,13 +61,13 @@ export class Proposals {
   /** Copies the payload. */
   queue(
     proposal: Proposal,
-    { resolve, reject }: Settle<WriteResult<Uint8Array | undefined>>,
+    caller: WriteCaller,
     acknowledge: PendingProposal['acknowledge'],
     clusterVersion: number,
   ): void {
     const bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
     this.draft.add(proposal);
-    this.#queued.push({ resolve, reject, acknowledge, clusterVersion, bytes });
+    this.#queued.push({ caller, acknowledge, clusterVersion, bytes });
     this.#count++;
     this.#bytes += bytes;
   }
@@ -101,7 +105,7 @@ export class Proposals {
   }
 
   /** Takes everybody who waits for an entry up to `index`, in the order of the log; `answer` is to settle each. */
-  takeUpTo(index: number, answer: (caller: PendingProposal, at: number) => void): void {
+  takeUpTo(index: number, answer: (caller: WriteCaller, at: number) => void): void {
     let done = 0;
     for (const run of this.#appended) {
       const end = run.firstIndex + run.callers.length;
@@ -115,12 +119,12 @@ export class Proposals {
     this.#appended.splice(0, done);
   }
 
-  #take({ firstIndex, callers }: Appended, at: number): PendingProposal | undefined {
-    const caller = callers[at - firstIndex];
-    if (caller === undefined) return undefined;
+  #take({ firstIndex, callers }: Appended, at: number): WriteCaller | undefined {
+    const proposal = callers[at - firstIndex];
+    if (proposal === undefined) return undefined;
     callers[at - firstIndex] = undefined;
-    this.#settled(caller);
-    return caller;
+    this.#settled(proposal);
+    return proposal.caller;
   }
 
   #settled({ bytes }: PendingProposal): void {
@@ -130,7 +134,7 @@ export class Proposals {
 
   refuse(proposal: PendingProposal, error: RaftError): void {
     this.#settled(proposal);
-    proposal.reject(error);
+    proposal.caller.reject(error);
   }
 
   /**

@@ -1,4 +1,5 @@
 import { DeadlineExceededError, type RaftError } from '../model/errors.js';
+import type { Settle } from './bounded-call.js';
 
 export interface ReadResult<T = Uint8Array> {
   /** The last index that the answer has seen. */
@@ -6,14 +7,19 @@ export interface ReadResult<T = Uint8Array> {
   readonly value: T;
 }
 
+/** Who waits for a read. */
+export interface ReadCaller extends Settle<ReadResult> {
+  /** See `ReadOptions`. */
+  room(): Promise<void> | undefined;
+}
+
 export interface PendingRead {
   readonly payload: Uint8Array;
-  /** See `ReadOptions`. */
-  readonly room?: (() => Promise<void> | undefined) | undefined;
+  readonly caller: ReadCaller;
+  /** Ends it: through whatever measures and bounds it, to its caller. */
+  readonly settle: Settle<ReadResult>;
   /** When the caller stops waiting, by the clock of the host. */
   readonly deadline: number;
-  readonly resolve: (result: ReadResult) => void;
-  readonly reject: (error: RaftError) => void;
   /** For the queue: where it is among those that the app answers. */
   place: number;
 }
@@ -142,7 +148,7 @@ export class ReadQueue {
 
   #settle(read: PendingRead, error: RaftError): void {
     this.#count--;
-    read.reject(error);
+    read.settle.reject(error);
   }
 
   #all(): PendingRead[] {

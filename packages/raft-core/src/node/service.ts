@@ -1,21 +1,25 @@
-import { ClosedError, InternalError } from '../model/errors.js';
+import { ClosedError, InternalError, type RaftError } from '../model/errors.js';
 import type { GroupId } from '../model/ids.js';
 import type {
   InvokeDuplexRequest,
   InvokeItem,
+  QueryRequest,
   ServiceRequest,
   ServiceResponse,
   StreamItem,
   StreamRequest,
   WatchStatusRequest,
+  WriteRequest,
 } from '../model/service.js';
+import { tellEnd } from '../ports/call-handler.js';
 import type { Clock } from '../ports/clock.js';
-import type { CallContext } from '../ports/transport.js';
+import type { CallContext, ResponseEnd } from '../ports/transport.js';
 import type { Events, HostEvents } from './events.js';
+import type { GroupDriver } from './group-driver.js';
 import type { RaftGroup } from './group.js';
 import type { Mounts } from './mounts.js';
-import type { WriteResult } from './proposals.js';
-import type { ReadResult } from './read-queue.js';
+import type { WriteCaller, WriteResult } from './proposals.js';
+import type { ReadCaller, ReadResult } from './read-queue.js';
 
 const MIN_INTERVAL = 50;
 const MAX_INTERVAL = 60_000;
@@ -26,6 +30,7 @@ const MAX_INTERVAL = 60_000;
  */
 export class Service {
   readonly #group: (id: GroupId) => RaftGroup;
+  readonly #driver: (id: GroupId) => GroupDriver;
   readonly #events: Events<HostEvents>;
   readonly #clock: Clock;
   readonly #isClosed: () => boolean;
@@ -33,6 +38,7 @@ export class Service {
 
   constructor(
     group: (id: GroupId) => RaftGroup,
+    driver: (id: GroupId) => GroupDriver,
     events: Events<HostEvents>,
     clock: Clock,
     isClosed: () => boolean,
@@ -40,56 +46,62 @@ export class Service {
   ) {
     this.#mounts = mounts;
     this.#group = group;
+    this.#driver = driver;
     this.#events = events;
     this.#clock = clock;
     this.#isClosed = isClosed;
   }
 
-  /** Not async: what awaited within would keep the request, and with it the frame that it came in, until the end. */
-  call(request: ServiceRequest, context: CallContext): Promise<ServiceResponse> {
+  /** See `CallAnswerer`. Writes and queries, of which there are many, need no promise. */
+  answer(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
     try {
-      if (request.type === 'invoke') return this.#mounts().call(request, context);
-      const group = this.#group(request.group);
-      switch (request.type) {
-        case 'write': {
-          const { session, sequence, window, payload, acknowledge = 'apply' } = request;
-          return group.write(payload, { session, sequence, window, acknowledge }, context).then(writeResponse);
-        }
-        case 'session': {
-          const { operation, session, acknowledged } = request;
-          return group
-            .session(operation, session, { acknowledged }, context)
-            .then((terms) => ({ type: 'session', ...terms }));
-        }
-        case 'query': {
-          const options = { level: request.level, timeout: context.remaining, room: () => context.room?.() };
-          return group.read(request.payload, options).then(queryResponse);
-        }
-        case 'status':
-          return Promise.resolve({ type: 'status', status: group.status() });
-        case 'changeMembership': {
-          const { changes, expected, force } = request;
-          return group
-            .changeMembership(changes, { expected, force, timeout: context.remaining }, context)
-            .then(({ index }) => ({ type: 'changeMembership', index }));
-        }
-        case 'transferLeadership':
-          return group
-            .transferLeadership(request.target, { timeout: context.remaining }, context)
-            .then(({ leader, term }) => ({ type: 'transferLeadership', leader, term }));
-        case 'tune':
-          return group
-            .tune(request.settings, { expected: request.expected, timeout: context.remaining })
-            .then((settings) => ({ type: 'tune', settings }));
-        case 'raiseClusterVersion':
-          return group
-            .raiseClusterVersion(request.version, { expected: request.expected, timeout: context.remaining })
-            .then(({ index }) => ({ type: 'raiseClusterVersion', index }));
-        case 'takeSnapshot':
-          return group.takeSnapshot().then(({ index, size }) => ({ type: 'takeSnapshot', index, size }));
-      }
+      if (request.type === 'write') {
+        const { writes, failure } = this.#driver(request.group);
+        const { session, sequence, window, payload, acknowledge = 'apply' } = request;
+        writes.write(payload, { session, sequence, window, acknowledge }, failure, context, new Writer(end));
+      } else if (request.type === 'query') {
+        const { reads, failure } = this.#driver(request.group);
+        const options = { level: request.level, timeout: context.remaining };
+        reads.read(request.payload, options, failure, new Reader(context, end));
+      } else tellEnd(this.#call(request, context), end);
     } catch (error) {
-      return Promise.reject(error instanceof Error ? error : new InternalError(String(error)));
+      end.reject(error instanceof Error ? error : new InternalError(String(error)));
+    }
+  }
+
+  /** Not async: what awaited within would keep the request, and with it the frame that it came in, until the end. */
+  #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
+    if (request.type === 'invoke') return this.#mounts().call(request, context);
+    const group = this.#group(request.group);
+    switch (request.type) {
+      case 'session': {
+        const { operation, session, acknowledged } = request;
+        return group
+          .session(operation, session, { acknowledged }, context)
+          .then((terms) => ({ type: 'session', ...terms }));
+      }
+      case 'status':
+        return Promise.resolve({ type: 'status', status: group.status() });
+      case 'changeMembership': {
+        const { changes, expected, force } = request;
+        return group
+          .changeMembership(changes, { expected, force, timeout: context.remaining }, context)
+          .then(({ index }) => ({ type: 'changeMembership', index }));
+      }
+      case 'transferLeadership':
+        return group
+          .transferLeadership(request.target, { timeout: context.remaining }, context)
+          .then(({ leader, term }) => ({ type: 'transferLeadership', leader, term }));
+      case 'tune':
+        return group
+          .tune(request.settings, { expected: request.expected, timeout: context.remaining })
+          .then((settings) => ({ type: 'tune', settings }));
+      case 'raiseClusterVersion':
+        return group
+          .raiseClusterVersion(request.version, { expected: request.expected, timeout: context.remaining })
+          .then(({ index }) => ({ type: 'raiseClusterVersion', index }));
+      case 'takeSnapshot':
+        return group.takeSnapshot().then(({ index, size }) => ({ type: 'takeSnapshot', index, size }));
     }
   }
 
@@ -161,10 +173,42 @@ export class Service {
   }
 }
 
-function writeResponse({ index, value }: WriteResult<Uint8Array | undefined>): ServiceResponse {
-  return { type: 'write', index, value };
+/** A client that waits for a write. */
+class Writer implements WriteCaller {
+  readonly #end: ResponseEnd;
+
+  constructor(end: ResponseEnd) {
+    this.#end = end;
+  }
+
+  resolve({ index, value }: WriteResult<Uint8Array | undefined>): void {
+    this.#end.resolve({ type: 'write', index, value });
+  }
+
+  reject(error: RaftError): void {
+    this.#end.reject(error);
+  }
 }
 
-function queryResponse({ index, value }: ReadResult): ServiceResponse {
-  return { type: 'query', index, value };
+/** A client that waits for a read. */
+class Reader implements ReadCaller {
+  readonly #context: CallContext;
+  readonly #end: ResponseEnd;
+
+  constructor(context: CallContext, end: ResponseEnd) {
+    this.#context = context;
+    this.#end = end;
+  }
+
+  room(): Promise<void> | undefined {
+    return this.#context.room?.();
+  }
+
+  resolve({ index, value }: ReadResult): void {
+    this.#end.resolve({ type: 'query', index, value });
+  }
+
+  reject(error: RaftError): void {
+    this.#end.reject(error);
+  }
 }

@@ -98,7 +98,7 @@ export interface TransportHandlers {
   onRefused(reason: string, remote: string): void;
   /**
    * Answers a client's call; a rejection with a `RaftError` goes to the caller as it is. The payload of a write or a
-   * query is copied before this returns, so it may be a view of what was received.
+   * query is copied before this returns, so it may be a view of what was received. `answererOf` asks without a promise.
    */
   onCall(request: ServiceRequest, context: CallContext): Promise<ServiceResponse>;
   /**
@@ -199,10 +199,10 @@ export interface CallOptions {
   readonly forwarded?: boolean;
 }
 
-/** Hears once how a call has ended, as a promise would. Neither function throws. */
+/** Hears once how a call has ended, as a promise would. Neither method throws. */
 export interface ResponseEnd {
-  readonly resolve: (response: ServiceResponse) => void;
-  readonly reject: (error: unknown) => void;
+  resolve(response: ServiceResponse): void;
+  reject(error: unknown): void;
 }
 
 /** One client connection. Many calls may be in flight. */

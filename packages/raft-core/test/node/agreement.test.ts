@@ -262,12 +262,12 @@ describe('a command that older builds do not know', () => {
       applier: {} as unknown as Applier,
       wake: () => undefined,
     });
-    const calls = ['New', 'old'].map((text) =>
-      writes.write(command(text), {}, undefined, undefined).catch((error: unknown) => error),
-    );
+    const write = (text: string) =>
+      new Promise((resolve, reject) => writes.write(command(text), {}, undefined, undefined, { resolve, reject }));
+    const calls = ['New', 'old'].map((text) => write(text).catch((error: unknown) => error));
     // The entry that raised it is overwritten, and the one that was let in before the raise is none of that.
     core.configuration = { clusterVersion: 1 };
-    const early = writes.write(command('early'), {}, undefined, undefined);
+    const early = write('early');
     const handed: string[] = [];
     writes.propose((draft) => {
       const { count } = draft;

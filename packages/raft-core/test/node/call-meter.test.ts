@@ -39,7 +39,7 @@ describe('a meter of calls', () => {
     meter.flush();
     expect(told).to.deep.equal(['OVERLOADED', 'done 7 2']);
     expect(ends).to.deep.equal(['1', '2', 'OVERLOADED']);
-    meter.refused(new OverloadedError('full'));
+    meter.failed(new OverloadedError('full'));
     expect(told.at(-1)).to.equal('OVERLOADED');
   });
 

@@ -209,7 +209,9 @@ describe('a group', () => {
       watch(group.read(payload, { level: { type: 'local', minIndex: 1000 }, timeout: 9 })),
       watch(group.read(payload, { level: 'local' })),
     ];
-    expect(heard()).to.deep.equal([{ local: [0] }]);
+    // Those that are answered at once are told together, before their callers go on.
+    await group.read(payload, { level: 'local' });
+    expect(heard()).to.deep.equal([{ local: [0, 0] }]);
     expect(group.pending).to.include({ reads: 2, readBytes: 2 });
     await clock.advance(5);
     disk.held = false;

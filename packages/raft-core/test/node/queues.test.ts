@@ -41,19 +41,18 @@ function answer(proposals: Proposals, index: number): number[] {
 }
 
 function read(deadline: number): { readonly it: PendingRead; ending: Ending } {
+  const caller = {
+    room: () => undefined,
+    resolve: (): void => {
+      record.ending = 'done';
+    },
+    reject: (error: RaftError): void => {
+      record.ending = error.code;
+    },
+  };
   const record = {
     ending: 'open' as Ending,
-    it: {
-      payload: new Uint8Array(0),
-      deadline,
-      place: 0,
-      resolve: (): void => {
-        record.ending = 'done';
-      },
-      reject: (error: RaftError): void => {
-        record.ending = error.code;
-      },
-    },
+    it: { payload: new Uint8Array(0), deadline, place: 0, caller, settle: caller },
   };
   return record;
 }

@@ -66,10 +66,11 @@ describe('reads go in slices', () => {
     const ended: string[] = [];
     for (const name of names) {
       const level = { type: 'local', minIndex: 1 } as const;
-      reads.read(new TextEncoder().encode(name), { level, ...options }, undefined).then(
-        () => ended.push(name),
-        (error: unknown) => ended.push(`${name} ${(error as RaftError).code}`),
-      );
+      reads.read(new TextEncoder().encode(name), { level, ...options }, undefined, {
+        room: () => options.room?.(),
+        resolve: () => void ended.push(name),
+        reject: ({ code }) => void ended.push(`${name} ${code}`),
+      });
     }
     return ended;
   }

@@ -135,14 +135,18 @@ export function decodeClientFrame(bytes: Uint8Array): ClientMessage[] {
 
 function callFromProto(m: proto.Call): CallMessage {
   const { timeout } = m;
-  return {
+  const call: CallMessage = {
     type: 'call',
     id: callId(m.id),
     timeout: timeout === undefined || timeout === null ? undefined : inRange('a timeout', timeout, 1, MAX_INT32),
     traceparent: m.traceparent === '' ? undefined : printable('a traceparent', m.traceparent, MAX_TRACEPARENT),
     credential: m.credential === '' ? undefined : printable('a credential', m.credential, MAX_CREDENTIAL),
+    request: m.invokeDuplex ? duplexFromProto(m.invokeDuplex) : requestFromProto(m),
+  };
+  if (!m.forwarded && m.tracestate === '') return call;
+  return {
+    ...call,
     ...(m.forwarded ? { forwarded: true } : undefined),
     ...(m.tracestate === '' ? undefined : { tracestate: printable('a tracestate', m.tracestate, MAX_TRACESTATE) }),
-    request: m.invokeDuplex ? duplexFromProto(m.invokeDuplex) : requestFromProto(m),
   };
 }

@@ -7,6 +7,7 @@ import {
   MAX_WINDOW,
   nodeId,
   ProtocolError,
+  type QueryRequest,
   type ReadLevel,
   type ServiceRequest,
   type SessionOperation,
@@ -64,10 +65,8 @@ export function requestToProto(request: Request): RequestFields {
       const { operation, session, acknowledged } = request;
       return { session: { group, operation: OPERATIONS.valueOf(operation), session, acknowledged } };
     }
-    case 'query': {
-      const { level, payload } = request;
-      return { query: { group, ...levelToProto(level), payload } };
-    }
+    case 'query':
+      return { query: queryToProto(request) };
     case 'status':
       return { status: { group } };
     case 'watchStatus':
@@ -102,15 +101,15 @@ export function requestFromProto(m: RequestFields): Request {
   if (m.write) {
     const { group, session, sequence, window, payload, onCommit } = scalars(m.write);
     // A view: whoever takes a write copies it into its log at once, and a copy of each would cost more than decoding it.
-    return {
+    const write = {
       type: 'write',
       group: groupId(group),
       session,
       sequence,
       window,
       payload: plainBytes(payload),
-      ...(onCommit ? { acknowledge: 'commit' } : undefined),
-    };
+    } as const;
+    return onCommit ? { ...write, acknowledge: 'commit' } : write;
   }
   if (m.query) {
     const { group, payload } = scalars(m.query);
@@ -206,14 +205,14 @@ function invocationFromProto(m: proto.InvokeRequest.$Properties): Invocation {
   };
 }
 
-function levelToProto(level: ReadLevel): Pick<proto.QueryRequest.$Properties, 'linearizable' | 'lease' | 'local'> {
+function queryToProto({ group, level, payload }: QueryRequest): proto.QueryRequest.$Properties {
   switch (level.type) {
     case 'linearizable':
-      return { linearizable: {} };
+      return { group, linearizable: {}, payload };
     case 'lease':
-      return { lease: {} };
+      return { group, lease: {}, payload };
     case 'local':
-      return { local: { minIndex: level.minIndex } };
+      return { group, local: { minIndex: level.minIndex }, payload };
   }
 }
 

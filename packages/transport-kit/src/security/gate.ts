@@ -1,4 +1,6 @@
 import {
+  answererOf,
+  callHandler,
   grants,
   InternalError,
   isPassedOn,
@@ -109,7 +111,7 @@ export class Visitor {
   }
 
   /**
-   * @param needs says which role a request needs.
+   * @param needs says which role a request needs; by default its type and `services` do.
    * @throws {UnauthenticatedError}
    * @throws {PermissionDeniedError}
    * @throws {OverloadedError} where there is no room for the connection.
@@ -119,7 +121,7 @@ export class Visitor {
     request: AnyRequest,
     { credential, forwarded }: CallContext,
     services?: readonly ServiceDescription[],
-    needs: (request: AnyRequest) => AccessRole = (asked) => roleOf(asked, services),
+    needs?: (request: AnyRequest) => AccessRole,
   ): void {
     const caller = this.#identify(credential);
     const problem = this.#admit();
@@ -127,7 +129,7 @@ export class Visitor {
     if (caller === undefined) return;
     // It has checked who asked it. Beyond that a node has no reason to be a client, but to look whom it joins.
     if (caller.type === 'node' && forwarded && isPassedOn(request)) return;
-    const needed = needs(request);
+    const needed = needs === undefined ? roleOf(request, services) : needs(request);
     if (caller.type === 'node') {
       if (grants('read', needed)) return;
       throw new PermissionDeniedError(`${caller.name} may only read, and pass on what others ask`);
@@ -159,16 +161,18 @@ export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: str
       throw error;
     }
   };
+  const answer = answererOf(handlers);
   // What a stream throws as it begins is its end; a call rejects.
   return {
-    onCall(request, context) {
+    onCall: callHandler((request, context, end) => {
       try {
         check(request, context);
       } catch (error) {
-        return Promise.reject(error instanceof Error ? error : new InternalError(String(error)));
+        end.reject(error instanceof Error ? error : new InternalError(String(error)));
+        return;
       }
-      return handlers.onCall(request, context);
-    },
+      answer(request, context, end);
+    }),
     onStream(request, context) {
       const checkAgain = (): void => check(request, context);
       checkAgain();
