@@ -15,29 +15,36 @@ export interface Workload {
 }
 
 const POOL_BYTES = 1024 * 1024;
+const KEY_BYTES = keyName(0).length;
 
 /** The same keys, in the same order, in every run; values are random bytes, so that nothing can compress them. */
 export class Operations {
-  readonly #keys: readonly Uint8Array[];
+  /** One behind the other: an array for each would cost the client more time for memory than some servers take. */
+  readonly #keys: Uint8Array;
   readonly #values: Uint8Array;
   readonly #workload: Workload;
   #state: number;
 
   constructor(workload: Workload, seed = 1) {
     this.#workload = workload;
+    this.#keys = new Uint8Array(workload.keys * KEY_BYTES);
     const encoder = new TextEncoder();
-    this.#keys = Array.from({ length: workload.keys }, (_, i) => encoder.encode(keyName(i)));
+    for (let i = 0; i < workload.keys; i++) encoder.encodeInto(keyName(i), this.#keyAt(i));
     this.#state = seed >>> 0;
     this.#values = new Uint8Array(POOL_BYTES + workload.valueBytes);
     for (let i = 0; i < this.#values.length; i++) this.#values[i] = this.#random() & 0xff;
   }
 
   get keys(): readonly Uint8Array[] {
-    return this.#keys;
+    return Array.from({ length: this.#workload.keys }, (_, i) => this.#keyAt(i));
   }
 
   key(): Uint8Array {
-    return this.#keys[this.#random() % this.#keys.length] as Uint8Array;
+    return this.#keyAt(this.#random() % this.#workload.keys);
+  }
+
+  #keyAt(i: number): Uint8Array {
+    return this.#keys.subarray(i * KEY_BYTES, (i + 1) * KEY_BYTES);
   }
 
   /** A view of a shared pool: the caller copies it before it is sent. */
