@@ -15,6 +15,7 @@ export class SimProcess {
   readonly #settings: ProcessSettings;
   #alive = true;
   #blockedUntil = 0;
+  #lastTurnAt = 0;
   #timers: (() => void)[] = [];
   #inbox: (() => void)[] = [];
   #deferred: (() => void)[] = [];
@@ -33,6 +34,11 @@ export class SimProcess {
 
   get blocked(): boolean {
     return this.kernel.now < this.#blockedUntil;
+  }
+
+  /** When its event loop has last come to the end of a turn, and so has sent what was due. */
+  get lastTurnAt(): number {
+    return this.#lastTurnAt;
   }
 
   /** Something arrives: a message, a completed write, a client's call. */
@@ -69,6 +75,7 @@ export class SimProcess {
   runTurn(): void {
     this.#turnDue = false;
     if (!this.#alive || this.blocked) return;
+    this.#lastTurnAt = this.kernel.now;
     const deferred = this.#deferred;
     this.#deferred = [];
     this.kernel.touch(this);

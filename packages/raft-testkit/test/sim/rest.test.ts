@@ -117,4 +117,19 @@ describe('stories of groups at rest', () => {
     expect(found).to.be.instanceOf(SimulationError);
     expect((found as SimulationError).violation.rule).to.equal('rest');
   });
+
+  it('and so is who would rest while its leader is paused', async () => {
+    const cluster = await settled({ seed: 7 });
+    await atRest(cluster);
+    const leader = leaderOf(cluster);
+    const [left, gone] = othersOf(cluster, leader);
+    if (left === undefined || gone === undefined) throw new Error('three nodes');
+    gone.crash();
+    leader.process?.block(60_000);
+    await cluster.pass(3_000);
+    expect(stateOf(left)).to.include({ atRest: false, term: stateOf(leader).term });
+    Object.assign(stateOf(left), { atRest: true, leader: leader.id, electionAt: Infinity });
+    const found: unknown = await cluster.pass(30_000).catch((error: unknown) => error);
+    expect((found as SimulationError).violation.rule).to.equal('rest');
+  });
 });

@@ -43,6 +43,10 @@ describe('random clusters under random faults', () => {
     await pass(6355);
   }).timeout(300_000);
 
+  it('let a follower rest whose leader is busy whenever the check looks', async () => {
+    await pass(6811);
+  }).timeout(300_000);
+
   // By time and not by number, so that a slow machine does not take longer.
   (IN_CI ? it : it.skip)('fresh seeds, for as long as there is time', async () => {
     const end = performance.now() + CI_MS;

@@ -49,7 +49,7 @@ export class RestWatch {
       this.#since.delete(key);
       return;
     }
-    const since = this.#since.get(key) ?? now;
+    const since = Math.max(this.#since.get(key) ?? now, this.#blockedLeaderRanAt(node, state, group));
     this.#since.set(key, since);
     if (now - since > this.#patience(state))
       ledger.violate(
@@ -58,23 +58,36 @@ export class RestWatch {
       );
   }
 
-  /** Of a process that takes part; undefined where it is paused, say, and can find out nothing. */
-  #runningState(node: RestingNode | undefined, group: number): Readonly<ConsensusState> | undefined {
+  /** Of a process that takes part. */
+  #livingState(node: RestingNode | undefined, group: number): Readonly<ConsensusState> | undefined {
     const found = node?.group(group);
-    const { process } = node ?? {};
-    if (found === undefined || found.failure !== undefined || process?.alive !== true || process.blocked)
-      return undefined;
-    return found.consensusState;
+    const isLiving = found !== undefined && found.failure === undefined && node?.process?.alive === true;
+    return isLiving ? found.consensusState : undefined;
+  }
+
+  /** The same; undefined also where it is paused, say, and can find out nothing. */
+  #runningState(node: RestingNode, group: number): Readonly<ConsensusState> | undefined {
+    return node.process?.blocked === true ? undefined : this.#livingState(node, group);
   }
 
   #isRight(node: RestingNode, state: Readonly<ConsensusState>, group: number, ledger: Ledger): boolean {
     if (state.leadership !== undefined)
       return state.leadership.heartbeatAt !== Infinity || ledger.newestLeadership <= state.term;
-    if (!state.atRest) return true;
+    return !state.atRest || this.#leaderOf(node, state, group)?.blocked === false;
+  }
+
+  /** The process of a follower's leader, if that leads its term and is not cut off from it. */
+  #leaderOf(node: RestingNode, state: Readonly<ConsensusState>, group: number): SimProcess | undefined {
     const leader = this.#around.nodes.find(({ id }) => id === state.leader);
-    const leading = this.#runningState(leader, group);
-    const isHeard = leader !== undefined && !this.#around.network.isCut(leader.index, node.index);
-    return isHeard && leading?.leadership !== undefined && leading.term === state.term;
+    if (leader === undefined || leader === node || this.#around.network.isCut(leader.index, node.index))
+      return undefined;
+    const leading = this.#livingState(leader, group);
+    return leading?.leadership !== undefined && leading.term === state.term ? leader.process : undefined;
+  }
+
+  /** A busy leader may be blocked at every look, and send its beats in between. One that is paused has no turns. */
+  #blockedLeaderRanAt(node: RestingNode, state: Readonly<ConsensusState>, group: number): number {
+    return this.#leaderOf(node, state, group)?.lastTurnAt ?? -Infinity;
   }
 
   #patience({ options }: Readonly<ConsensusState>): number {
