@@ -1,4 +1,4 @@
-import { copyInto, varintLength, writeVarint } from './bytes.js';
+import { copyInto, type Part, varintLength, writeVarint } from './bytes.js';
 
 /** Larger versions have memory of their own, which nobody changes. Smaller ones lie beside each other in pages. */
 export const MAX_INLINE_BYTES = 1024;
@@ -7,10 +7,8 @@ export const MAX_INLINE_BYTES = 1024;
  * The bytes of a version. Larger than `MAX_INLINE_BYTES` it is all of `bytes`, which may be kept; else it has to be
  * copied.
  */
-export interface Span {
+export interface Span extends Part {
   readonly bytes: Buffer;
-  readonly start: number;
-  readonly end: number;
 }
 
 /** Where small versions are written: each is copied to its place before the next one is made. */

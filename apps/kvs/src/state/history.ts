@@ -199,11 +199,6 @@ export class History {
     return isAfter ? change : undefined;
   }
 
-  /** All changes that are kept, in the order in which they were made. Each is valid until the next one is asked for. */
-  *changes(): Generator<LoggedChange, void, undefined> {
-    for (let number = this.#log.first; number < this.#log.end; number++) yield this.#log.at(number) as LoggedChange;
-  }
-
   /** Number of the first change after the revision that is kept; if there is none, that of the next one. */
   firstAfter(revision: number): number {
     let low = this.#log.first;

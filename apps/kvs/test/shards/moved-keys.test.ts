@@ -12,7 +12,7 @@ import { execute } from '../../src/state/machine.js';
 import type { Store } from '../../src/state/store.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { put, txn } from '../support/requests.js';
-import { stateBytes, stateOf, storeAfter } from '../support/states.js';
+import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 
 const ALL: Bounds = { from: '', to: undefined };
@@ -38,7 +38,7 @@ function move(from: Store, to: Store, bounds: Bounds, maxBytes: number): number 
 
 /** What a watch of all keys is told, from all that is kept. */
 function told({ history }: Store): unknown[] {
-  return Array.from(history.changes(), (change) =>
+  return Array.from(changesOf(history), (change) =>
     change.isMove
       ? []
       : [[change.revision, change.replaced.key, history.madeBy(change)?.record, change.replaced.record]],

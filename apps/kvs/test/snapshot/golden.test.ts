@@ -6,7 +6,7 @@ import { digest } from '../../src/state/digest.js';
 import { answer, execute } from '../../src/state/machine.js';
 import { compact, del, listing, put, range, text, txn } from '../support/requests.js';
 import type { Store } from '../../src/state/store.js';
-import { stateBytes, stateOf, storeAfter } from '../support/states.js';
+import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
 /** Beside the source, not beside the compiled test. What has been released never changes. */
 function golden(version: number): Buffer {
@@ -145,7 +145,7 @@ describe('the bytes of a state, version 5', () => {
     expect(listing(answer(store, range('a', '\0')))).to.deep.equal([
       ...['a=six@3', `m=here@${2 ** 33 + 1}`, `\xff=${'x'.repeat(200)}@4`],
     ]);
-    const changes = Array.from(store.history.changes(), ({ revision, isMove, replaced }) => [
+    const changes = Array.from(changesOf(store.history), ({ revision, isMove, replaced }) => [
       ...[revision, replaced.key, isMove],
     ]);
     expect(changes).to.deep.equal([

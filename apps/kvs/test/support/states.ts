@@ -2,6 +2,8 @@ import type { Command } from '@lolraft/kvs-client';
 import type { StoredSnapshot } from '@lolraft/raft-core';
 import { decodeState } from '../../src/snapshot/decode-state.js';
 import { encodeState } from '../../src/snapshot/encode-state.js';
+import type { LoggedChange } from '../../src/state/chunk.js';
+import type { History } from '../../src/state/history.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { bytes } from './requests.js';
@@ -48,4 +50,10 @@ export function stateOf(all: Uint8Array, cut?: number): Promise<Store> {
 
 export function storedAs(all: Uint8Array, index = 1): StoredSnapshot {
   return { index, term: 1, time: 0, read: () => inPieces(all) };
+}
+
+/** All changes that are kept, in the order in which they were made. */
+export function changesOf(history: History): LoggedChange[] {
+  const first = history.firstAfter(0);
+  return Array.from({ length: history.size }, (_, i) => history.logged(first + i) as LoggedChange);
 }
