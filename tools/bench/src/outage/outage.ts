@@ -11,11 +11,20 @@ const RETRY_MS = 25;
 const NEXT_MS = 20;
 const PATIENCE_MS = 60_000;
 
+/**
+ * What each of the clients knows that are to reach these nodes. A client of kvs asks all nodes for the leader by itself. One of etcd knows one
+ * node, which passes its calls on.
+ */
+function addressesOfClients(target: TargetName, nodes: readonly ClusterNode[]): string[][] {
+  const addresses = nodes.map(({ address }) => address);
+  return target === 'kvs' ? [addresses] : addresses.map((address) => [address]);
+}
+
 /** Resolves once a node has acknowledged a write, its own or one that it passed on. */
-async function putThrough(target: TargetName, { address }: ClusterNode, signal: AbortSignal): Promise<void> {
+async function putThrough(target: TargetName, addresses: readonly string[], signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     try {
-      const client = await openClient(target, [address], 1, RETRY_MS);
+      const client = await openClient(target, addresses, 1, RETRY_MS);
       try {
         await client.put(KEY, KEY);
         return;
@@ -32,7 +41,7 @@ async function putThrough(target: TargetName, { address }: ClusterNode, signal: 
 /** Waits until one of the nodes takes a write. @returns `performance.now()` of then. */
 async function served(target: TargetName, nodes: readonly ClusterNode[]): Promise<number> {
   const found = new AbortController();
-  const tries = nodes.map((node) => putThrough(target, node, found.signal));
+  const tries = addressesOfClients(target, nodes).map((known) => putThrough(target, known, found.signal));
   await Promise.race(tries);
   const at = performance.now();
   found.abort();
@@ -56,11 +65,8 @@ export async function restartAll(cluster: Cluster): Promise<number> {
 export async function killLeader(cluster: Cluster): Promise<number> {
   const { target } = cluster;
   const leader = await agreedLeader(cluster);
-  const others = cluster.nodes.filter((node) => node !== leader).map(({ address }) => address);
-  // A client of kvs finds the leader by itself; one of etcd knows one node, which passes its calls on.
-  const clients = await Promise.all(
-    (target === 'kvs' ? [others] : others.map((address) => [address])).map((known) => openClient(target, known, 1)),
-  );
+  const others = cluster.nodes.filter((node) => node !== leader);
+  const clients = await Promise.all(addressesOfClients(target, others).map((known) => openClient(target, known, 1)));
   try {
     await Promise.all(clients.map((client) => client.put(KEY, KEY)));
     const begun = performance.now();
