@@ -14,7 +14,7 @@ type NodeCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backo
 const OF_THE_HOST: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND']);
 
 /** So many calls go to one node before the next one has its turn: what is asked together goes on its way together. */
-const RUN = 64;
+const RUN = 32;
 
 const NOBODY: readonly string[] = [];
 

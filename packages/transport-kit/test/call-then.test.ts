@@ -1,4 +1,4 @@
-import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { callHandler, DEFAULT_GROUP, OverloadedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { linked } from './support/linked.js';
@@ -29,5 +29,35 @@ describe('a call without a promise', () => {
     expect(ends).to.deep.equal([]);
     await Promise.resolve();
     expect(ends[0]).to.include({ code: 'CLOSED' });
+  });
+});
+
+describe('an answer without a promise', () => {
+  it('counts once', async () => {
+    const { client } = linked({
+      onCall: callHandler((_request, _context, end) => {
+        end.resolve(RESPONSE);
+        end.reject(new OverloadedError('too late'));
+      }),
+    });
+    expect(await client.call(REQUEST)).to.deep.equal(RESPONSE);
+    await client.close();
+  });
+
+  it('is not sent from within its handler, which is in the middle of other work', async () => {
+    const calls = 256;
+    const ends: (() => void)[] = [];
+    let sentMeanwhile: number | undefined;
+    const { client, answers } = linked({
+      onCall: callHandler((_request, _context, end) => {
+        if (ends.push(() => end.resolve(RESPONSE)) < calls) return;
+        const before = answers();
+        for (const answer of ends) answer();
+        sentMeanwhile = answers() - before;
+      }),
+    });
+    await Promise.all(Array.from({ length: calls }, () => client.call(REQUEST)));
+    expect(sentMeanwhile).to.equal(0);
+    await client.close();
   });
 });

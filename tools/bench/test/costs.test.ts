@@ -114,8 +114,8 @@ describe('what a call of kvs costs, over sockets and on a disk', function () {
   }
 
   it('a put among many', () =>
-    expectCosts(put, 256, { writes: 0.8, syncs: 0.2, promises: 6.3, arrays: 0.1, copies: 28 }));
+    expectCosts(put, 256, { writes: 0.8, syncs: 0.2, promises: 3.3, arrays: 0.1, copies: 28 }));
   it('a put alone', () => expectCosts(put, 1, { writes: 13, syncs: 3.1, promises: 95, arrays: 3, copies: 50 }));
   it('a read among many', () =>
-    expectCosts(get, 256, { writes: 0.5, syncs: 0.01, promises: 5.9, arrays: 1.1, copies: 5.8 }));
+    expectCosts(get, 256, { writes: 0.5, syncs: 0.01, promises: 2.9, arrays: 1.1, copies: 5.8 }));
 });

@@ -159,7 +159,7 @@ export const FORWARDING: readonly Mutant[] = [
     '§5 acknowledgement',
     'proposals',
     "if (acknowledge === 'commit') this.#onCommit.push(index);",
-    "if (acknowledge === 'commit') callers[i]?.resolve({ index, value: undefined });",
+    "if (acknowledge === 'commit') callers[i]?.caller.resolve({ index, value: undefined });",
   ),
   node(
     'a-lost-place-is-answered-on-commit',

@@ -410,8 +410,8 @@ const TRANSFER: readonly Mutant[] = [
     'a-transfer-is-forgotten-when-the-old-leader-leads-again',
     'rule 12',
     'administration',
-    'for (const [id, { target, resolve, reject }] of [...this.#transfers]) {',
-    'for (const [id, { target, resolve, reject }] of [...this.#transfers]) {\n      if (leader !== target && this.#calls === id) continue;',
+    'for (const [id, { target, settle }] of [...this.#transfers]) {',
+    'for (const [id, { target, settle }] of [...this.#transfers]) {\n      if (leader !== target && this.#calls === id) continue;',
   ),
   driver(
     'a-second-shutdown-cuts-the-first-short',

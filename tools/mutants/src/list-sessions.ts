@@ -177,8 +177,8 @@ export const SESSIONS: readonly Mutant[] = [
     'a-write-is-another-one-each-time-that-it-is-sent',
     'C1, rule 15',
     'session',
-    'return { ...request, session: this.id, sequence, window: sequence - this.floor };',
-    'return { ...request, session: this.id, sequence: this.begin({ hurry: () => undefined }), window: sequence - this.floor };',
+    'session: this.id, sequence, window: sequence - this.floor,',
+    'session: this.id, sequence: this.begin({ hurry: () => undefined }), window: sequence - this.floor,',
   ),
   client(
     'the-client-acknowledges-what-it-waits-for',

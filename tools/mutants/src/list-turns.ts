@@ -1,6 +1,8 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const core = mutantsOf('packages/raft-core/src');
+const kit = mutantsOf('packages/transport-kit/src');
+const proto = mutantsOf('packages/proto-kit/src');
 
 /** Faults in how the commands of one turn travel together. */
 export const TURNS: readonly Mutant[] = [
@@ -52,5 +54,27 @@ export const TURNS: readonly Mutant[] = [
     'model/entry-draft',
     'this.#bytes.copyWithin(end, from, to);',
     'void from;',
+  ),
+  core(
+    'a-handler-that-was-replaced-is-asked-all-the-same',
+    'who wraps a handler sees every call',
+    'ports/call-handler',
+    'answer !== undefined && handlers.onCall === onCall',
+    'answer !== undefined',
+  ),
+  kit('a-second-answer-replaces-the-first', 'a call ends once', 'awaited-answer', '    this.#given = undefined;\n', ''),
+  kit(
+    'answers-are-sent-from-within-the-core',
+    'no handler is called from within another',
+    'awaited-answer',
+    'void SETTLED.then(this.#handOnAll);',
+    'void [SETTLED, this.#handOnAll()];',
+  ),
+  proto(
+    'an-inner-message-stays-where-a-longer-one-began',
+    'what is sent is what was meant',
+    'wire-writer',
+    'if (width !== room) {',
+    'if (width > room) {',
   ),
 ];

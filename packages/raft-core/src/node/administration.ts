@@ -33,7 +33,8 @@ type AdminEffect = Extract<
   { type: 'membershipChanged' | 'membershipRefused' | 'transferBegun' | 'transferFailed' }
 >;
 
-interface PendingTransfer extends Settle<TransferredLeadership> {
+interface PendingTransfer {
+  readonly settle: Settle<TransferredLeadership>;
   target: NodeId | undefined;
 }
 
@@ -93,7 +94,7 @@ export class Administration {
     return new Promise((resolve, reject) => {
       const id = ++this.#calls;
       const settle = bounded(this.#site.host.clock, caller, 'unknown', { resolve, reject });
-      this.#transfers.set(id, { ...settle, target });
+      this.#transfers.set(id, { settle, target });
       this.#site.step({ type: 'transfer', now: this.#site.host.clock.now(), id, target });
     });
   }
@@ -112,7 +113,7 @@ export class Administration {
         return;
       }
       case 'transferFailed':
-        this.#take(this.#transfers, effect.id)?.reject(effect.error);
+        this.#take(this.#transfers, effect.id)?.settle.reject(effect.error);
         return;
     }
   }
@@ -126,17 +127,17 @@ export class Administration {
   /** Who leads now decides what has become of a transfer, be it this node again. */
   leaderChanged(leader: NodeId | undefined, term: number): void {
     if (leader === undefined) return;
-    for (const [id, { target, resolve, reject }] of [...this.#transfers]) {
+    for (const [id, { target, settle }] of [...this.#transfers]) {
       this.#transfers.delete(id);
-      if (leader === target) resolve({ leader, term });
-      else reject(new TransferFailedError(`${leader} leads term ${term}`));
+      if (leader === target) settle.resolve({ leader, term });
+      else settle.reject(new TransferFailedError(`${leader} leads term ${term}`));
     }
   }
 
   /** The group stops. */
   failAll(error: RaftError): void {
-    for (const { reject } of this.#changes.values()) reject(unknownOutcome(error));
-    for (const { reject } of this.#transfers.values()) reject(notApplied(error));
+    for (const settle of this.#changes.values()) settle.reject(unknownOutcome(error));
+    for (const { settle } of this.#transfers.values()) settle.reject(notApplied(error));
     this.#changes.clear();
     this.#transfers.clear();
   }

@@ -7,13 +7,11 @@ import type { CallContext, ResponseEnd, TransportHandlers } from './transport.js
  */
 export type CallAnswerer = (request: ServiceRequest, context: CallContext, end: ResponseEnd) => void;
 
-type CallHandler = TransportHandlers['onCall'];
-
-const answerers = new WeakMap<CallHandler, CallAnswerer>();
+const answerers = new WeakMap<TransportHandlers['onCall'], CallAnswerer>();
 
 /** The `onCall` of handlers that answer in this way. `answererOf` leads back. */
-export function callHandler(answer: CallAnswerer): CallHandler {
-  const onCall: CallHandler = (request, context) =>
+export function callHandler(answer: CallAnswerer): TransportHandlers['onCall'] {
+  const onCall: TransportHandlers['onCall'] = (request, context) =>
     new Promise((resolve, reject) => answer(request, context, { resolve, reject }));
   answerers.set(onCall, answer);
   return onCall;
@@ -24,7 +22,6 @@ export function callHandler(answer: CallAnswerer): CallHandler {
  * place, to trace calls say, sees them all.
  */
 export function answererOf(handlers: Pick<TransportHandlers, 'onCall'>): CallAnswerer {
-  // eslint-disable-next-line @typescript-eslint/unbound-method -- it is only compared.
   const { onCall } = handlers;
   const answer = answerers.get(onCall);
   return (request, context, end) => {

@@ -1,0 +1,44 @@
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { describe, it } from 'mocha';
+import protobuf from 'protobufjs/minimal.js';
+import { WireWriter } from '../src/wire-writer.js';
+
+/** So many bytes, the beginning or the end of an inner message, or that one is taken back. */
+type Step = number | 'fork' | 'ldelim' | 'reset';
+
+function written(writer: protobuf.Writer, steps: readonly Step[]): string {
+  let depth = 0;
+  for (const [i, step] of steps.entries()) {
+    if (typeof step === 'number') writer.bytes(Uint8Array.from({ length: step }, (_, at) => i + at));
+    else {
+      writer[step]();
+      depth = step === 'fork' ? depth + 1 : Math.max(0, depth - 1);
+    }
+  }
+  for (; depth > 0; depth--) writer.ldelim();
+  return Buffer.from(writer.finish()).toString('hex');
+}
+
+function expectAsProtobufjs(steps: readonly Step[], capacity: number): void {
+  expect(written(new WireWriter(capacity), steps)).to.equal(written(new protobuf.Writer(), steps));
+}
+
+describe('inner messages', () => {
+  const nested = (bytes: number): Step[] => ['fork', 1, 'fork', bytes, 'ldelim', 'ldelim'];
+
+  it('have the shortest length before them, whether the one before was longer or shorter', () => {
+    const sizes = [0, 123, 126, 127, 300, 300, 5, 16_381, 16_382, 0, 20_000, 200];
+    for (const capacity of [1, 100_000]) expectAsProtobufjs(sizes.flatMap(nested), capacity);
+  });
+
+  it('are taken back with all the room for their length', () => {
+    expectAsProtobufjs([...nested(300), 'fork', 3, 'reset', 2], 1_000);
+  });
+
+  it('are written as protobufjs writes them', () => {
+    const size = fc.oneof(fc.nat(3), fc.integer({ min: 120, max: 130 }), fc.integer({ min: 16_370, max: 16_390 }));
+    const step = fc.oneof(size, fc.constantFrom<Step>('fork', 'fork', 'fork', 'ldelim', 'ldelim', 'reset'));
+    fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.nat(300), expectAsProtobufjs));
+  });
+});

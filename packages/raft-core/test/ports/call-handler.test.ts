@@ -1,0 +1,57 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { OverloadedError } from '../../src/model/errors.js';
+import { DEFAULT_GROUP } from '../../src/model/ids.js';
+import { answererOf, callHandler } from '../../src/ports/call-handler.js';
+import type { CallContext, TransportHandlers } from '../../src/ports/transport.js';
+
+const REQUEST = { type: 'takeSnapshot', group: DEFAULT_GROUP } as const;
+const RESPONSE = { type: 'takeSnapshot', index: 1, size: 2 } as const;
+const CONTEXT = {} as CallContext;
+const ERROR = new OverloadedError('full');
+
+describe('a handler of calls without promises', () => {
+  const onCall = callHandler((_request, _context, end) => end.resolve(RESPONSE));
+
+  function asker(handlers: Pick<TransportHandlers, 'onCall'>): () => unknown[] {
+    const answer = answererOf(handlers);
+    return () => {
+      const ends: unknown[] = [];
+      const note = (end: unknown): void => void ends.push(end);
+      answer(REQUEST, CONTEXT, { resolve: note, reject: (error) => note({ error }) });
+      return ends;
+    };
+  }
+
+  it('answers at once who knows of it, and others by a promise', async () => {
+    expect(asker({ onCall })()).to.deep.equal([RESPONSE]);
+    expect(await onCall(REQUEST, CONTEXT)).to.equal(RESPONSE);
+    const refusing = callHandler((_request, _context, end) => end.reject(ERROR));
+    expect(await refusing(REQUEST, CONTEXT).catch((error: unknown) => ({ error }))).to.deep.equal({ error: ERROR });
+  });
+
+  it('is not asked past what somebody has put in its place, before or later', async () => {
+    let seen = 0;
+    const traced = new Proxy(onCall, {
+      apply: (target, self, args) => {
+        seen++;
+        return Reflect.apply(target, self, args) as unknown;
+      },
+    });
+    const handlers = { onCall };
+    const [before, later] = [asker({ onCall: traced }), asker(handlers)];
+    handlers.onCall = traced;
+    const ends = [before(), later()];
+    await Promise.resolve();
+    expect([seen, ends]).to.deep.equal([2, [[RESPONSE], [RESPONSE]]]);
+  });
+
+  it('hears of the failure of any other handler, also of one that throws', async () => {
+    const throwing = (): never => {
+      throw ERROR;
+    };
+    const ends = [asker({ onCall: () => Promise.reject(ERROR) })(), asker({ onCall: throwing })()];
+    await Promise.resolve();
+    expect(ends).to.deep.equal([[{ error: ERROR }], [{ error: ERROR }]]);
+  });
+});
