@@ -86,6 +86,13 @@ export const FOUNDING: readonly Mutant[] = [
     'if (!known && !held) stopForLoss(s, from, hintIndex);',
   ),
   core(
+    'who-leaves-is-taken-for-a-stranger',
+    'rule 11',
+    'losses',
+    ' || l.peers.get(from)?.leaving?.member.store === store;',
+    ';',
+  ),
+  core(
     'a-newcomer-of-another-cluster-stops-the-leader',
     'rule 22',
     'losses',

@@ -96,6 +96,13 @@ export const REST: readonly Mutant[] = [
     'return companion;',
   ),
   core(
+    'a-host-that-is-heard-never-repeats-its-last-count',
+    'rule 9: a lost leader is found out',
+    'node/host-liveness',
+    'companion.hasNamed = true;',
+    '',
+  ),
+  core(
     'a-silent-host-vouches-on',
     'rule 9: a lost leader is found out',
     'node/host-liveness',

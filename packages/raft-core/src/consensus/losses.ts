@@ -38,7 +38,8 @@ export function onContradiction(
     refuseStore(s, l, from);
     return;
   }
-  const known = seatOf(s, from, store) !== 'none';
+  // Who leaves may answer a late message from before it had the seat that this log does not know any more.
+  const known = seatOf(s, from, store) !== 'none' || l.peers.get(from)?.leaving?.member.store === store;
   if (!known && !isVoter(s.configuration, from)) {
     s.emit({
       type: 'peerFault',

@@ -33,6 +33,10 @@ interface Companion {
   readonly groups: Map<GroupId, Vouched>;
   /** Those that it has to be told of. */
   awake: GroupId[];
+  /** Groups were named to it over this connection, and it may have missed that. */
+  hasNamed: boolean;
+  /** The count has to reach it with the next beat, also if no group counts on it here. */
+  isOwed: boolean;
   /** What it has said last of the groups that it has named; undefined: nothing yet, so that no group rests because of it. */
   known: number | undefined;
   heardAt: number;
@@ -54,7 +58,8 @@ interface Companion {
  * - What lets a group rest carries the count. It is good only if the receiver knows the same one: what was said before a change, and comes late or twice,
  *   has no effect.
  * - Both begin anew with each connection, and what is left of a former life of a host counts for nothing: its incarnation tells.
- * - If beats do not come, the host is silent.
+ * - If nothing comes, the host is silent. Other messages keep it from that, so a beat follows them, also after its last group was named: that beat
+ *   may have been lost.
  */
 export class HostLiveness implements Wakeable {
   readonly #site: LivenessSite;
@@ -75,6 +80,8 @@ export class HostLiveness implements Wakeable {
       identity,
       groups: new Map(),
       awake: [],
+      hasNamed: false,
+      isOwed: false,
       known: undefined,
       heardAt: this.#site.now(),
       phi: new PhiDetector(this.#options.heartbeatInterval / 2),
@@ -107,6 +114,8 @@ export class HostLiveness implements Wakeable {
       } else if (groups.delete(group.id)) {
         this.#count(peer);
         awake.push(group.id);
+        companion.hasNamed = true;
+        companion.isOwed = true;
       }
     }
     this.#site.turns.retime(this);
@@ -120,12 +129,20 @@ export class HostLiveness implements Wakeable {
 
   // ---- messages of groups ----
 
-  /** What lets a group rest, as it leaves: with the count. */
+  /** Every message as it leaves: what lets a group rest gets the count. */
   stamp(to: NodeId, message: GroupMessage): GroupMessage {
+    this.#oweBeat(to);
     if (message.type === 'heartbeat' && message.rest !== undefined) return { ...message, rest: this.#namedTo(to) };
     if (message.type === 'heartbeatReply' && message.rests !== undefined)
       return { ...message, rests: this.#namedTo(to) };
     return message;
+  }
+
+  #oweBeat(to: NodeId): void {
+    const companion = this.#companions.get(to);
+    if (companion?.hasNamed !== true || companion.isOwed) return;
+    companion.isOwed = true;
+    this.#site.turns.retime(this);
   }
 
   /** As it is received: without what is not good any more. */
@@ -185,8 +202,7 @@ export class HostLiveness implements Wakeable {
   }
 
   get deadline(): number {
-    for (const { groups, awake } of this.#companions.values())
-      if (groups.size > 0 || awake.length > 0) return this.#beatAt;
+    for (const { groups, isOwed } of this.#companions.values()) if (groups.size > 0 || isOwed) return this.#beatAt;
     return Infinity;
   }
 
@@ -197,12 +213,13 @@ export class HostLiveness implements Wakeable {
     const wasAway = now - this.#beatAt >= heartbeatInterval / 2;
     this.#beatAt = (Math.floor(now / heartbeatInterval) + 1) * heartbeatInterval;
     for (const [peer, companion] of this.#companions) {
-      const { groups, awake } = companion;
-      if (groups.size === 0 && awake.length === 0) continue;
+      const { groups, awake, isOwed } = companion;
+      if (groups.size === 0 && !isOwed) continue;
       companion.awake = [];
+      companion.isOwed = false;
       const names = awake.length > MAX_NAMED_GROUPS ? [] : awake;
       this.#site.send(peer, { type: 'hostBeat', term: 0, named: this.#namedTo(peer), awake: names });
-      this.#judge(companion, now, wasAway);
+      if (groups.size > 0) this.#judge(companion, now, wasAway);
     }
   }
 

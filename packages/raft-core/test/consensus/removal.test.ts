@@ -33,6 +33,27 @@ describe('removal (rule 11)', () => {
     expect(net.node('c').core.deadline).to.equal(Infinity);
   });
 
+  it('one that answers a late message from before it had its seat stops as removed, not as refused', () => {
+    const net = led('a', 'b', 'c');
+    net.cut(['c'], ['a', 'b']);
+    change(net, 'a', remove('c'));
+    net.advance(100);
+    const { term, configuration } = net.node('a').state;
+    expect(findMember(configuration, nodeId('c'))).to.equal(undefined);
+    net.heal();
+    const late: ConsensusMessage = { type: 'heartbeat', term, commit: 0, round: 1, seat: 'none' };
+    net.step('c', {
+      type: 'message',
+      now: net.now,
+      from: nodeId('a'),
+      store: net.node('a').state.identity.store,
+      message: late,
+    });
+    net.advance(300);
+    expect(net.node('a').of('peerFault')).to.deep.equal([]);
+    expect(net.node('c').of('stop')[0]?.error.code).to.equal('REMOVED');
+  });
+
   it('where its state is about to be replaced, it waits for nothing', () => {
     for (const how of ['fetching', 'unreadable'] as const) {
       const net = led('a', 'b', 'c', 'd');

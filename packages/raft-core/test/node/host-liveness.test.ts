@@ -109,6 +109,17 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended, 'once').to.have.length(3);
   });
 
+  it('nor when their last names are lost, and other messages say that they live', () => {
+    for (const name of names) a.liveness.set(a.group(name), []);
+    pass(100, false);
+    a.beats.length = 0;
+    a.liveness.stamp(b.identity.node, { type: 'preVoteRequest', term: 2, lastIndex: 1, lastTerm: 1 });
+    b.liveness.heard(a.identity);
+    pass(100);
+    expect(b.ended).to.deep.equal(names);
+    expect(a.liveness.deadline, 'with nothing more to say').to.equal(Infinity);
+  });
+
   it('may say it late or twice', () => {
     pass(100, false);
     const late = a.beats.splice(0);

@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
-  [5, 'b9d821cabd3e991c'],
+  [5, '07c6c14072e09687'],
   [3, 'faf9b7fee520cb92'],
-  [11, 'f4b73eba16807ac8'],
+  [11, '48671be73d217aa4'],
 ]);

@@ -47,6 +47,14 @@ describe('random clusters under random faults', () => {
     await pass(6811);
   }).timeout(300_000);
 
+  it('wake a follower that has missed the last beat of its leader, and hears other things of that host', async () => {
+    for (const seed of [25_400, 26_187]) await pass(seed);
+  }).timeout(300_000);
+
+  it('tell no removed member that its directory is the wrong one', async () => {
+    await pass(24_488);
+  }).timeout(300_000);
+
   // By time and not by number, so that a slow machine does not take longer.
   (IN_CI ? it : it.skip)('fresh seeds, for as long as there is time', async () => {
     const end = performance.now() + CI_MS;
