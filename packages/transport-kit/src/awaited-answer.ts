@@ -1,4 +1,5 @@
 import type { QueryRequest, ResponseEnd, ServiceResponse } from '@lolraft/raft-core';
+import { loudly } from './fail-loudly.js';
 import type { ServedCall } from './served-call.js';
 
 const SETTLED = Promise.resolve();
@@ -23,7 +24,7 @@ export class GivenAnswers {
   readonly #handOnAll = (): void => {
     const given = this.#given;
     this.#given = [];
-    for (const answer of given) this.#handOn(answer);
+    for (const answer of given) loudly(() => this.#handOn(answer));
   };
 }
 

@@ -34,7 +34,7 @@ export const SIZE: readonly Mutant[] = [
     'answers-without-a-place-are-made-all-the-same',
     IN_TIME,
     'node/group-reads',
-    'const room = read.caller.room();',
+    'const room = read.caller.room?.();',
     'const room = (() => undefined as Promise<void> | undefined)();',
   ),
   kvs(

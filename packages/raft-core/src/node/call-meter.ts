@@ -46,7 +46,7 @@ export class CallMeter {
    * before a caller who awaits one goes on.
    */
   flushSoon(): void {
-    if (this.#isDue) return;
+    if (this.#isDue || !this.#watcher.isWatched()) return;
     this.#isDue = true;
     void Promise.resolve().then(() => {
       this.#isDue = false;

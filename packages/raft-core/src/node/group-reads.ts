@@ -186,7 +186,7 @@ export class GroupReads {
 
   /** Where the answer has no room, the read is ready again once it has. */
   #askIfRoom(read: PendingRead): void {
-    const room = read.caller.room();
+    const room = read.caller.room?.();
     if (room === undefined) {
       this.#ask(read);
       return;

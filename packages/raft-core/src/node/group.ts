@@ -45,10 +45,6 @@ function areThere(changes: readonly ConfigurationChange[], configuration: Config
   );
 }
 
-function hasRoom(): undefined {
-  return undefined;
-}
-
 /** One group on this host, as its callers see it. */
 export class RaftGroup {
   readonly id: GroupId;
@@ -108,7 +104,7 @@ export class RaftGroup {
    */
   read(payload: Uint8Array, options: ReadOptions = {}): Promise<ReadResult> {
     const { reads, failure } = this.#driver;
-    const { room = hasRoom } = options;
+    const { room } = options;
     return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
   }
 

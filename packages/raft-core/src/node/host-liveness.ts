@@ -58,8 +58,8 @@ interface Companion {
  * - What lets a group rest carries the count. It is good only if the receiver knows the same one: what was said before a change, and comes late or twice,
  *   has no effect.
  * - Both begin anew with each connection, and what is left of a former life of a host counts for nothing: its incarnation tells.
- * - If nothing comes, the host is silent. Other messages keep it from that, so a beat follows them, also after its last group was named: that beat
- *   may have been lost.
+ * - If nothing comes, the host is silent. Any message shows that it lives, and the beat with its last name may be lost. So a host that has named a
+ *   group sends a beat after its other messages too.
  */
 export class HostLiveness implements Wakeable {
   readonly #site: LivenessSite;

@@ -10,7 +10,7 @@ export interface ReadResult<T = Uint8Array> {
 /** Who waits for a read. */
 export interface ReadCaller extends Settle<ReadResult> {
   /** See `ReadOptions`. */
-  room(): Promise<void> | undefined;
+  readonly room?: (() => Promise<void> | undefined) | undefined;
 }
 
 export interface PendingRead {

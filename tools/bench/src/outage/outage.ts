@@ -12,7 +12,7 @@ const NEXT_MS = 20;
 const PATIENCE_MS = 60_000;
 
 /**
- * What each of the clients knows that are to reach these nodes. A client of kvs asks all nodes for the leader by itself. One of etcd knows one
+ * The addresses that each client gets. A client of kvs asks all nodes for the leader by itself. One of etcd knows one
  * node, which passes its calls on.
  */
 function addressesOfClients(target: TargetName, nodes: readonly ClusterNode[]): string[][] {
