@@ -47,6 +47,7 @@ export {
 export { copyBytes } from './model/copy-bytes.js';
 export { combineCrc32c, crc32c } from './model/crc32c.js';
 export type * from './ports/app.js';
+export type * from './ports/app-host.js';
 export type * from './ports/clock.js';
 export type * from './ports/mounted-service.js';
 export type * from './ports/snapshots.js';

@@ -1,4 +1,6 @@
 import type { AccessRole } from '../model/access.js';
+import type { AppHost } from './app-host.js';
+import type { MountedService } from './mounted-service.js';
 
 /** A committed command, in log order. */
 export interface AppliedCommand {
@@ -58,6 +60,25 @@ export type MaybePromise<T> = T | Promise<T>;
  * take well below a millisecond. It ends with its result; it is left early, by `return`, where nobody waits for that any more.
  */
 export type Steps<T> = Iterator<undefined, T, undefined>;
+
+/** How the replicas of an app are compared, beyond the digest of its responses. */
+export interface AppComparison {
+  /**
+   * The present state as bytes that are equal on all correct replicas, however they are cut into pieces. It is a view
+   * with the promises of `RaftApp.snapshot`. Without it, only the responses are compared.
+   */
+  state?(): SnapshotSource;
+  /**
+   * Names the encoding of the responses and of `state`. Digests of different formats are not compared, so change it
+   * if a new build gives other bytes for the same results.
+   */
+  readonly format?: string;
+  /**
+   * Whether a replica that differs from the majority stops serving and takes a peer's snapshot. By default it only
+   * reports the difference.
+   */
+  readonly repair?: boolean;
+}
 
 /**
  * The user's state machine. Its state is volatile: each start calls `install` and then replays the log, so an app needs
@@ -122,4 +143,21 @@ export interface RaftApp {
    * itself needs no role.
    */
   roleOfCommand?(payload: Uint8Array): AccessRole;
+
+  /**
+   * Called at the leader after `validate`, with the very array that was passed to `write`. Returns the bytes that
+   * enter the log instead, so the leader can add what replicas cannot compute, such as the date. Throw to refuse.
+   */
+  prepare?(payload: Uint8Array): Uint8Array;
+
+  /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
+  attach?(host: AppHost): void;
+
+  /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
+  describe?(): Uint8Array;
+
+  /** Services that a `RaftNode` mounts beside those of its options. */
+  readonly services?: readonly MountedService[];
+
+  readonly comparison?: AppComparison;
 }

@@ -1,0 +1,37 @@
+import type { GroupId, NodeId } from '../model/ids.js';
+import type { Clock } from './clock.js';
+
+/** What a group offers to the background work of its app on this node: see `RaftApp.attach`. */
+export interface AppHost {
+  readonly node: NodeId;
+  readonly group: GroupId;
+  /** The name of the cluster; undefined if the host was started with the id of the cluster alone. */
+  readonly clusterName: string | undefined;
+  readonly clock: Clock;
+  /** Fires when the group stops on this node. */
+  readonly signal: AbortSignal;
+
+  /**
+   * Calls `work` once for each term in which this node leads, after the app has applied all entries of earlier terms.
+   * `signal` fires when that leadership ends, also if the group stops or the app loses its state.
+   */
+  onLeadership(work: (term: number, signal: AbortSignal) => void): void;
+
+  /**
+   * Appends a command at this node, without a session, and resolves with its response. It is never forwarded.
+   * @throws {RaftError} such as `NotLeaderError`.
+   */
+  write(payload: Uint8Array): Promise<Uint8Array>;
+
+  /**
+   * A linearizable read at this node. `timeout` is in milliseconds.
+   * @throws {RaftError}
+   */
+  read(payload: Uint8Array, options: { readonly signal: AbortSignal; readonly timeout: number }): Promise<Uint8Array>;
+
+  /**
+   * Asks every member, learners and this node included, for its `RaftApp.describe`. A member maps to undefined if it
+   * does not respond within an election timeout, or if its build or its app has no description. Never rejects.
+   */
+  describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>>;
+}
