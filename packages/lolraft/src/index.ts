@@ -1,7 +1,10 @@
-export { start, type StartOptions } from './start.js';
-export { connect, AppClient, type ConnectOptions } from './client.js';
-export type { AppNode } from './node.js';
-export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './app.js';
+export { start } from './start.js';
+export { connect } from './connect.js';
+export type { ConnectOptions } from './open-client.js';
+export type { NodeOptions } from './node/options.js';
+export { AppClient } from './class-app/client.js';
+export type { AppNode, StartOptions } from './class-app/node.js';
+export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './class-app/types.js';
 // What it is made of, for the day on which the defaults no longer fit.
 export {
   AppError,

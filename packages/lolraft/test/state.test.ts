@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { decodeState, encodeState, inSlices } from '../src/state.js';
+import { decodeState, encodeState, inSlices } from '../src/class-app/state.js';
 
 describe('a state as JSON', () => {
   it('comes back as it was, in whatever pieces', async () => {

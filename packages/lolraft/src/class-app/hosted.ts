@@ -6,59 +6,12 @@ import {
   type CodedApp,
   type CommandContext,
   type CommandTerms,
-  type MaybePromise,
   type SnapshotSource,
   type StoredSnapshot,
   type TypedApp,
-  type TypedCommand,
 } from '@lolraft/raft-core';
 import { decodeState, encodeState, inSlices } from './state.js';
-
-/** Commands, answers and queries can be anything that JSON can hold. The methods define their types. */
-interface Behaviour {
-  /**
-   * Changes the state and returns the answer. It must not be async, and may use only the state, the command and the
-   * context: it runs on every node, and again after a restart. If it throws, the client that sent the command gets the
-   * error as an `AppError`. Changes that were made before the throw stay.
-   */
-  apply(command: never, context: CommandContext): unknown;
-  /** Answers from the state without changing it. */
-  query?(query: never): unknown;
-  /** Throw here to refuse a command before it is written to the log. */
-  validate?(command: never, terms: CommandTerms): void;
-}
-
-/** An app whose whole state is one value, from which snapshots are made. For states of a few megabytes. */
-export interface StateApp extends Behaviour {
-  /**
-   * The state: plain objects, arrays, strings, numbers, booleans and null. Its initial value is the state of a new
-   * cluster.
-   */
-  state: unknown;
-}
-
-/** An app that makes its own snapshots, for a state that is large or does not fit JSON. See `TypedApp`. */
-export interface SnapshotApp extends Behaviour {
-  query(query: never): unknown;
-  install(snapshot: StoredSnapshot | undefined): MaybePromise<void>;
-  snapshot?(): SnapshotSource;
-  fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly TypedCommand<never>[]>): SnapshotSource;
-}
-
-export type App = StateApp | SnapshotApp;
-
-/** The type of the commands of an app. */
-export type CommandOf<A extends App> = Parameters<A['apply']>[0];
-/** The type of the answers of `apply`. */
-export type AnswerOf<A extends App> = ReturnType<A['apply']>;
-/** The type of the argument of `query`; undefined if it has none, or if there is no `query`. */
-export type QueryOf<A extends App> = A extends { query(...query: infer Q): unknown } ? Q[0] : undefined;
-/** The type of the answers of `query`, or of the state if there is no `query`. */
-export type ReadingOf<A extends App> = A extends { query(...query: never): infer R }
-  ? Awaited<R>
-  : A extends { readonly state: infer S }
-    ? S
-    : never;
+import type { App, SnapshotApp, StateApp } from './types.js';
 
 export type HostedApp = CodedApp<unknown, unknown>;
 
