@@ -333,7 +333,10 @@ export const LOG: readonly Mutant[] = [
     'appendOwn(s, l, EntryDraft.of(agreed ? [NOOP] :',
     'if (s.log.lastIndex === 0) appendOwn(s, l, EntryDraft.of(agreed ? [NOOP] :',
   ),
-  one('log-time-starts-again', 'rule 15', 'leadership', 'timeBase: s.log.lastTime,', 'timeBase: 0,'),
+  one('log-time-starts-again', 'rule 15', 'leadership', 'timeBase: nextTimeBase(s),', 'timeBase: 0,'),
+  one('log-time-loses-idle-time', 'rule 15', 'log-time', 's.log.lastTime + s.idleTime', 's.log.lastTime'),
+  one('log-time-counts-idle-time-twice', 'rule 15', 'log-time', 's.idleCountedAt = until;', ''),
+  one('log-time-runs-without-a-leader', 'rule 15', 'log-time', 's.term !== s.log.lastTerm || ', ''),
 ];
 
 /** Faults of replication, reads and configuration. */

@@ -6,7 +6,7 @@ import { invariant } from '../model/errors.js';
 import { SINCE } from '../model/features.js';
 import type { ConsensusState, Leadership } from './state.js';
 
-/** Appends the first `count` of a draft to the own log as leader; the log time goes on from the last entry by the own clock (rule 15). */
+/** Appends the first `count` of a draft as leader. Log time goes on from `timeBase` by the own clock (rule 15). */
 export function appendOwn(s: ConsensusState, l: Leadership, draft: EntryDraft, count = draft.count): EntryBatch {
   const { clusterVersion } = s.configuration;
   for (let at = 0; at < count; at++) {

@@ -10,7 +10,8 @@ import type {
   VoteRequest,
 } from '../model/messages.js';
 import { mayStand, mayVoteFor, nextTerm } from './founding.js';
-import { becomeLeader, leaveLeadership } from './leadership.js';
+import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
+import { countLeaderContact, countLeadership, countRest } from './log-time.js';
 import { armElection, armRetry, electionDeadline } from './patience.js';
 import { ownSeat, peerSeat } from './seats.js';
 import { tally } from './quorum.js';
@@ -21,6 +22,7 @@ import { STORES, VOTES, type ConsensusState } from './state.js';
 export function heardLeader(s: ConsensusState, leader: NodeId): void {
   const news = s.leader !== leader || s.role !== 'follower';
   if (s.leader !== leader) s.phi.reset();
+  countLeaderContact(s);
   s.leaderContact = s.now;
   s.contactLeader = leader;
   s.leaderLost = false;
@@ -48,6 +50,8 @@ export function becomeFollower(s: ConsensusState): void {
 
 /** A peer has a higher term. */
 export function catchUpTerm(s: ConsensusState, term: number): void {
+  countRest(s);
+  if (s.leadership !== undefined) countOwnLeadership(s, s.leadership);
   s.adoptTerm(term, undefined);
   becomeFollower(s);
 }
@@ -247,6 +251,7 @@ function rouse(s: ConsensusState, from: NodeId): void {
  * on this node's promise, it is kept to the end all the same.
  */
 export function onLeaderConnectionClosed(s: ConsensusState): void {
+  if (s.atRest) countLeadership(s, s.now);
   s.leaderLost = true;
   s.atRest = false;
   // A learner has nothing to win by haste.
@@ -266,6 +271,7 @@ function lookSoon(s: ConsensusState, from: number): void {
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
   if (!s.atRest) return;
+  countRest(s);
   s.atRest = false;
   lookSoon(s, s.now + s.options.heartbeatInterval);
 }
@@ -277,5 +283,6 @@ export function onTimeoutNow(s: ConsensusState, from: NodeId, m: TimeoutNow): vo
     s.emit({ type: 'peerFault', peer: from, why: `hands over term ${m.term}, which ${s.leader} leads` });
     return;
   }
+  countLeaderContact(s);
   campaign(s, true);
 }

@@ -10,6 +10,7 @@ import { quorumValue } from './quorum.js';
 import { adoptWaiting, failReads, hurryReads, readsDeadline } from './reads.js';
 import { leaveCompanions } from './companions.js';
 import { dismissLeaving } from './leaving.js';
+import { countLeadership, nextTimeBase } from './log-time.js';
 import { RoundTimes } from './round-times.js';
 import { tellRemoved } from './removal.js';
 import { replicateAll, sendCommitNotices, sendHeartbeats } from './replication.js';
@@ -36,7 +37,7 @@ export function becomeLeader(s: ConsensusState): void {
   const l: Leadership = {
     termStart: s.log.lastIndex + 1,
     since: s.now,
-    timeBase: s.log.lastTime,
+    timeBase: nextTimeBase(s),
     peers,
     round: 0,
     roundTimes: new RoundTimes(),
@@ -175,9 +176,15 @@ export function leaderTick(s: ConsensusState, l: Leadership): boolean {
   return true;
 }
 
+/** Counts this leadership as log time, up to the last contact with a quorum. Call it before the term changes. */
+export function countOwnLeadership(s: ConsensusState, l: Leadership): void {
+  countLeadership(s, Math.min(s.now, quorumContact(s, l)));
+}
+
 export function leaveLeadership(s: ConsensusState): void {
   const l = s.leadership;
   invariant(l !== undefined, 'no leadership to leave');
+  countOwnLeadership(s, l);
   s.leadership = undefined;
   if (s.leader === s.identity.node) s.leader = undefined;
   leaveCompanions(s, l);

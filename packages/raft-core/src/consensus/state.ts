@@ -209,6 +209,11 @@ export class ConsensusState {
   /** An acknowledgement is owed to this term's leader once more is durable. */
   ackOwed = false;
 
+  /** @internal Milliseconds of leadership since the last entry, counted up to `idleCountedAt`: see `log-time.ts`. */
+  idleTime = 0;
+  /** @internal */
+  idleCountedAt: number;
+
   /** When a live leader was last heard, and which one; outlives the term, since the promise of rule 9 does. */
   leaderContact: number | undefined;
   contactLeader: NodeId | undefined;
@@ -311,6 +316,7 @@ export class ConsensusState {
     this.now = now;
     this.startedAt = now;
     this.lastPeerAt = now;
+    this.idleCountedAt = now;
     this.term = recovered.hardState.term;
     this.votedFor = recovered.hardState.votedFor;
     this.commitIndex = Math.max(snapshot.index, recovered.commitIndex ?? 0);
@@ -524,6 +530,7 @@ export class ConsensusState {
     }
     const write = this.#open(entries.byteLength);
     this.log.append(entries, write);
+    this.#resetIdleTime();
     this.uncommitted.appended(entries);
     this.emit({
       type: 'write',
@@ -550,11 +557,18 @@ export class ConsensusState {
     const truncateFrom = agrees || log.lastIndex <= commitIndex ? undefined : commitIndex + 1;
     log.restartAt(record, write, commitIndex);
     if (!agrees) this.uncommitted.committed(Infinity);
+    if (!agrees) this.#resetIdleTime();
     this.snapshot = record;
     this.emit({ type: 'write', write, hardState: undefined, truncateFrom, entries: undefined, snapshot: record });
     const base = { index: record.configurationIndex, configuration: record.configuration };
     if (this.configurations.restartAt(record.index, base, agrees)) this.emitConfiguration();
     return write;
+  }
+
+  /** The log has another last entry, whose time includes all earlier leadership. */
+  #resetIdleTime(): void {
+    this.idleTime = 0;
+    this.idleCountedAt = this.now;
   }
 
   emitConfiguration(): void {

@@ -10,6 +10,7 @@ import type { GroupImage } from '../disk-image.js';
 import type { Kernel } from '../kernel.js';
 import { Happening } from '../trace.js';
 import type { Ledger } from './ledger.js';
+import { LogTimeWatch } from './log-time-watch.js';
 
 export interface WatchedNode {
   readonly index: number;
@@ -37,6 +38,7 @@ export class GroupWatch {
   readonly #state: Readonly<ConsensusState>;
   readonly #imageOf: ImageOf;
   readonly #maxEntryBytes: number;
+  readonly #logTime: LogTimeWatch;
   #term: number;
   #role: ConsensusState['role'] = 'follower';
   #leader: NodeId | undefined;
@@ -75,6 +77,9 @@ export class GroupWatch {
     this.#commit = s.commitIndex;
     this.#applied = s.appliedIndex;
     this.#last = s.log.lastIndex;
+    this.#logTime = new LogTimeWatch(s, (what) => {
+      this.#fail('log time', what);
+    });
   }
 
   get group(): RaftGroup {
@@ -124,6 +129,7 @@ export class GroupWatch {
       this.#applied = s.appliedIndex;
     }
     this.#last = last;
+    this.#logTime.look(s);
     this.#checkLease(s);
     if (++this.#looks % BOUNDS_EVERY === 0) this.#checkBounds(s);
   }

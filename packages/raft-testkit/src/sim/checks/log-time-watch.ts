@@ -1,0 +1,69 @@
+import type { ConsensusState } from '@lolraft/raft-core';
+
+/** Log time is rounded down to whole milliseconds. */
+const ROUNDING = 1;
+
+/**
+ * Rule 15: a new leader continues log time by the leadership that it has seen since its last entry came. More would let
+ * sessions expire early, and less would lose idle time. All times are by the node's clock, which may drift and jump.
+ */
+export class LogTimeWatch {
+  readonly #fail: (what: string) => void;
+  #last: { readonly index: number; readonly term: number; readonly time: number };
+  /** The last entry has not come before this moment. */
+  #cameAfter: number;
+  /** The node has not known a leader after this moment. */
+  #ledUntil: number;
+  /** For so long after the last entry, its leader was heard without a gap that could end a leadership. */
+  #heardFor = 0;
+  #contact: number | undefined;
+  #lookedAt: number;
+  #hadLeader: boolean;
+  #leadership: ConsensusState['leadership'];
+
+  constructor(s: Readonly<ConsensusState>, fail: (what: string) => void) {
+    this.#fail = fail;
+    this.#last = lastEntry(s);
+    this.#cameAfter = s.startedAt;
+    this.#ledUntil = s.now;
+    this.#lookedAt = s.now;
+    this.#hadLeader = s.leader !== undefined;
+    this.#leadership = s.leadership;
+  }
+
+  look(s: Readonly<ConsensusState>): void {
+    const { leadership, log } = s;
+    if (leadership !== undefined && leadership !== this.#leadership) this.#checkTimeBase(leadership.timeBase);
+    this.#leadership = leadership;
+    if (log.lastIndex !== this.#last.index || log.lastTerm !== this.#last.term) {
+      this.#last = lastEntry(s);
+      this.#cameAfter = this.#lookedAt;
+      this.#heardFor = 0;
+      this.#contact = undefined;
+    } else this.#noteContact(s);
+    const hasLeader = s.leader !== undefined;
+    this.#ledUntil = hasLeader || this.#hadLeader ? s.now : Math.max(this.#ledUntil, s.leaderContact ?? -Infinity);
+    this.#hadLeader = hasLeader;
+    this.#lookedAt = s.now;
+  }
+
+  #noteContact({ leaderContact, term, options }: Readonly<ConsensusState>): void {
+    if (leaderContact === undefined || leaderContact <= this.#lookedAt || term !== this.#last.term) return;
+    const gap = leaderContact - (this.#contact ?? leaderContact);
+    if (gap < options.electionTimeoutMin) this.#heardFor += gap;
+    this.#contact = leaderContact;
+  }
+
+  #checkTimeBase(timeBase: number): void {
+    const added = timeBase - this.#last.time;
+    const most = Math.max(0, this.#ledUntil - this.#cameAfter);
+    if (added > most + ROUNDING)
+      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has known a leader for ${most.toFixed(0)} ms`);
+    if (added < this.#heardFor - ROUNDING)
+      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has heard a leader for ${this.#heardFor.toFixed(0)} ms`);
+  }
+}
+
+function lastEntry({ log }: Readonly<ConsensusState>): { index: number; term: number; time: number } {
+  return { index: log.lastIndex, term: log.lastTerm, time: log.lastTime };
+}
