@@ -50,6 +50,9 @@ export const SINCE: {
     memberRemoved: 1,
     timeoutNow: 1,
     hostBeat: 1,
+    // Sent only to peers whose handshake says that they know them.
+    peerRequest: 1,
+    peerResponse: 1,
   },
   snapshots: { 1: 1 },
 };

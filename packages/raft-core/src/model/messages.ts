@@ -251,6 +251,35 @@ export interface HostBeat {
 
 export const MAX_NAMED_GROUPS = 1_000;
 
+/** What a `PeerRequest` asks for. A topic that the receiver does not know gets a response without a payload. */
+export const PeerTopic = {
+  /** `RaftApp.describe`. */
+  Description: 1,
+  /** The digests of a replica at a check entry: see `docs/comparison.md`. */
+  Digests: 2,
+} as const;
+
+/** Largest payload of a `PeerRequest` or `PeerResponse`, in bytes. */
+export const MAX_PEER_PAYLOAD_BYTES = 64 * 1024;
+
+/** A request to a group on another host, outside of consensus. Only for peers with `PeerIdentity.responds`. */
+export interface PeerRequest {
+  readonly type: 'peerRequest';
+  readonly term: 0;
+  /** Chosen by the sender, and repeated in the response. */
+  readonly id: number;
+  readonly topic: number;
+  readonly payload: Uint8Array;
+}
+
+export interface PeerResponse {
+  readonly type: 'peerResponse';
+  readonly term: 0;
+  readonly id: number;
+  /** Undefined if the group does not run at the sender, or has no response. */
+  readonly payload: Uint8Array | undefined;
+}
+
 /** The group of an envelope whose message is the host's. */
 export const NO_GROUP = '' as GroupId;
 
@@ -258,7 +287,7 @@ export const NO_GROUP = '' as GroupId;
 export type GroupMessage = ConsensusMessage | TransferMessage;
 
 /** Everything that peers say. */
-export type PeerMessage = GroupMessage | HostBeat;
+export type PeerMessage = GroupMessage | HostBeat | PeerRequest | PeerResponse;
 
 /**
  * In the place of a message of `term` whose entries, or whose snapshot, a newer build wrote and this one does not know. Decoders
@@ -295,12 +324,17 @@ export interface ReceivedEnvelope {
  */
 export type MessageClass = 'control' | 'bulk' | 'background';
 
+const MAX_CONTROL_PAYLOAD_BYTES = 1024;
+
 export function classOf(message: PeerMessage): MessageClass {
   switch (message.type) {
     case 'append':
       return 'bulk';
     case 'snapshotChunk':
       return 'background';
+    case 'peerResponse':
+      // Large responses of many groups must not fill the queue of heartbeats.
+      return (message.payload?.length ?? 0) > MAX_CONTROL_PAYLOAD_BYTES ? 'background' : 'control';
     default:
       return 'control';
   }

@@ -63,6 +63,18 @@ export interface HostEvents {
     readonly what: 'take' | 'fetch' | 'read' | 'serve' | 'delete';
     readonly error: unknown;
   };
+  /** A replica of the group differs from the others, or from its own log: see `docs/comparison.md`. */
+  diverged: {
+    readonly group: GroupId;
+    /** The first index at which the replicas may differ. */
+    readonly index: number;
+    /** Whether this node has stopped serving and waits for the snapshot of a peer. */
+    readonly repairing: boolean;
+    /** A complete text for the log: what differs, and what to do. */
+    readonly message: string;
+  };
+  /** The replica on this node agrees with the majority again, as of `index`. */
+  repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
   /** The reserve of disk space is reached (`true`), or there is room again. */
   diskFull: { readonly full: boolean };
 

@@ -5,9 +5,9 @@ import { goesFirst } from '../consensus/restart.js';
 import { isHandingOver } from '../consensus/transfer.js';
 import { settingsOf } from '../model/configuration.js';
 import type { EntryBatch } from '../model/entry-batch.js';
-import { ClosedError, invariant, NotLeaderError, RaftError } from '../model/errors.js';
+import { AppFailedError, ClosedError, invariant, NotLeaderError, RaftError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
-import { isTransfer, type ReceivedGroupMessage } from '../model/messages.js';
+import { isTransfer, PeerTopic, type PeerRequest, type ReceivedGroupMessage } from '../model/messages.js';
 import type { PeerBuild } from '../model/versions.js';
 import type { RaftApp } from '../ports/app.js';
 import type { Clock } from '../ports/clock.js';
@@ -15,6 +15,7 @@ import type { PeerIdentity } from '../ports/transport.js';
 import { SessionTable, type Applied } from '../sessions/session-table.js';
 import { Administration } from './administration.js';
 import { Applier, type ApplierSource } from './applier.js';
+import { Attachment, describeApp } from './attachment.js';
 import { asRaftError, noSnapshots, notApplied } from './call-errors.js';
 import { GroupReads, type ReadSite } from './group-reads.js';
 import { GroupWrites, type WriteSite } from './group-writes.js';
@@ -53,6 +54,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #reads: GroupReads | undefined;
   #administration: Administration | undefined;
   #logReads: LogReads | undefined;
+  #attachment: Attachment | undefined;
   #failure: RaftError | undefined;
   #hasStarted = false;
   /** The commit index that the storage was told. */
@@ -142,6 +144,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.step({ type: 'applied', now: host.now(), index });
     this.snapshots?.consider();
     this.#reads?.answer();
+    this.#attachment?.update();
     this.#endWhereDone();
   }
 
@@ -241,6 +244,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#perform(this.consensus.start());
     this.fitMessages();
     this.snapshots?.begin();
+    if (this.app.attach === undefined || this.#failure !== undefined) return;
+    this.#attachment = new Attachment(this);
+    this.#attachment.start();
   }
 
   tick(): void {
@@ -276,6 +282,21 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.step({ type: 'message', now: this.host.now(), from: from.node, store: from.store, message });
     if (message.type === 'snapshotReply' && message.status === 'failed' && this.consensus.state.role === 'leader')
       this.snapshots?.refused(message.index);
+  }
+
+  /** Undefined if there is no response to this request. */
+  respond(_from: NodeId, { topic }: PeerRequest): Uint8Array | undefined {
+    return topic === PeerTopic.Description ? this.describe() : undefined;
+  }
+
+  /** The app's description of its code. If the app fails to give it, the group stops. */
+  describe(): Uint8Array | undefined {
+    try {
+      return describeApp(this.app);
+    } catch (error) {
+      this.stop(new AppFailedError(this.applier.applied, error));
+      return undefined;
+    }
   }
 
   /** @param build What the peer knows: one object for all groups. */
@@ -346,6 +367,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   runApp(): void {
     this.applier.run();
     this.#reads?.answer();
+    this.#attachment?.update();
   }
 
   /**
@@ -381,6 +403,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#writes?.failAll(error);
     this.#administration?.failAll(error);
     this.#reads?.failAll(() => notApplied(error));
+    this.#attachment?.stop(error);
     if (error instanceof ClosedError) return;
     // It needs nobody any more, and the others see sooner that it is gone.
     this.host.contactsChanged(this.id, []);

@@ -142,8 +142,24 @@ export class GroupWrites {
     }
     const crowded = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
     if (crowded !== undefined) return crowded;
-    this.#append({ kind: EntryKind.Command, session, sequence, window, payload }, options, acknowledge, caller);
+    const prepared = this.#prepare(payload, options);
+    if (prepared instanceof RaftError) return prepared;
+    const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
+    this.#append(proposal, options, acknowledge, caller);
     return undefined;
+  }
+
+  /** The bytes that enter the log for a command, or why none do. The size limits hold for these bytes too. */
+  #prepare(payload: Uint8Array, options: CallerOptions): Uint8Array | RaftError {
+    const { app } = this.#site;
+    if (app.prepare === undefined) return payload;
+    try {
+      const prepared = app.prepare(payload);
+      if (!(prepared instanceof Uint8Array)) throw new TypeError('prepare() of the app must return a Uint8Array');
+      return this.#refuseAnywhere(prepared, options, undefined) ?? this.#refuseHere(prepared) ?? prepared;
+    } catch (error) {
+      return commandRefused(error);
+    }
   }
 
   /** Opens, keeps or closes a session, through the log. */

@@ -12,6 +12,7 @@ import type { Beats, Vouched } from './host-liveness.js';
 import type { HostLimits } from './limits.js';
 import type { LogMemory } from './log-memory.js';
 import type { Housekeeping } from './pending-write.js';
+import type { PeerRequests } from './peer-requests.js';
 import type { Slots } from './snapshots/slots.js';
 import type { Turns, Wakeable } from './turns.js';
 
@@ -35,6 +36,9 @@ export interface HostServices {
   tuneLimits(limits: HostLimits): void;
   readonly events: Events<HostEvents>;
   readonly clusterId: ClusterId;
+  /** Undefined if the host was started with the id of the cluster alone. */
+  readonly clusterName: string | undefined;
+  readonly requests: Pick<PeerRequests, 'request'>;
   /** The nodes that are connected. */
   readonly peersUp: ReadonlySet<NodeId>;
   /** Monotonic and equal for everything that is judged within one input. */

@@ -2,7 +2,7 @@ import { seatOf } from '../consensus/seats.js';
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../model/ids.js';
 import { drawIncarnation } from '../model/incarnation.js';
-import { NO_GROUP } from '../model/messages.js';
+import { NO_GROUP, type ReceivedEnvelope } from '../model/messages.js';
 import type { NodeStatus } from '../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../model/versions.js';
 import { callHandler } from '../ports/call-handler.js';
@@ -10,7 +10,7 @@ import type { Clock } from '../ports/clock.js';
 import type { Mounting } from '../ports/mounted-service.js';
 import type { SnapshotStore } from '../ports/snapshots.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
-import type { CallContext, PeerTraffic, Transport, TransportHandlers } from '../ports/transport.js';
+import type { CallContext, PeerIdentity, PeerTraffic, Transport, TransportHandlers } from '../ports/transport.js';
 import { Contacts } from './contacts.js';
 import { DiskWriter } from './disk-writer.js';
 import { Elections } from './elections.js';
@@ -36,6 +36,7 @@ import { LogMemory } from './log-memory.js';
 import { Mounts } from './mounts.js';
 import { neededRole } from './needed-role.js';
 import { Outbox } from './outbox.js';
+import { PeerRequests } from './peer-requests.js';
 import type { PendingWrite } from './pending-write.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
@@ -70,6 +71,7 @@ export class RaftHost {
   readonly #storage: RaftStorage;
   readonly #snapshots: SnapshotStore | undefined;
   readonly #outbox: Outbox;
+  readonly #requests: PeerRequests;
   readonly #forwarder: Forwarder | undefined;
   readonly #disk: DiskWriter;
   readonly #turns: Turns;
@@ -108,6 +110,10 @@ export class RaftHost {
       if (this.#peersChanged) this.#updatePeers();
       this.#outbox.flush();
       this.#disk.kick();
+    });
+    this.#requests = new PeerRequests(options.clock, (to, group, request) => {
+      this.#outbox.add(to, group, request);
+      this.#turns.ask();
     });
     this.#liveness = new HostLiveness(
       {
@@ -215,6 +221,7 @@ export class RaftHost {
         clusterVersionMax: this.#build.max,
         maxMessageBytes: this.#transport.capabilities.maxMessageBytes,
         rests: true,
+        responds: true,
       },
       this.#handlers(),
     );
@@ -245,6 +252,8 @@ export class RaftHost {
       forwarder: this.#forwarder,
       events: this.events,
       clusterId: this.clusterId,
+      clusterName: 'name' in options.cluster ? options.cluster.name : undefined,
+      requests: this.#requests,
       peersUp: this.#peersUp,
       now: () => this.#clock.now(),
       turns: this.#turns,
@@ -285,15 +294,7 @@ export class RaftHost {
       roleOf: (request) => neededRole(request, this.#mounts.services, this.#groups.running),
       onMessages: (from, envelopes) => {
         this.#liveness.heard(from);
-        for (const { group, message } of envelopes) {
-          if (message.type === 'hostBeat') {
-            this.#liveness.received(from, message);
-            continue;
-          }
-          const driver = this.#groups.drivers.get(group);
-          if (driver === undefined) this.#groups.missed(group, from.node);
-          else driver.received(from, this.#liveness.admit(from, message));
-        }
+        for (const envelope of envelopes) this.#received(from, envelope);
       },
       knows: ({ node, store }) =>
         [...this.#groups.drivers.values()].some(({ consensus }) => seatOf(consensus.state, node, store) === 'taken'),
@@ -303,6 +304,7 @@ export class RaftHost {
         this.#fitMessages();
         this.#peersUp.add(peer.node);
         this.#liveness.peerUp(peer);
+        this.#requests.peerUp(peer);
         this.#groups.peerUp(peer);
         this.events.emit('peerUp', { peer: peer.node });
       },
@@ -311,6 +313,7 @@ export class RaftHost {
         this.#peersUp.delete(peer.node);
         this.#outbox.drop(peer.node);
         this.#liveness.peerDown(peer.node);
+        this.#requests.peerDown(peer.node);
         this.#groups.peerDown(peer.node);
         this.events.emit('peerDown', { peer: peer.node, reason });
       },
@@ -328,6 +331,27 @@ export class RaftHost {
       onStream: (request, context) => this.#service.stream(request, context),
       onDuplex: (request, messages, context) => this.#service.duplex(request, messages, context),
     };
+  }
+
+  #received(from: PeerIdentity, { group, message }: ReceivedEnvelope): void {
+    const driver = this.#groups.drivers.get(group);
+    switch (message.type) {
+      case 'hostBeat':
+        this.#liveness.received(from, message);
+        return;
+      case 'peerRequest': {
+        const payload = driver?.respond(from.node, message);
+        this.#outbox.add(from.node, group, { type: 'peerResponse', term: 0, id: message.id, payload });
+        this.#turns.ask();
+        return;
+      }
+      case 'peerResponse':
+        this.#requests.received(from.node, message);
+        return;
+      default:
+        if (driver === undefined) this.#groups.missed(group, from.node);
+        else driver.received(from, this.#liveness.admit(from, message));
+    }
   }
 
   /** Where others reach this node. */
@@ -500,6 +524,7 @@ export class RaftHost {
     this.#groups.close();
     this.#closed = true;
     this.#found.close();
+    this.#requests.close();
     this.#turns.close();
     // A group that ended in this turn may have had a last word, such as whom a removed leader wants to take over.
     this.#outbox.flush();

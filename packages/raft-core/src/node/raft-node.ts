@@ -1,7 +1,7 @@
 import { DEFAULT_GROUP, type ClusterId, type NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
-import type { Mounting } from '../ports/mounted-service.js';
+import type { MountedService, Mounting } from '../ports/mounted-service.js';
 import type { AppCodec } from './codec.js';
 import type { Events, HostEvents } from './events.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
@@ -47,8 +47,10 @@ export class RaftNode<C, R, Q = C, A = R> {
   static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
     const { app, restore, services = [], ...rest } = options;
     const group = { app, ...(restore === undefined ? undefined : { restore }) };
-    const mounting =
-      typeof services === 'function' ? (host: RaftHost) => services(new RaftNode(host, app.codec)) : services;
+    const mounting = (host: RaftHost): readonly MountedService[] => [
+      ...(typeof services === 'function' ? services(new RaftNode(host, app.codec)) : services),
+      ...(app.services ?? []),
+    ];
     const host = await RaftHost.start({ ...rest, groups: { [DEFAULT_GROUP]: group }, services: mounting });
     return new RaftNode(host, app.codec);
   }

@@ -1,5 +1,6 @@
 import { AppError, AppFailedError, InvalidArgumentError } from '../model/errors.js';
 import type {
+  AppComparison,
   AppliedCommand,
   CommandTerms,
   MaybePromise,
@@ -34,6 +35,7 @@ export interface TypedApp<C, R, Q = C, A = R> {
   validate?(command: C, terms: CommandTerms): void;
   /** The role that a client needs to write the command: `write` without this method. */
   roleOfCommand?(command: C): AccessRole;
+  readonly comparison?: AppComparison;
 }
 
 /** A `RaftApp` that remembers its types, so that a node can offer typed calls. */
@@ -140,8 +142,9 @@ function article(kind: string): string {
 function optionalParts<C, R, Q, A>(
   app: TypedApp<C, R, Q, A>,
   decode: (command: AppliedCommand) => TypedCommand<C>,
-): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot'> {
+): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot' | 'comparison'> {
   return {
+    ...(app.comparison !== undefined && { comparison: app.comparison }),
     ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
     ...(app.wantsSnapshot !== undefined && { wantsSnapshot: app.wantsSnapshot.bind(app) }),
     ...(app.fold !== undefined && foldOver(app.fold.bind(app), decode)),

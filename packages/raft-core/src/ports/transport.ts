@@ -25,6 +25,8 @@ export interface PeerIdentity {
   readonly maxMessageBytes?: number;
   /** Its build knows groups at rest (see `HostBeat`). Nobody rests on the word of one that does not say so. */
   readonly rests?: boolean;
+  /** Its build knows `PeerRequest`. No request is sent to a peer that does not say so. */
+  readonly responds?: boolean;
 }
 
 /** What the host tells its transport about itself; the content of its handshakes. */

@@ -30,6 +30,10 @@ function copyMessage(message: PeerMessage): PeerMessage {
     }
     case 'hostBeat':
       return { ...message, awake: [...message.awake] };
+    case 'peerRequest':
+      return { ...message, payload: copyBytes(message.payload) };
+    case 'peerResponse':
+      return { ...message, payload: message.payload && copyBytes(message.payload) };
     case 'snapshotOffer':
       return { ...message, record: { ...message.record, tag: copyBytes(message.record.tag) } };
     case 'snapshotPull':
@@ -84,6 +88,10 @@ export function describeMessage(message: PeerMessage): string {
       return `snapshotChunk ${message.offset}+${message.bytes.length}`;
     case 'snapshotGone':
       return type;
+    case 'peerRequest':
+      return `peerRequest #${message.id} topic ${message.topic}`;
+    case 'peerResponse':
+      return `peerResponse #${message.id}${message.payload === undefined ? ' empty' : ''}`;
     case 'hostBeat':
       return `hostBeat ${message.named}${message.awake.length === 0 ? '' : ` awake: ${message.awake.join(' ')}`}`;
   }
@@ -109,6 +117,8 @@ const TYPES = [
   'readIndexRequest',
   'readIndexReply',
   'hostBeat',
+  'peerRequest',
+  'peerResponse',
 ] as const satisfies readonly PeerMessage['type'][];
 
 const NUMBERS = new Map<PeerMessage['type'], number>(TYPES.map((type, i) => [type, i]));

@@ -174,7 +174,7 @@ export class SimCluster {
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
     this.network.onSend = (station, to, { group, message }) => {
       // It says nothing of any group's term or log.
-      if (message.type === 'hostBeat') return;
+      if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
       const found = byGroup.get(group);
       const node = this.nodes[station.index];
       if (found === undefined || node === undefined) {

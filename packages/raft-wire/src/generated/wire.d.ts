@@ -395,6 +395,9 @@ export namespace lol {
             /** The node knows groups at rest (`HostBeat`). */
             rests: boolean;
 
+            /** The node knows `PeerRequest`. */
+            responds: boolean;
+
             /**
              * Encodes the specified PeerIdentity message. Does not implicitly {@link lol.v1.PeerIdentity.verify|verify} messages.
              * @param message PeerIdentity message or plain object to encode
@@ -448,6 +451,9 @@ export namespace lol {
 
                 /** The node knows groups at rest (`HostBeat`). */
                 rests?: (boolean|null);
+
+                /** The node knows `PeerRequest`. */
+                responds?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -1051,8 +1057,14 @@ export namespace lol {
             /** Of no group: `group` is empty. Only to nodes whose handshake says that they know it. */
             hostBeat?: (lol.v1.HostBeat.$Properties|null);
 
+            /** Of no term. Only to nodes whose handshake says that they know them. */
+            peerRequest?: (lol.v1.PeerRequest.$Properties|null);
+
+            /** PeerMessage peerResponse. */
+            peerResponse?: (lol.v1.PeerResponse.$Properties|null);
+
             /** PeerMessage body. */
-            body?: ("preVoteRequest"|"preVoteReply"|"voteRequest"|"voteReply"|"appendRequest"|"appendReply"|"heartbeat"|"heartbeatReply"|"storeRefused"|"timeoutNow"|"readIndexRequest"|"readIndexReply"|"snapshotOffer"|"snapshotReply"|"snapshotPull"|"snapshotChunk"|"snapshotGone"|"memberRemoved"|"hostBeat");
+            body?: ("preVoteRequest"|"preVoteReply"|"voteRequest"|"voteReply"|"appendRequest"|"appendReply"|"heartbeat"|"heartbeatReply"|"storeRefused"|"timeoutNow"|"readIndexRequest"|"readIndexReply"|"snapshotOffer"|"snapshotReply"|"snapshotPull"|"snapshotChunk"|"snapshotGone"|"memberRemoved"|"hostBeat"|"peerRequest"|"peerResponse");
 
             /**
              * Encodes the specified PeerMessage message. Does not implicitly {@link lol.v1.PeerMessage.verify|verify} messages.
@@ -1138,8 +1150,14 @@ export namespace lol {
                 /** Of no group: `group` is empty. Only to nodes whose handshake says that they know it. */
                 hostBeat?: (lol.v1.HostBeat.$Properties|null);
 
+                /** Of no term. Only to nodes whose handshake says that they know them. */
+                peerRequest?: (lol.v1.PeerRequest.$Properties|null);
+
+                /** PeerMessage peerResponse */
+                peerResponse?: (lol.v1.PeerResponse.$Properties|null);
+
                 /** PeerMessage body */
-                body?: ("preVoteRequest"|"preVoteReply"|"voteRequest"|"voteReply"|"appendRequest"|"appendReply"|"heartbeat"|"heartbeatReply"|"storeRefused"|"timeoutNow"|"readIndexRequest"|"readIndexReply"|"snapshotOffer"|"snapshotReply"|"snapshotPull"|"snapshotChunk"|"snapshotGone"|"memberRemoved"|"hostBeat");
+                body?: ("preVoteRequest"|"preVoteReply"|"voteRequest"|"voteReply"|"appendRequest"|"appendReply"|"heartbeat"|"heartbeatReply"|"storeRefused"|"timeoutNow"|"readIndexRequest"|"readIndexReply"|"snapshotOffer"|"snapshotReply"|"snapshotPull"|"snapshotChunk"|"snapshotGone"|"memberRemoved"|"hostBeat"|"peerRequest"|"peerResponse");
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -1167,9 +1185,11 @@ export namespace lol {
               snapshotGone?: lol.v1.SnapshotGone.$Shape|null;
               memberRemoved?: lol.v1.MemberRemoved.$Shape|null;
               hostBeat?: lol.v1.HostBeat.$Shape|null;
+              peerRequest?: lol.v1.PeerRequest.$Shape|null;
+              peerResponse?: lol.v1.PeerResponse.$Shape|null;
               $unknowns?: Uint8Array[];
             } & (
-              ({ body?: undefined; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "preVoteRequest"; preVoteRequest: lol.v1.PreVoteRequest.$Shape; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "preVoteReply"; preVoteRequest?: null; preVoteReply: lol.v1.PreVoteReply.$Shape; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "voteRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest: lol.v1.VoteRequest.$Shape; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "voteReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply: lol.v1.VoteReply.$Shape; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "appendRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest: lol.v1.AppendRequest.$Shape; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "appendReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply: lol.v1.AppendReply.$Shape; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "heartbeat"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat: lol.v1.Heartbeat.$Shape; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "heartbeatReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply: lol.v1.HeartbeatReply.$Shape; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "storeRefused"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused: lol.v1.StoreRefused.$Shape; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "timeoutNow"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow: lol.v1.TimeoutNow.$Shape; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "readIndexRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest: lol.v1.ReadIndexRequest.$Shape; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "readIndexReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply: lol.v1.ReadIndexReply.$Shape; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "snapshotOffer"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer: lol.v1.SnapshotOffer.$Shape; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "snapshotReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply: lol.v1.SnapshotReply.$Shape; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "snapshotPull"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull: lol.v1.SnapshotPull.$Shape; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "snapshotChunk"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk: lol.v1.SnapshotChunk.$Shape; snapshotGone?: null; memberRemoved?: null; hostBeat?: null }|{ body?: "snapshotGone"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone: lol.v1.SnapshotGone.$Shape; memberRemoved?: null; hostBeat?: null }|{ body?: "memberRemoved"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved: lol.v1.MemberRemoved.$Shape; hostBeat?: null }|{ body?: "hostBeat"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat: lol.v1.HostBeat.$Shape })
+              ({ body?: undefined; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "preVoteRequest"; preVoteRequest: lol.v1.PreVoteRequest.$Shape; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "preVoteReply"; preVoteRequest?: null; preVoteReply: lol.v1.PreVoteReply.$Shape; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "voteRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest: lol.v1.VoteRequest.$Shape; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "voteReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply: lol.v1.VoteReply.$Shape; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "appendRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest: lol.v1.AppendRequest.$Shape; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "appendReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply: lol.v1.AppendReply.$Shape; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "heartbeat"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat: lol.v1.Heartbeat.$Shape; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "heartbeatReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply: lol.v1.HeartbeatReply.$Shape; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "storeRefused"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused: lol.v1.StoreRefused.$Shape; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "timeoutNow"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow: lol.v1.TimeoutNow.$Shape; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "readIndexRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest: lol.v1.ReadIndexRequest.$Shape; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "readIndexReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply: lol.v1.ReadIndexReply.$Shape; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "snapshotOffer"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer: lol.v1.SnapshotOffer.$Shape; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "snapshotReply"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply: lol.v1.SnapshotReply.$Shape; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "snapshotPull"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull: lol.v1.SnapshotPull.$Shape; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "snapshotChunk"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk: lol.v1.SnapshotChunk.$Shape; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "snapshotGone"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone: lol.v1.SnapshotGone.$Shape; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "memberRemoved"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved: lol.v1.MemberRemoved.$Shape; hostBeat?: null; peerRequest?: null; peerResponse?: null }|{ body?: "hostBeat"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat: lol.v1.HostBeat.$Shape; peerRequest?: null; peerResponse?: null }|{ body?: "peerRequest"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest: lol.v1.PeerRequest.$Shape; peerResponse?: null }|{ body?: "peerResponse"; preVoteRequest?: null; preVoteReply?: null; voteRequest?: null; voteReply?: null; appendRequest?: null; appendReply?: null; heartbeat?: null; heartbeatReply?: null; storeRefused?: null; timeoutNow?: null; readIndexRequest?: null; readIndexReply?: null; snapshotOffer?: null; snapshotReply?: null; snapshotPull?: null; snapshotChunk?: null; snapshotGone?: null; memberRemoved?: null; hostBeat?: null; peerRequest?: null; peerResponse: lol.v1.PeerResponse.$Shape })
             );
         }
 
@@ -2025,6 +2045,138 @@ export namespace lol {
 
             /** Shape of a HostBeat. */
             type $Shape = lol.v1.HostBeat.$Properties;
+        }
+
+        /**
+         * Properties of a PeerRequest.
+         * @deprecated Use lol.v1.PeerRequest.$Properties instead.
+         */
+        interface IPeerRequest extends lol.v1.PeerRequest.$Properties {
+        }
+
+        /** A request to a group on another host, outside of consensus. */
+        class PeerRequest {
+
+            /**
+             * Constructs a new PeerRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.PeerRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Chosen by the sender, and repeated in the response. */
+            id: number;
+
+            /** 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a payload. */
+            topic: number;
+
+            /** At most 65,536 bytes. */
+            payload: Uint8Array;
+
+            /**
+             * Encodes the specified PeerRequest message. Does not implicitly {@link lol.v1.PeerRequest.verify|verify} messages.
+             * @param message PeerRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.PeerRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PeerRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.PeerRequest & lol.v1.PeerRequest.$Shape} PeerRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.PeerRequest & lol.v1.PeerRequest.$Shape;
+        }
+
+        namespace PeerRequest {
+
+            /** Properties of a PeerRequest. */
+            interface $Properties {
+
+                /** Chosen by the sender, and repeated in the response. */
+                id?: (number|null);
+
+                /** 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a payload. */
+                topic?: (number|null);
+
+                /** At most 65,536 bytes. */
+                payload?: (Uint8Array|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PeerRequest. */
+            type $Shape = lol.v1.PeerRequest.$Properties;
+        }
+
+        /**
+         * Properties of a PeerResponse.
+         * @deprecated Use lol.v1.PeerResponse.$Properties instead.
+         */
+        interface IPeerResponse extends lol.v1.PeerResponse.$Properties {
+        }
+
+        /** Represents a PeerResponse. */
+        class PeerResponse {
+
+            /**
+             * Constructs a new PeerResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.PeerResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** PeerResponse id. */
+            id: number;
+
+            /** At most 65,536 bytes. Absent if the group does not run at the sender, or has no response. */
+            payload?: (Uint8Array|null);
+
+            /**
+             * Encodes the specified PeerResponse message. Does not implicitly {@link lol.v1.PeerResponse.verify|verify} messages.
+             * @param message PeerResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.PeerResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PeerResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.PeerResponse & lol.v1.PeerResponse.$Shape} PeerResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.PeerResponse & lol.v1.PeerResponse.$Shape;
+        }
+
+        namespace PeerResponse {
+
+            /** Properties of a PeerResponse. */
+            interface $Properties {
+
+                /** PeerResponse id */
+                id?: (number|null);
+
+                /** At most 65,536 bytes. Absent if the group does not run at the sender, or has no response. */
+                payload?: (Uint8Array|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PeerResponse. */
+            type $Shape = lol.v1.PeerResponse.$Properties;
         }
 
         /**

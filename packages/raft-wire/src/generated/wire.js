@@ -184,6 +184,7 @@ class lol_v1_PeerIdentity {
     this.clusterVersionMax = 0;
     this.maxMessageBytes = 0;
     this.rests = false;
+    this.responds = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -197,6 +198,7 @@ class lol_v1_PeerIdentity {
     if ((v = m.clusterVersionMax) != null && v !== 0) w.uint32(48).uint32(v);
     if ((v = m.maxMessageBytes) != null && v !== 0) w.uint32(480).uint64(v);
     if ((v = m.rests) != null && v !== false) w.uint32(488).bool(v);
+    if ((v = m.responds) != null && v !== false) w.uint32(496).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -213,6 +215,7 @@ class lol_v1_PeerIdentity {
         case 48: m.clusterVersionMax = r.uint32(); break;
         case 480: m.maxMessageBytes = r.uint64(); break;
         case 488: m.rests = r.bool(); break;
+        case 496: m.responds = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -456,9 +459,11 @@ class lol_v1_PeerMessage {
     this.snapshotGone = null;
     this.memberRemoved = null;
     this.hostBeat = null;
+    this.peerRequest = null;
+    this.peerResponse = null;
     this.body = undefined;
     if (properties) $assign(this, properties);
-    if (properties) for (const name of ["preVoteRequest","preVoteReply","voteRequest","voteReply","appendRequest","appendReply","heartbeat","heartbeatReply","storeRefused","timeoutNow","readIndexRequest","readIndexReply","snapshotOffer","snapshotReply","snapshotPull","snapshotChunk","snapshotGone","memberRemoved","hostBeat"]) if (this[name] !== null) this.body = name;
+    if (properties) for (const name of ["preVoteRequest","preVoteReply","voteRequest","voteReply","appendRequest","appendReply","heartbeat","heartbeatReply","storeRefused","timeoutNow","readIndexRequest","readIndexReply","snapshotOffer","snapshotReply","snapshotPull","snapshotChunk","snapshotGone","memberRemoved","hostBeat","peerRequest","peerResponse"]) if (this[name] !== null) this.body = name;
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
@@ -483,6 +488,8 @@ class lol_v1_PeerMessage {
     if ((v = m.snapshotGone) != null) lol_v1_SnapshotGone.encode(v, w.uint32(162).fork(), depth + 1).ldelim();
     if ((v = m.memberRemoved) != null) lol_v1_MemberRemoved.encode(v, w.uint32(194).fork(), depth + 1).ldelim();
     if ((v = m.hostBeat) != null) lol_v1_HostBeat.encode(v, w.uint32(226).fork(), depth + 1).ldelim();
+    if ((v = m.peerRequest) != null) lol_v1_PeerRequest.encode(v, w.uint32(258).fork(), depth + 1).ldelim();
+    if ((v = m.peerResponse) != null) lol_v1_PeerResponse.encode(v, w.uint32(266).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -511,6 +518,8 @@ class lol_v1_PeerMessage {
         case 162: { const v = lol_v1_SnapshotGone.decode(r, r.size(), depth + 1, m.snapshotGone); if (m.body !== undefined) m[m.body] = null; m.body = "snapshotGone"; m.snapshotGone = v; break; }
         case 194: { const v = lol_v1_MemberRemoved.decode(r, r.size(), depth + 1, m.memberRemoved); if (m.body !== undefined) m[m.body] = null; m.body = "memberRemoved"; m.memberRemoved = v; break; }
         case 226: { const v = lol_v1_HostBeat.decode(r, r.size(), depth + 1, m.hostBeat); if (m.body !== undefined) m[m.body] = null; m.body = "hostBeat"; m.hostBeat = v; break; }
+        case 258: { const v = lol_v1_PeerRequest.decode(r, r.size(), depth + 1, m.peerRequest); if (m.body !== undefined) m[m.body] = null; m.body = "peerRequest"; m.peerRequest = v; break; }
+        case 266: { const v = lol_v1_PeerResponse.decode(r, r.size(), depth + 1, m.peerResponse); if (m.body !== undefined) m[m.body] = null; m.body = "peerResponse"; m.peerResponse = v; break; }
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -897,6 +906,67 @@ class lol_v1_HostBeat {
       switch (tag) {
         case 8: m.named = r.uint64(); break;
         case 18: m.awake.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_PeerRequest {
+  constructor(properties) {
+    this.id = 0;
+    this.topic = 0;
+    this.payload = $noBytes;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.id) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.topic) != null && v !== 0) w.uint32(16).uint32(v);
+    if ((v = m.payload) != null && v.length) w.uint32(26).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_PeerRequest();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.id = r.uint64(); break;
+        case 16: m.topic = r.uint32(); break;
+        case 26: m.payload = r.bytes(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_PeerResponse {
+  constructor(properties) {
+    this.id = 0;
+    this.payload = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.id) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.payload) != null) w.uint32(18).bytes(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_PeerResponse();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.id = r.uint64(); break;
+        case 18: m.payload = r.bytes(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3447,6 +3517,8 @@ const lol_v1 = {
   Heartbeat: lol_v1_Heartbeat,
   HeartbeatReply: lol_v1_HeartbeatReply,
   HostBeat: lol_v1_HostBeat,
+  PeerRequest: lol_v1_PeerRequest,
+  PeerResponse: lol_v1_PeerResponse,
   StoreRefused: lol_v1_StoreRefused,
   TimeoutNow: lol_v1_TimeoutNow,
   ReadIndexRequest: lol_v1_ReadIndexRequest,

@@ -19,6 +19,7 @@ export function identityToProto(identity: LocalIdentity): proto.PeerIdentity.$Pr
     clusterVersionMax,
     ...(maxMessageBytes === undefined ? undefined : { maxMessageBytes }),
     ...(rests === true ? { rests } : undefined),
+    ...(identity.responds === true ? { responds: true } : undefined),
   };
 }
 
@@ -36,5 +37,6 @@ export function identityFromProto(message: proto.PeerIdentity.$Properties | null
     clusterVersionMax,
     ...(m.maxMessageBytes === 0 ? undefined : { maxMessageBytes: m.maxMessageBytes }),
     ...(m.rests ? { rests: true } : undefined),
+    ...(m.responds ? { responds: true } : undefined),
   };
 }

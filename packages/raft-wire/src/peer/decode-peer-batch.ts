@@ -3,11 +3,13 @@ import {
   type Acquaintance,
   type AppendReply,
   type AppendRequest,
+  copyBytes,
   EntryBatch,
   groupId,
   type HeartbeatReply,
   type HostBeat,
   MAX_NAMED_GROUPS,
+  MAX_PEER_PAYLOAD_BYTES,
   NO_GROUP,
   type NotUnderstood,
   type PeerMessage,
@@ -120,9 +122,29 @@ function understood(m: proto.PeerMessage): PeerMessage {
     const { term, asker, id, index } = scalars(m.readIndexReply);
     return { type: 'readIndexReply', term: checkedTerm(term), asker, id, index };
   }
-  const snapshot = snapshotFromProto(m);
-  if (snapshot !== undefined) return snapshot;
+  const other = snapshotFromProto(m) ?? requestOrResponse(m);
+  if (other !== undefined) return other;
   throw new ProtocolError('a peer message has no body that this build knows');
+}
+
+function requestOrResponse({ peerRequest, peerResponse }: proto.PeerMessage): PeerMessage | undefined {
+  if (peerRequest) {
+    const { id, topic, payload } = scalars(peerRequest);
+    return { type: 'peerRequest', term: 0, id, topic, payload: ownPayload(payload) };
+  }
+  if (!peerResponse) return undefined;
+  const { payload } = peerResponse;
+  return {
+    type: 'peerResponse',
+    term: 0,
+    id: scalars(peerResponse).id,
+    payload: payload ? ownPayload(payload) : undefined,
+  };
+}
+
+function ownPayload(payload: Uint8Array): Uint8Array {
+  if (payload.length > MAX_PEER_PAYLOAD_BYTES) throw new ProtocolError(`a payload has ${payload.length} bytes`);
+  return copyBytes(payload);
 }
 
 function acquaintance({

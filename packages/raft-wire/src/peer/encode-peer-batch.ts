@@ -1,5 +1,5 @@
 import { WireWriter } from '@lolraft/proto-kit';
-import { MAX_NAMED_GROUPS, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
+import { MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
 import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, wholeNumber } from '../arguments.js';
 import { proto } from '../protobuf/generated.js';
@@ -39,6 +39,11 @@ export function writePeerBatch(envelopes: readonly PeerEnvelope[], allocate: All
 function contentBytes(message: PeerMessage): number {
   if (message.type === 'append') return message.entries?.byteLength ?? 0;
   return message.type === 'snapshotChunk' ? message.bytes.length : 0;
+}
+
+function checkedPayload(payload: Uint8Array): Uint8Array {
+  wholeNumber('the size of a payload', payload.length, 0, MAX_PEER_PAYLOAD_BYTES);
+  return payload;
 }
 
 function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Properties {
@@ -101,6 +106,12 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
       const { named, awake } = message;
       wholeNumber('the number of groups that are named', awake.length, 0, MAX_NAMED_GROUPS);
       return { hostBeat: { named, awake: [...awake] } };
+    }
+    case 'peerRequest':
+      return { group, peerRequest: { id: message.id, topic: message.topic, payload: checkedPayload(message.payload) } };
+    case 'peerResponse': {
+      const { id, payload } = message;
+      return { group, peerResponse: { id, payload: payload === undefined ? null : checkedPayload(payload) } };
     }
     default:
       return { group, ...snapshotToProto(message) };

@@ -208,9 +208,23 @@ const hostBeat: fc.Arbitrary<PeerEnvelope> = fc.record({
   }),
 });
 
+const peerPayload = fc.uint8Array({ maxLength: 8 });
+const noTerm = fc.constant(0 as const);
+const requestOrResponse: fc.Arbitrary<PeerEnvelope['message']> = fc.oneof(
+  fc.record({
+    type: fc.constant('peerRequest' as const),
+    term: noTerm,
+    id: uint53,
+    topic: fc.nat(),
+    payload: peerPayload,
+  }),
+  fc.record({ type: fc.constant('peerResponse' as const), term: noTerm, id: uint53, payload: optional(peerPayload) }),
+);
+
 export const envelope: fc.Arbitrary<PeerEnvelope> = fc.oneof(
   { weight: 18, arbitrary: fc.record({ group, message: fc.oneof(...Object.values(messages)) }) },
   { weight: 1, arbitrary: hostBeat },
+  { weight: 2, arbitrary: fc.record({ group, message: requestOrResponse }) },
 );
 export const envelopes = fc.array(envelope, { maxLength: 8 });
 
@@ -225,13 +239,15 @@ export const identity: fc.Arbitrary<LocalIdentity> = fc
     range,
     largest: optional(fc.integer({ min: 1 })),
     knowsRest: fc.boolean(),
+    responds: fc.boolean(),
   })
-  .map(({ range: [clusterVersionMin, clusterVersionMax], largest, knowsRest, ...rest }) => ({
+  .map(({ range: [clusterVersionMin, clusterVersionMax], largest, knowsRest, responds, ...rest }) => ({
     ...rest,
     clusterVersionMin,
     clusterVersionMax,
     ...(largest === undefined ? undefined : { maxMessageBytes: largest }),
     ...(knowsRest ? { rests: true } : undefined),
+    ...(responds ? { responds } : undefined),
   }));
 
 const memberAddress = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });

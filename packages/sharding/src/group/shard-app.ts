@@ -1,6 +1,7 @@
 import {
   type AccessRole,
   AppError,
+  type AppHost,
   type AppliedCommand,
   type CommandTerms,
   encodeError,
@@ -40,6 +41,9 @@ export class ShardApp implements RaftApp {
   readonly applyInSteps?: (commands: readonly AppliedCommand[]) => Steps<readonly Uint8Array[]>;
   readonly queryInSteps?: (request: Uint8Array) => Steps<Uint8Array>;
   readonly snapshot?: () => SnapshotSource;
+  readonly prepare?: (payload: Uint8Array) => Uint8Array;
+  readonly attach?: (host: AppHost) => void;
+  readonly describe?: () => Uint8Array;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
   constructor(app: PartedApp, { begins }: ShardAppOptions) {
@@ -60,6 +64,10 @@ export class ShardApp implements RaftApp {
       };
     if (snapshot !== undefined)
       this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#holdings.freeze() }, snapshot());
+    const prepare = app.prepare?.bind(app);
+    if (prepare !== undefined) this.prepare = (payload) => (beginsFrame(payload) ? payload : prepare(payload));
+    if (app.attach !== undefined) this.attach = app.attach.bind(app);
+    if (app.describe !== undefined) this.describe = app.describe.bind(app);
   }
 
   /** What it serves, as of the last batch: to be looked at. */
