@@ -8,6 +8,7 @@ import {
 } from '@lolraft/kvs-client';
 import {
   type AccessRole,
+  type AppHost,
   type AppliedCommand,
   ClosedError,
   type CommandTerms,
@@ -100,9 +101,12 @@ export class KvsApp implements RaftApp {
     if (needed !== undefined) warn(needed);
   }
 
-  /** Without a node, leases never end by themselves, and nobody raises the cluster version. */
-  attach(node: KvsAppNode): void {
-    this.#node = node;
+  /**
+   * Without a node, leases never end by themselves, and nobody raises the cluster version. The group calls a method of
+   * this name too (`RaftApp.attach`); the store needs nothing of its `AppHost`.
+   */
+  attach(node: KvsAppNode | AppHost): void {
+    if ('leases' in node) this.#node = node;
   }
 
   /** The state as of the last command; for reading. */
