@@ -35,9 +35,9 @@ export interface OnlineCall<Options = object> extends Call<Options> {
 type Run<Options, Args extends readonly unknown[]> = (call: Call<Options>, ...args: Args) => Promise<number>;
 
 /** What a command does, loaded when it is called: the other commands do not need what it needs. */
-export function late<Options, Args extends readonly unknown[]>(
-  load: () => Promise<Run<Options, Args>>,
-): Run<Options, Args> {
+export function late<C, Args extends readonly unknown[]>(
+  load: () => Promise<(call: C, ...args: Args) => Promise<number>>,
+): (call: C, ...args: Args) => Promise<number> {
   return async (call, ...args) => (await load())(call, ...args);
 }
 

@@ -20,6 +20,7 @@ Examples:
   raftctl plan cluster.json
   raftctl metrics --watch lol_raft_write
   raftctl shards ls
+  raftctl snapshot save backup.lol
   raftctl tune --all compaction.entries=50000
   raftctl log verify data/n1
 `;

@@ -1,6 +1,13 @@
-export { listenAddress, localUrl, type ListenAddress } from './http/address.js';
-export { HttpError, jsonAnswer, type HttpAnswer, type HttpMethod, type HttpRequest, type Route } from './http/route.js';
 export {
+  listenAddress,
+  localUrl,
+  type ListenAddress,
+  HttpError,
+  jsonAnswer,
+  type HttpAnswer,
+  type HttpMethod,
+  type HttpRequest,
+  type Route,
   answerAppCall,
   json,
   refuseAppCall,
@@ -8,14 +15,21 @@ export {
   type AppRequest,
   type FailureBody,
   type JsonAnswer,
-} from './http/app-call.js';
-export { HttpServer, type HttpServerOptions } from './http/server.js';
-export type { HttpTls, Pem } from './http/tls.js';
-export { askHealth, type AskHealth, type AskTls } from './health/ask.js';
-export type { Barrier } from './health/catch-up.js';
-export { checkReport, type Check, type CheckResult } from './health/check.js';
-export { Health, type HealthOptions } from './health/health.js';
-export { healthRoutes } from './health/routes.js';
+  HttpServer,
+  type HttpServerOptions,
+  type HttpTls,
+  type Pem,
+  askHealth,
+  type AskHealth,
+  type AskTls,
+  type Barrier,
+  checkReport,
+  type Check,
+  type CheckResult,
+  Health,
+  type HealthOptions,
+  healthRoutes,
+} from '@lolraft/health-kit';
 export { MetricsPage } from './metrics/metrics-page.js';
 export { createLog, LOG_LEVELS, type LogLevel, type LogOptions } from './log/logger.js';
 export { HOST_LINES, type HostLine } from './log/host-lines.js';

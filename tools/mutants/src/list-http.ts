@@ -1,6 +1,6 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
-const kit = mutantsOf('packages/service-kit/src/http');
+const kit = mutantsOf('packages/health-kit/src/http');
 const kvs = mutantsOf('apps/kvs/src/http');
 const client = mutantsOf('packages/lock-client/src/client');
 const ROLES = 'HTTP: a caller does what its role allows, as on the Raft port';

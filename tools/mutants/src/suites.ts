@@ -93,7 +93,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
-  'packages/service-kit': [{ project: 'packages/service-kit', only: /^http\b/ }],
+  'packages/health-kit': [{ project: 'packages/health-kit', only: /^http\b/ }],
   'packages/node-kit': [
     { project: 'packages/node-kit', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/lost-seat/ },

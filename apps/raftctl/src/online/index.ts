@@ -7,6 +7,7 @@ import { planCommands } from './plan-commands.js';
 import { settingsCommands } from './settings-commands.js';
 import { transferCommand } from './transfer-command.js';
 import { shardsCommand } from './shards-commands.js';
+import { snapshotCommand } from './snapshot-commands.js';
 import { versionCommand } from './version-commands.js';
 
 /** The commands that talk to a cluster. */
@@ -20,5 +21,6 @@ export function onlineCommands(calls: Calls): Command[] {
     ...settingsCommands(calls),
     versionCommand(calls),
     shardsCommand(calls),
+    snapshotCommand(calls),
   ];
 }

@@ -1,4 +1,3 @@
-import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   addConnectionOptions,
@@ -12,10 +11,11 @@ import {
   table,
 } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { NodeApp } from '../node-app.js';
-import type { AppBackup, Gathering, GatheringOptions, StateReader } from './app-backup.js';
+import type { AppBackup, Gathering, StateReader } from './app-backup.js';
+import { fresh, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
 import { STANDARD_OUTPUT } from './stream-target.js';
 
@@ -44,22 +44,6 @@ async function withNode(
   });
 }
 
-/** The node that was named, or whoever leads. */
-async function nodeOf(client: RaftClient, { node }: NodeOptions): Promise<string> {
-  if (node !== undefined) return node;
-  const { leaderAddress } = await client.status();
-  if (leaderAddress === undefined) throw new UnavailableError('no leader is known', 'not_applied');
-  return leaderAddress;
-}
-
-/** How far it is, on a terminal. */
-function progress(received: number, size: number): void {
-  const share = size === 0 ? 100 : Math.floor((received / size) * 100);
-  processTerminal.progress(received === size ? undefined : `${share} % of ${size} bytes`);
-}
-
-/** What `--timeout` is if it was not given, for what takes longer the more there is in the store. */
-const WAIT_MS = 600_000;
 const POLL_MS = 20;
 
 function waitOf(command: Command, options: NodeOptions): { readonly timeout: number } {
@@ -103,38 +87,6 @@ function now(program: Program): Command {
         return EXIT.ok;
       });
     });
-}
-
-/** A snapshot of everything that the node has applied by now, part after part. */
-async function* fresh(
-  client: RaftClient,
-  node: string,
-  options: GatheringOptions,
-): AsyncGenerator<SnapshotPart, void, undefined> {
-  await client.takeSnapshot(node, options);
-  yield* client.readSnapshot(node, options);
-}
-
-const ENDING = ['SIGINT', 'SIGTERM'] as const;
-
-/** Hears that somebody wants this process to end, so that it leaves nothing half done. */
-class Interruption implements Disposable {
-  readonly #controller = new AbortController();
-  readonly #end = (signal: NodeJS.Signals): void => {
-    this.#controller.abort(signal);
-  };
-
-  constructor() {
-    for (const signal of ENDING) process.once(signal, this.#end);
-  }
-
-  get signal(): AbortSignal {
-    return this.#controller.signal;
-  }
-
-  [Symbol.dispose](): void {
-    for (const signal of ENDING) process.off(signal, this.#end);
-  }
 }
 
 interface SaveOptions extends NodeOptions {

@@ -1,7 +1,7 @@
 import { AppError } from '../model/errors.js';
 
 const encoder = new TextEncoder();
-const decoder = new TextDecoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
  * What an answer begins with that is an error: no UTF-8, so no JSON, and no protobuf message either. The rest is the code, a line
@@ -9,9 +9,15 @@ const decoder = new TextDecoder();
  */
 const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app error\n')]);
 
+/**
+ * Stands before the code if the outcome is `unknown`. It is the byte order mark, because the `TextDecoder` of older
+ * clients drops that: they read the same code and message.
+ */
+const UNKNOWN_OUTCOME = '\uFEFF';
+
 /** An error of the app as the answer to a command: the same bytes on every replica. */
-export function encodeError({ appCode, message }: AppError): Uint8Array {
-  const text = encoder.encode(`${appCode}\n${message}`);
+export function encodeError({ appCode, message, outcome }: AppError): Uint8Array {
+  const text = encoder.encode(`${outcome === 'unknown' ? UNKNOWN_OUTCOME : ''}${appCode}\n${message}`);
   const bytes = new Uint8Array(MARK.length + text.length);
   bytes.set(MARK);
   bytes.set(text, MARK.length);
@@ -22,5 +28,6 @@ export function encodeError({ appCode, message }: AppError): Uint8Array {
 export function readAnswer(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== MARK[0] || MARK.some((byte, i) => bytes[i] !== byte)) return bytes;
   const [code = '', ...message] = decoder.decode(bytes.subarray(MARK.length)).split('\n');
-  throw new AppError(code, message.join('\n'));
+  const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
+  throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), { outcome });
 }

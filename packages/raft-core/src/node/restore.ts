@@ -13,10 +13,18 @@ import { storePieces } from './snapshots/stored.js';
 /** The bytes of a snapshot, as `RaftGroup.readSnapshot` gives them; called once for each reading. */
 export type RestoreSource = () => AsyncIterable<Uint8Array>;
 
+/**
+ * Gap between the last index of a backup and the first of the restored cluster. It is larger than what the old cluster
+ * can have committed since: at 10,000 commands a second, it lasts for three years and a half.
+ */
+export const RESTORE_GAP = 2 ** 40;
+
 /** What a new cluster has otherwise than the snapshot that it is founded from. The same on each founder, or they found different clusters. */
 export interface RestoreChange {
   /** The index at which its log begins, by that of the snapshot; not below it. */
   readonly index?: (taken: number) => number;
+  /** The term at which it begins, by that of the snapshot; not below it. */
+  readonly term?: (taken: number) => number;
   /** The app's state that it begins with. */
   readonly state?: (taken: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
@@ -27,18 +35,21 @@ export interface RestoreChange {
  * What was committed after the snapshot is not in the new cluster, which would give the same indexes to other entries. Where something outside
  * remembers indexes (fencing tokens, numbers of sessions), its log has to begin above all that the old cluster may have reached.
  * @throws {CorruptionError | UnknownEntryError} from the iteration, as `openResource`.
- * @throws {InvalidArgumentError} from the iteration, where the index is below that of the snapshot, or no index.
+ * @throws {InvalidArgumentError} from the iteration, if the index or term is below that of the snapshot, or no integer.
  */
 export async function* changeSnapshot(
   source: AsyncIterable<Uint8Array>,
-  { index: indexOf, state: stateOf }: RestoreChange,
+  { index: indexOf, term: termOf, state: stateOf }: RestoreChange,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const { header, sessions, state, close } = await openResource(source);
   try {
     const index = indexOf === undefined ? header.index : indexOf(header.index);
     if (!Number.isSafeInteger(index) || index < header.index)
       throw new InvalidArgumentError(`a snapshot of index ${header.index} cannot be restored at index ${index}`);
-    yield* encodeResource({ ...header, index }, sessions, stateOf === undefined ? state : stateOf(state));
+    const term = termOf === undefined ? header.term : termOf(header.term);
+    if (!Number.isSafeInteger(term) || term < header.term)
+      throw new InvalidArgumentError(`a snapshot of term ${header.term} cannot be restored at term ${term}`);
+    yield* encodeResource({ ...header, index, term }, sessions, stateOf === undefined ? state : stateOf(state));
   } finally {
     await close();
   }

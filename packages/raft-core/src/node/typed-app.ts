@@ -22,8 +22,9 @@ export interface TypedCommand<C> extends CommandContext {
 /** A state machine over values instead of bytes; the promises of `RaftApp` hold. */
 export interface TypedApp<C, R, Q = C, A = R> {
   /**
-   * An `AppError` that it throws goes to the writer of the command, as its answer; the state is what `apply` has left. So it is with
-   * an answer that has no encoding. Anything else that it throws stops the group on this node.
+   * An `AppError` that it throws goes to the writer of the command, with its `outcome`; the state is what `apply` has left.
+   * An answer that has no encoding becomes an `AppError` with the outcome `unknown`.
+   * Anything else that it throws stops the group on this node.
    */
   apply(command: C, context: CommandContext): R;
   query(query: Q): MaybePromise<A>;
@@ -86,6 +87,9 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
   };
 }
 
+/** `apply` has run, so the command must not be taken for one without effect. */
+const HAS_RUN = { outcome: 'unknown' } as const;
+
 /**
  * The answer of one command. The command is applied by then: an answer that nobody can be given is no reason to stop, and would be
  * one again at each start. The text is the same on every replica, so it does not quote the engine.
@@ -101,12 +105,16 @@ function answerOf<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response
   if (isPromise(answer)) {
     // Nobody else waits for it; unheard, its failure would end the process.
     answer.then(undefined, () => undefined);
-    return encodeError(new AppError('ASYNC_APPLY', 'apply gave a promise: it has to change the state at once'));
+    return encodeError(
+      new AppError('ASYNC_APPLY', 'apply gave a promise: it has to change the state at once', HAS_RUN),
+    );
   }
   try {
     return codec.response.encode(answer);
   } catch {
-    return encodeError(new AppError('BAD_ANSWER', 'the command was applied, but its answer cannot be encoded'));
+    return encodeError(
+      new AppError('BAD_ANSWER', 'the command was applied, but its answer cannot be encoded', HAS_RUN),
+    );
   }
 }
 

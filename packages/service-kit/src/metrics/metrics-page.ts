@@ -1,8 +1,8 @@
+import type { Route } from '@lolraft/health-kit';
 import type { RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import type { Route } from '../http/route.js';
 
 /** `/metrics` for Prometheus: the process from the beginning on, and the host once it is attached. */
 export class MetricsPage implements Disposable {

@@ -1,0 +1,54 @@
+import process from 'node:process';
+import { processTerminal } from '@lolraft/cli-kit';
+import type { RaftClient } from '@lolraft/raft-client';
+import { type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import type { GatheringOptions } from './app-backup.js';
+
+/** The node that was named, or whoever leads. */
+export async function nodeOf(client: RaftClient, { node }: { readonly node?: string }): Promise<string> {
+  if (node !== undefined) return node;
+  const { leaderAddress } = await client.status();
+  if (leaderAddress === undefined) throw new UnavailableError('no leader is known', 'not_applied');
+  return leaderAddress;
+}
+
+/** How far it is, on a terminal. */
+export function progress(received: number, size: number): void {
+  const share = size === 0 ? 100 : Math.floor((received / size) * 100);
+  processTerminal.progress(received === size ? undefined : `${share} % of ${size} bytes`);
+}
+
+/** What `--timeout` is if it was not given, for what takes longer the more there is in the store. */
+export const WAIT_MS = 600_000;
+
+/** A snapshot of everything that the node has applied by now, part after part. */
+export async function* fresh(
+  client: RaftClient,
+  node: string,
+  options: GatheringOptions,
+): AsyncGenerator<SnapshotPart, void, undefined> {
+  await client.takeSnapshot(node, options);
+  yield* client.readSnapshot(node, options);
+}
+
+const ENDING = ['SIGINT', 'SIGTERM'] as const;
+
+/** Hears that somebody wants this process to end, so that it leaves nothing half done. */
+export class Interruption implements Disposable {
+  readonly #controller = new AbortController();
+  readonly #end = (signal: NodeJS.Signals): void => {
+    this.#controller.abort(signal);
+  };
+
+  constructor() {
+    for (const signal of ENDING) process.once(signal, this.#end);
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  [Symbol.dispose](): void {
+    for (const signal of ENDING) process.off(signal, this.#end);
+  }
+}
