@@ -2,6 +2,7 @@ export * from './keys/key-range.js';
 export { Holdings, type OrderContext, type StoredHoldings } from './group/holdings.js';
 export * from './group/orders.js';
 export * from './group/parted-app.js';
+export type { AppLogOptions } from './group/warnings.js';
 export { type Departure, type Position, type Serving, type Sight, sightOf, type Stay } from './group/stays.js';
 export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';

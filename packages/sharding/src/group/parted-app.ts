@@ -1,7 +1,10 @@
-import type { AppCodec, RaftApp, TypedApp } from '@lolraft/raft-core';
-import { typedApp } from '@lolraft/raft-core';
+import type { AppCodec, AppComparison, CommandContext, RaftApp, TypedApp } from '@lolraft/raft-core';
+import { AppError, checkAppMethods, typedApp } from '@lolraft/raft-core';
+import { isKeys, notKeys } from '../keys/check-keys.js';
 import type { Key, KeyRange, Keys } from '../keys/key-range.js';
+import { applyError } from './apply-errors.js';
 import type { Serving } from './stays.js';
+import { type AppLogOptions, warnings } from './warnings.js';
 
 /** Where a part comes from and where it goes. Times are log times in milliseconds. */
 export interface ImportContext {
@@ -74,15 +77,43 @@ export interface PartedApp extends RaftApp, Parts {
 }
 
 export interface TypedPartedApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, Parts {
+  /** What it throws goes to the writer as an `AppError`, and the shard goes on. Changes before the throw stay. */
+  apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;
   keysOfQuery(query: Q): Keys;
+  readonly comparison?: AppComparison;
 }
 
 /** As `typedApp`, for an app whose state can be split. @throws {InvalidArgumentError} */
-export function partedApp<C, R, Q, A>(app: TypedPartedApp<C, R, Q, A>, codec: AppCodec<C, R, Q, A>): PartedApp {
+export function partedApp<C, R, Q, A>(
+  app: TypedPartedApp<C, R, Q, A>,
+  codec: AppCodec<C, R, Q, A>,
+  options?: AppLogOptions,
+): PartedApp {
+  checkAppMethods(app);
+  const warn = warnings(options);
+  const apply = (command: C, context: CommandContext): R => {
+    // Released builds have let such commands into the log.
+    const keys = app.keysOfCommand(command);
+    if (!isKeys(keys)) throw new AppError('BAD_KEY', notKeys(keys).message);
+    try {
+      return app.apply(command, context);
+    } catch (error) {
+      throw applyError(error, context.index, 'Changes that it made before the throw stay.', warn);
+    }
+  };
+  const validate: NonNullable<TypedApp<C, R>['validate']> = (command, terms) => {
+    const keys = app.keysOfCommand(command);
+    if (!isKeys(keys)) throw notKeys(keys);
+    app.validate?.(command, terms);
+  };
   return {
-    ...typedApp(app, codec),
-    keysOfCommand: (payload) => app.keysOfCommand(codec.command.decode(payload)),
+    ...typedApp(overriding<TypedApp<C, R, Q, A>>(app, { apply, validate }), codec),
+    ...(app.comparison === undefined ? undefined : { comparison: app.comparison }),
+    keysOfCommand: (payload) => {
+      const keys = app.keysOfCommand(codec.command.decode(payload));
+      return isKeys(keys) ? keys : [];
+    },
     keysOfQuery: (payload) => app.keysOfQuery(codec.query.decode(payload)),
     exportKeys: (range, maxBytes) => app.exportKeys(range, maxBytes),
     importKeys: (range, bytes, context) => app.importKeys(range, bytes, context),
@@ -91,4 +122,14 @@ export function partedApp<C, R, Q, A>(app: TypedPartedApp<C, R, Q, A>, codec: Ap
     ...(app.marks === undefined ? undefined : { marks: app.marks.bind(app) }),
     ...(app.onServing === undefined ? undefined : { onServing: app.onServing.bind(app) }),
   };
+}
+
+/** `app` with some other methods. Its own methods keep `app` as `this`, which private fields need. */
+function overriding<T extends object>(app: T, methods: Partial<T>): T {
+  return new Proxy(methods as T, {
+    get: (_, name): unknown => {
+      const member: unknown = Reflect.get(Object.hasOwn(methods, name) ? methods : app, name);
+      return typeof member === 'function' ? member.bind(app) : member;
+    },
+  });
 }

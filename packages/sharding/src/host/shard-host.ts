@@ -1,12 +1,16 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
+import { warnings } from '../group/warnings.js';
 import { type HostCallOptions, ShardDuties, type ShardDutyOptions } from './shard-duties.js';
 
 /** As of `RaftHost`, which the groups are left out of: the map of shards says what runs here. */
 export interface ShardHostOptions
   extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
     ShardDutyOptions,
-    HostCallOptions {}
+    HostCallOptions {
+  /** Gets the warning that the host has no snapshot store. Default: `console.warn`. */
+  readonly log?: ((line: string) => void) | undefined;
+}
 
 /**
  * A host of a sharded service. It runs the groups that the map of shards places on it, and takes its turn in carrying out moves. `host` is the
@@ -28,7 +32,7 @@ export class ShardHost implements AsyncDisposable {
    * Starts the host, with the groups that its storage has. Resolves when it takes part; those that are new to it follow.
    * @throws {RaftError} as `RaftHost.start`.
    */
-  static async start(options: ShardHostOptions): Promise<ShardHost> {
+  static async start({ log, ...options }: ShardHostOptions): Promise<ShardHost> {
     const duties = new ShardDuties(options);
     const { services = [] } = options;
     const host = await RaftHost.start({
@@ -38,6 +42,12 @@ export class ShardHost implements AsyncDisposable {
       services: (owner) => [...(typeof services === 'function' ? services(owner) : services), ...duties.services],
     });
     try {
+      if (options.snapshots === undefined)
+        warnings({ log })(
+          'snapshots',
+          `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
+            'Give ShardHost.start the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
+        );
       return new ShardHost(host, duties, await duties.begin(host, options));
     } catch (error) {
       await host.close();

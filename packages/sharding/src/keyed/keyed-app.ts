@@ -1,4 +1,5 @@
 import {
+  AppError,
   type CommandContext,
   CorruptionError,
   jsonCodec,
@@ -6,8 +7,12 @@ import {
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import btree from 'sorted-btree';
+import { applyError } from '../group/apply-errors.js';
 import { partedApp, type PartedApp } from '../group/parted-app.js';
+import { type AppLogOptions, type Warn, warnings } from '../group/warnings.js';
 import { holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
+import { describeProblem, jsonProblem } from './json-problem.js';
+import { UndoLog } from './undo-log.js';
 
 /** What a command makes of the value of its key. */
 export interface Applied<V, R> {
@@ -22,8 +27,16 @@ export interface KeyedApp<C, V, R> {
   /**
    * Must be deterministic, and must not change `value`: a snapshot may still read it. Times in `context` are of the group that has the key at
    * the moment, so a value must not contain them.
+   *
+   * What it throws goes to the writer as an `AppError`. The key keeps its value, and the shard goes on.
    */
   apply(value: V | undefined, command: C, context: CommandContext): Applied<V, R>;
+  /**
+   * Refuses a write whose command, value or answer has something that JSON does not bring back, such as a `Set` or a
+   * `Date`. Without it, such a write is applied, with a warning. It decides the results of commands in the log, so it
+   * must be equal on all hosts. Set it from the first start of a service.
+   */
+  readonly strict?: boolean | undefined;
 }
 
 /** Asks for the values of a range, in order of keys, `limit` of them at most. */
@@ -45,7 +58,8 @@ type Tree<V> = btree.default<Key, V>;
 const newTree = <V>(): Tree<V> => new btree.default<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
 /** Makes everything else that a sharded app needs: queries, snapshots, and the parts that move. */
-export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>): PartedApp {
+export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): PartedApp {
+  const warn = warnings(options);
   let values = newTree<V>();
   const entriesFrom = function* (tree: Tree<V>, range: KeyRange): Generator<[Key, V], void, undefined> {
     for (const entry of tree.entries(range.from)) {
@@ -58,7 +72,7 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>): PartedApp {
     {
       apply: (command, context) => {
         const key = app.keyOf(command);
-        const { value, answer } = app.apply(values.get(key), command, context);
+        const { value, answer } = applyChecked(app, values.get(key), command, context, warn);
         if (value === undefined) values.delete(key);
         else values.set(key, value);
         return answer;
@@ -82,6 +96,13 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>): PartedApp {
         const view = values.clone();
         return { read: () => pieces(entriesFrom(view, { from: '' })) };
       },
+      comparison: {
+        format: 'keyed-json-1',
+        state: () => {
+          const view = values.clone();
+          return { read: () => pieces(entriesFrom(view, { from: '' }), sortFields) };
+        },
+      },
       keysOfCommand: (command) => app.keyOf(command),
       keysOfQuery: ({ range }) => range,
       exportKeys: (range, maxBytes) => {
@@ -98,16 +119,60 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>): PartedApp {
       },
     },
     keyedCodec<C, V, R>(),
+    options,
   );
+}
+
+/**
+ * Calls `apply`, and checks what it did. Unless the app is strict, each command that released builds survive has the
+ * same result as there: their logs are replayed here, and they may run other replicas.
+ */
+function applyChecked<C, V, R>(
+  app: KeyedApp<C, V, R>,
+  old: V | undefined,
+  command: C,
+  context: CommandContext,
+  warn: Warn,
+): Applied<V, R> {
+  const { index } = context;
+  const isStrict = app.strict === true;
+  const before = typeof old === 'object' ? new UndoLog(old) : undefined;
+  try {
+    const { value, answer } = app.apply(old, command, context);
+    for (const [what, given] of [
+      ['the value', value],
+      ['the answer', answer],
+    ] as const) {
+      const problem = jsonProblem(given);
+      if (problem === undefined) continue;
+      if (isStrict) throw new AppError('NOT_JSON', describeProblem(what, problem));
+      warn(what, `DATA WILL BE LOST: at index ${index}, ${describeProblem(what, problem)}`);
+    }
+    return { value, answer };
+  } catch (error) {
+    if (isStrict || !(error instanceof AppError)) before?.undo();
+    else if (before?.hasChanged === true)
+      warn('changed', `apply changed its value at index ${index}, and then threw an AppError. The change stays.`);
+    throw applyError(error, index, 'The key keeps its value.', warn);
+  }
+}
+
+/** A replacer for `JSON.stringify`. A snapshot drops undefined fields, so correct replicas may differ in their order. */
+function sortFields(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-function* pieces(entries: Iterable<readonly [Key, unknown]>): Generator<Uint8Array, void, undefined> {
+function* pieces(
+  entries: Iterable<readonly [Key, unknown]>,
+  replacer?: typeof sortFields,
+): Generator<Uint8Array, void, undefined> {
   let lines = '';
   for (const entry of entries) {
-    lines += `${JSON.stringify(entry)}\n`;
+    lines += `${JSON.stringify(entry, replacer)}\n`;
     if (lines.length < PIECE) continue;
     yield encoder.encode(lines);
     lines = '';

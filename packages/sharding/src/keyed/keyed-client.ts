@@ -1,11 +1,14 @@
-import type { AppCodec } from '@lolraft/raft-core';
+import { type AppCodec, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   ShardClient,
   type ShardCallOptions,
   type ShardClientOptions,
   type ShardReadOptions,
 } from '../client/shard-client.js';
+import { type AppLogOptions, type Warn, warnings } from '../group/warnings.js';
+import { isKeys, notKeys } from '../keys/check-keys.js';
 import { ALL_KEYS, type Key, type KeyRange, keyAfter, rangeOf } from '../keys/key-range.js';
+import { describeProblem, jsonProblem } from './json-problem.js';
 import { type KeyedApp, keyedCodec, type KeyedEntries, type KeyedQuery } from './keyed-app.js';
 
 /** Values that one answer brings. */
@@ -16,22 +19,34 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
   /** For the map of shards, and calls of other kinds. */
   readonly shards: ShardClient;
   readonly #keyOf: (command: C) => Key;
+  readonly #isStrict: boolean;
+  readonly #warn: Warn;
   readonly #codec: AppCodec<C, R, KeyedQuery, KeyedEntries<V>>;
 
-  /** Of the app it only uses `keyOf`. @throws {InvalidArgumentError} */
-  constructor(app: KeyedApp<C, V, R>, options: ShardClientOptions) {
+  /** Of the app it only uses `keyOf` and `strict`. @throws {InvalidArgumentError} */
+  constructor(app: KeyedApp<C, V, R>, { log, ...options }: ShardClientOptions & AppLogOptions) {
     this.shards = new ShardClient(options);
+    this.#isStrict = app.strict === true;
+    this.#warn = warnings({ log });
     this.#keyOf = (command) => app.keyOf(command);
     this.#codec = keyedCodec<C, V, R>();
   }
 
   /** Applies a command once, wherever its key is. @throws {RaftError} `outcome` says whether it may have been applied. */
   async write(command: C, options?: ShardCallOptions): Promise<R> {
-    const { value } = await this.shards.write(this.#keyOf(command), this.#codec.command.encode(command), options);
+    const key = this.#keyOf(command);
+    if (!isKeys(key)) throw notKeys(key);
+    const problem = jsonProblem(command);
+    if (problem !== undefined) {
+      if (this.#isStrict) throw new InvalidArgumentError(describeProblem('the command', problem));
+      this.#warn('the command', describeProblem('a command', problem));
+    }
+    const { value } = await this.shards.write(key, this.#codec.command.encode(command), options);
     return this.#codec.response.decode(value);
   }
 
   async get(key: Key, options?: ShardReadOptions): Promise<V | undefined> {
+    if (!isKeys(key)) throw notKeys(key);
     const query = this.#codec.query.encode({ range: rangeOf(key), limit: 1 });
     return this.#codec.answer.decode((await this.shards.read(key, query, options)).value)[0]?.[1];
   }

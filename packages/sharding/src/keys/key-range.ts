@@ -1,3 +1,5 @@
+import { isKeys, notKeys } from './check-keys.js';
+
 /**
  * A key of an app's state. Keys are in the order of `<`, which compares UTF-16 code units. For keys that are bytes, one character a byte
  * keeps their order: see `keyOfBytes`.
@@ -31,7 +33,9 @@ export function rangeOf(keys: Key | KeyRange): KeyRange {
   return typeof keys === 'string' ? { from: keys, to: keyAfter(keys) } : keys;
 }
 
+/** @throws {InvalidArgumentError} if `keys` is something else, such as a number. */
 export function rangesOf(keys: Keys): readonly KeyRange[] {
+  if (!isKeys(keys)) throw notKeys(keys);
   return typeof keys === 'string' || 'from' in keys ? [rangeOf(keys)] : keys;
 }
 

@@ -1,0 +1,20 @@
+import { AppError } from '@lolraft/raft-core';
+import type { Warn } from './warnings.js';
+
+/** The messages of these errors differ between versions of Node, and a response must be equal on all replicas. */
+const ENGINE_ERRORS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError, EvalError];
+const OUT_OF_MEMORY = /call stack|allocation/i;
+
+/**
+ * What to throw for an error of `apply`: an `AppError`, which goes to the writer. If this host is out of memory or
+ * stack, others may have applied the command. That error stays as it is, and stops the group here.
+ * @param effect tells the log what has become of the command's changes.
+ */
+export function applyError(error: unknown, index: number, effect: string, warn: Warn): Error {
+  if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) return error;
+  const engine = ENGINE_ERRORS.find((type) => error instanceof type);
+  const message = error instanceof Error ? error.message : String(error);
+  const details = error instanceof Error ? (error.stack ?? message) : message;
+  warn(engine?.name ?? 'throw', `apply threw at index ${index}. ${effect} ${details}`);
+  return new AppError('APPLY_FAILED', engine === undefined ? message : `${engine.name} in apply: see the hosts' logs`);
+}
