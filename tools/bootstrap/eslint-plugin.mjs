@@ -49,6 +49,8 @@ export const layers = {
     ...['snapshot-fs', 'snapshot-s3', 'raft-metrics', 'service-kit', 'cli-kit'],
   ],
 };
+/** Files that may import one package more. The entry point for browsers does not load them. */
+const nodeOnly = { 'kvs-client/src/connect.ts': 'transport-ws', 'lock-client/src/connect.ts': 'transport-ws' };
 /** Libraries whose objects go from package to package: each has one that imports it, so that a program has one copy. */
 const owners = { protobufjs: 'proto-kit' };
 const scope = '@lolraft/';
@@ -137,7 +139,8 @@ const layering = {
         if (target === name) return;
         if (/^[^/]+\/[^/]+\/(dist|src)(\/|$)/.test(specifier)) report('deep');
         if (group === 'packages') {
-          if (isSource && !allowedFor(name).includes(target)) return report('layer');
+          const isAllowed = allowedFor(name).includes(target) || nodeOnly[`${name}/${project.file}`] === target;
+          if (isSource && !isAllowed) return report('layer');
           if (!isSource && name === 'raft-core') return report('layer');
         }
       }

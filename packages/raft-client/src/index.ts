@@ -16,3 +16,4 @@ export type { CallerOptions } from './calls.js';
 export type { ServiceCallOptions, ServiceStreamOptions } from './service-calls.js';
 export type { RaftClientOptions } from './options.js';
 export type { BackoffOptions } from './backoff.js';
+export { asJson, asText } from './decode.js';

@@ -25,6 +25,9 @@ const NOTHING_TO_RUN = new Set(['text', 'mermaid']);
 const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: number]>> = {
   // testkit-readme.test.ts runs them.
   js: ['packages/raft-testkit/README.md', 3],
+  // apps/kvs/test/cli/client-readme.test.ts and apps/lock/test/client/readme.test.ts run them.
+  'js kvs': ['packages/kvs-client/README.md', 1],
+  'js lock': ['packages/lock-client/README.md', 1],
   // Below.
   python: ['packages/app-bridge/README.md', 1],
   // packages/raft-metrics/test/dashboard.test.ts compares it with what is there.

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
@@ -38,6 +39,14 @@ describe('the example of the client', function () {
   after(async () => {
     rmSync(folder, { recursive: true });
     await cluster.close();
+  });
+
+  it('begins with one that runs as plain JavaScript', async () => {
+    const example = /```js lock\n([\s\S]*?)```/.exec(README)?.[1] ?? '';
+    const file = path.join(folder, 'plain.mjs');
+    writeFileSync(file, example.replace('ws://127.0.0.1:7001', cluster.addresses[0] ?? ''));
+    const { stdout } = await promisify(execFile)(process.execPath, [file]);
+    expect(stdout).to.match(/^holding the lock, with the fencing token \d+\n$/);
   });
 
   it('does as it says, on three nodes', async () => {
