@@ -24,7 +24,7 @@ import {
   shown,
   TAB,
 } from './io.js';
-import { leaseId } from './lease-commands.js';
+import { leaseId, timeToLive } from './lease-commands.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';
 
 function jsonOf(kv: KeyValue, encoding: Encoding): object {
@@ -100,37 +100,64 @@ function guardOptions({ guard: name, guardToken: token }: GuardFlags): ChangeOpt
 interface PutFlags extends GuardFlags, ValueFlags {
   readonly lease?: string;
   readonly keepLease?: true;
+  readonly ttl?: string;
 }
 
 function put(): Command {
   return addValue(addGuardOptions(addClientOptions(new Command('put').description('set a key'))).argument('<key>'))
     .option('--lease <n>', 'delete the key when this lease ends; without it, the key has none from now on')
     .addOption(new Option('--keep-lease', 'leave the key the lease that it has').conflicts('lease'))
+    .addOption(
+      new Option('--ttl <time>', 'delete the key after this time, such as 30s or 5m, by a new lease').conflicts([
+        'lease',
+        'keepLease',
+      ]),
+    )
     .action(async (key: string, value: string | undefined, options: PutFlags) => {
       await withClient(options, async (client) => {
         const encoding = encodingOf(options);
         const { lease, keepLease = false } = options;
         const terms = { ...guardOptions(options), keepLease, ...(lease !== undefined && { lease: leaseId(lease) }) };
+        const ttl = options.ttl === undefined ? undefined : timeToLive(options.ttl);
+        const name = decodeText(key, encoding, 'the key');
         const bytes = await valueOf(value, options);
-        const { revision } = await client.put(decodeText(key, encoding, 'the key'), bytes, terms);
-        print(options.json === true ? JSON.stringify({ revision }) : `revision ${String(revision)}`);
+        // The lease begins after the value is read, which may take long. If the put fails, the lease expires unused.
+        const granted = ttl === undefined ? undefined : { lease: (await client.leases.grant(ttl)).id };
+        const { revision } = await client.put(name, bytes, { ...terms, ...granted });
+        print(options.json === true ? JSON.stringify({ revision, ...granted }) : `revision ${String(revision)}`);
         return EXIT.ok;
       });
     });
 }
 
+interface GetFlags extends ReadFlags {
+  readonly prefix?: string;
+  readonly raw?: true;
+}
+
 function get(): Command {
-  return addReadOptions(new Command('get').description('print the value of a key'))
-    .argument('<key>')
+  return addReadOptions(new Command('get').description('print the value of a key, or all keys with a prefix'))
+    .argument('[key]')
+    .addOption(
+      new Option('--prefix <prefix>', 'print the keys with this prefix and their values, as range does').conflicts(
+        'raw',
+      ),
+    )
     .addOption(
       new Option(
         '--raw',
         'print the value unchanged, without a newline; values with a zero byte are always printed so; --hex and --base64 then only concern the key',
       ).conflicts('json'),
     )
-    .action(async (key: string, options: ReadFlags & { readonly raw?: true }) => {
+    .action(async (key: string | undefined, options: GetFlags) => {
       await withClient(options, async (client) => {
         const encoding = encodingOf(options);
+        if ((key === undefined) === (options.prefix === undefined))
+          throw new InvalidArgumentError('name a key, or --prefix');
+        if (key === undefined) {
+          const printed = await printRange(client, rangeOf(undefined, options, encoding), options);
+          return printed === 0 ? EXIT.no : EXIT.ok;
+        }
         const kv = await client.get(decodeText(key, encoding, 'the key'), readOptions(options));
         if (options.json === true) print(JSON.stringify(kv === undefined ? null : jsonOf(kv, encoding)));
         else if (kv !== undefined && (options.raw === true || (encoding === 'utf8' && isBinary(kv.value))))
@@ -212,6 +239,19 @@ function rowOf(kv: KeyValue, { json, keysOnly }: RangeFlags, encoding: Encoding)
   return keysOnly === true ? [key] : [key, TAB, shown(kv.value, encoding)];
 }
 
+/** @returns how many keys it has printed. */
+async function printRange(client: KvsClient, keys: Range, options: RangeFlags): Promise<number> {
+  const encoding = encodingOf(options);
+  const keysOnly = options.keysOnly === true;
+  const limit = options.limit === undefined ? 0 : wholeNumber(options.limit, 'limit');
+  let printed = 0;
+  for await (const kv of client.range(keys, { ...readOptions(options), keysOnly, limit })) {
+    await printBytes(...rowOf(kv, options, encoding));
+    printed++;
+  }
+  return printed;
+}
+
 function range(): Command {
   return addReadOptions(
     new Command('range').description('print keys and values, separated by a tab, in the order of the keys'),
@@ -231,11 +271,7 @@ function range(): Command {
           print(options.json === true ? JSON.stringify({ count }) : String(count));
           return EXIT.ok;
         }
-        const keysOnly = options.keysOnly === true;
-        const limit = options.limit === undefined ? 0 : wholeNumber(options.limit, 'limit');
-        for await (const kv of client.range(keys, { ...readOptions(options), keysOnly, limit })) {
-          await printBytes(...rowOf(kv, options, encoding));
-        }
+        await printRange(client, keys, options);
         return EXIT.ok;
       });
     });

@@ -15,18 +15,32 @@ export function leaseId(text: string): number {
   return id;
 }
 
+/**
+ * A time to live in milliseconds. A number without a unit is milliseconds too, but etcd and Redis take seconds, so it
+ * gets a note on standard error.
+ * @throws {InvalidArgumentError}
+ */
+export function timeToLive(text: string): number {
+  const ttl = milliseconds(text, 'ttl');
+  if (/\d$/.test(text))
+    processTerminal.note(
+      `kvs: ${text} has no unit, so it means ${ttl}ms; for seconds write ${ttl}s (units: ms, s, m, h)`,
+    );
+  return ttl;
+}
+
 function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)}s`;
 }
 
 function grant(): Command {
   return addClientOptions(new Command('grant').description('begin a lease, and print its number'))
-    .argument('<ttl>', 'how long it lives without a renewal, such as 30s or 5m')
+    .argument('<ttl>', 'how long it lives without a renewal, such as 30s or 5m; without a unit, milliseconds')
     .option('--id <n>', 'a number of your choice (default: a random one)')
     .action(async (text: string, options: ClientOptions & { readonly id?: string }) => {
       await withClient(options, async (client) => {
         const chosen = options.id === undefined ? {} : { id: leaseId(options.id) };
-        const { id, ttl } = await client.leases.grant(milliseconds(text, 'ttl'), chosen);
+        const { id, ttl } = await client.leases.grant(timeToLive(text), chosen);
         print(options.json === true ? JSON.stringify({ lease: id, ttl }) : String(id));
         return EXIT.ok;
       });

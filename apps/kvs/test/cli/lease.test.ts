@@ -36,6 +36,32 @@ describe('kvs lease and kvs history', function () {
     expect([failed, message]).to.deep.equal([1, `kvs: there is no lease ${lease}, or not any more\n`]);
   });
 
+  it('says that a time without a unit is milliseconds', async () => {
+    const [code, out, err] = await kvs('lease', 'grant', '30000', '--json');
+    expect([code, JSON.parse(out).ttl]).to.deep.equal([0, 30_000]);
+    expect(err).to.include('means 30000ms; for seconds write 30000s');
+    expect((await kvs('lease', 'grant', '30'))[2]).to.include('for seconds write 30s');
+    expect((await kvs('lease', 'grant', '30s'))[2]).to.equal('');
+  });
+
+  it('puts a key with a time to live', async () => {
+    const { lease } = JSON.parse((await kvs('put', 'code', '1', '--ttl', '5m', '--json'))[1]);
+    expect((await kvs('lease', 'ls', String(lease)))[1]).to.equal('code');
+    expect((await kvs('lease', 'ttl', String(lease)))[1]).to.match(/ of 300\.0s$/);
+    expect((await kvs('put', 'code', '2', '--ttl', '1s'))[0]).to.equal(0);
+    await until(async () => (await kvs('get', 'code'))[0] === 3, 'the key has expired');
+    for (const more of [['soon'], ['5m', '--keep-lease'], ['5m', '--lease', '1']])
+      expect((await kvs('put', 'code', '3', '--ttl', ...more))[0], more.join(' ')).to.equal(2);
+  });
+
+  it('gets the keys with a prefix', async () => {
+    for (const key of ['p/1', 'p/2', 'q']) await kvs('put', key, 'v');
+    expect(await kvs('get', '--prefix', 'p/')).to.deep.equal([0, 'p/1\tv\np/2\tv', '']);
+    expect(await kvs('get', '--prefix', 'none/')).to.deep.equal([3, '', '']);
+    for (const args of [[], ['q', '--prefix', 'p/'], ['--prefix', 'p/', '--raw']])
+      expect((await kvs('get', ...args))[0], args.join(' ')).to.equal(2);
+  });
+
   it('keeps a lease alive until it is interrupted', async () => {
     const [, lease] = await kvs('lease', 'grant', '3s');
     let out = '';
