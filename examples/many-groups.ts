@@ -1,7 +1,7 @@
 // Several groups in one process: each customer has a log and a counter of its own. `npm run example many-groups anna`
 import { setTimeout as sleep } from 'node:timers/promises';
+import { openStorage } from '@lolraft/data-directory';
 import { type GroupOptions, RaftHost } from '@lolraft/raft-core';
-import { RocksStorage } from '@lolraft/storage-rocksdb';
 import { WsTransport } from '@lolraft/transport-ws';
 
 const [customer = 'anna', wish] = process.argv.slice(2);
@@ -24,7 +24,7 @@ await using host = await RaftHost.start({
   groups: {}, // All of them are created while the host runs.
   storedGroups: counter, // How those of former runs start again.
   transport: new WsTransport({ listen: '127.0.0.1:7001' }),
-  storage: await RocksStorage.open('data/many-groups'),
+  storage: await openStorage('data/many-groups'),
 });
 
 if (wish === 'remove') {

@@ -1,8 +1,8 @@
 // The counter of the README, composed from its parts: for those who want another transport, storage or snapshots.
 import { setInterval } from 'node:timers/promises';
+import { openStorage } from '@lolraft/data-directory';
 import { jsonCodec, RaftNode, typedApp, type StoredSnapshot, type TypedCommand } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
-import { RocksStorage } from '@lolraft/storage-rocksdb';
 import { WsTransport } from '@lolraft/transport-ws';
 
 type Add = { add: number };
@@ -32,7 +32,7 @@ await using node = await RaftNode.start({
   ...{ id, members, initial: 'new' as const, cluster: { name: 'counter', token: 'readme' } },
   app: typedApp(new Counter(), jsonCodec<Add, number, 'total'>()),
   transport: new WsTransport({ listen: `127.0.0.1:${7000 + Number(id.slice(1))}` }),
-  storage: await RocksStorage.open(`data/${id}`),
+  storage: await openStorage(`data/${id}`),
   snapshots: new FsSnapshots(`data/${id}/snapshots`),
 });
 for await (const _ of setInterval(500)) {

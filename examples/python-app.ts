@@ -1,7 +1,7 @@
 // The state machine in Python: named counters, which any other language could keep too. Needs python3.
 import { fileURLToPath } from 'node:url';
 import { AppBridge, keepNode } from '@lolraft/app-bridge';
-import { connect, FsSnapshots, jsonCodec, RaftNode, RocksStorage, WsTransport } from 'lolraft';
+import { connect, FsSnapshots, jsonCodec, openStorage, RaftNode, WsTransport } from 'lolraft';
 
 /** What clients have to know of an app in another language. */
 interface Counters {
@@ -28,7 +28,7 @@ const kept = await keepNode({
       initial: 'new',
       members: [{ id: 'n1', address: 'ws://127.0.0.1:7001' }],
       transport: new WsTransport({ listen: 7001 }),
-      storage: await RocksStorage.open('data/python/n1'),
+      storage: await openStorage('data/python/n1'),
       snapshots: new FsSnapshots('data/python/n1/snapshots'),
     }),
 });

@@ -1,6 +1,7 @@
 // A stock of goods on three hosts, whose keys are split over groups while it is used. `npm run example shards`
+import { openStorage } from '@lolraft/data-directory';
 import { type KeyedApp, keyedApp, KeyedClient, ShardAdmin, ShardHost } from '@lolraft/sharding';
-import { RocksStorage } from '@lolraft/storage-rocksdb';
+import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 
 type Delivery = { item: string; add: number };
@@ -9,6 +10,7 @@ type Delivery = { item: string; add: number };
 const stock: KeyedApp<Delivery, number, number> = {
   keyOf: ({ item }) => item,
   apply: (pieces = 0, { add }) => ({ value: pieces + add, answer: pieces + add }),
+  strict: true, // Refuses what JSON does not bring back, such as a Set.
 };
 
 const members = [7001, 7002, 7003].map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
@@ -19,7 +21,8 @@ const hosts = await Promise.all(
       ...{ id, members, initial: 'new' as const, cluster: { name: 'stock', token: 'readme' } },
       app: () => keyedApp(stock),
       transport: new WsTransport({ listen: address.replace('ws://', '') }),
-      storage: await RocksStorage.open(`data/shards-${id}`),
+      storage: await openStorage(`data/shards-${id}`),
+      snapshots: new FsSnapshots(`data/shards-${id}/snapshots`),
       clients: new WsClientTransport(),
     }),
   ),

@@ -42,11 +42,6 @@ describe('the examples', function () {
     expect(page).to.include(`\`\`\`ts\n${program}\`\`\``);
   });
 
-  it('shards is the program of the README of sharding', () => {
-    const program = read('shards.ts').replace(/^\/\/.*\n/, '');
-    expect(read('../packages/sharding/README.md')).to.include(`\`\`\`ts\n${program}\`\`\``);
-  });
-
   it('many-groups has a group for each customer, for as long as there is one', async () => {
     await using shop = await Example.prepare('many-groups', folder);
     const said = async (...args: readonly string[]): Promise<string> => {

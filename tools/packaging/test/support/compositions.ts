@@ -13,8 +13,12 @@ export interface Composition {
 }
 
 const MEMORY: readonly Edit[] = [
-  [/import \{ RocksStorage \}.*\n/, "import { MemoryStorage } from '@lolraft/storage-memory';\n"],
-  [/storage: await RocksStorage.*\n/, 'storage: new MemoryStorage(),\n'],
+  [/import \{ openStorage \}.*\n/, "import { MemoryStorage } from '@lolraft/storage-memory';\n"],
+  [/storage: await openStorage.*\n/, 'storage: new MemoryStorage(),\n'],
+];
+const ROCKSDB: readonly Edit[] = [
+  [/import \{ openStorage \}.*\n/, "import { RocksStorage } from '@lolraft/storage-rocksdb';\n"],
+  [/await openStorage/, 'await RocksStorage.open'],
 ];
 const NO_SNAPSHOTS: readonly Edit[] = [
   [/import \{ FsSnapshots \}.*\n/, ''],
@@ -35,7 +39,7 @@ const BUCKET = `new S3Snapshots({
 
 export const COMPOSITIONS: readonly Composition[] = [
   { packages: ['raft-core', 'storage-memory', 'transport-ws'], edits: [...MEMORY, ...NO_SNAPSHOTS] },
-  { packages: ['raft-core', 'storage-rocksdb', 'transport-ws', 'snapshot-fs'], edits: [] },
+  { packages: ['raft-core', 'storage-rocksdb', 'transport-ws', 'snapshot-fs'], edits: ROCKSDB },
   {
     packages: ['raft-core', 'storage-memory', 'transport-grpc', 'snapshot-s3'],
     edits: [
