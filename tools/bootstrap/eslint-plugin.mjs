@@ -21,6 +21,7 @@ export const layers = {
   'kvs-client': ['raft-core', 'raft-client', 'proto-kit', 'sharding'],
   '*-client': ['raft-core', 'raft-client', 'proto-kit'],
   lolraft: [
+    'app',
     'health-kit',
     'raft-metrics',
     'storage-memory',
@@ -33,6 +34,7 @@ export const layers = {
   ],
   'health-kit': ['raft-core'],
   'service-kit': ['raft-core', 'health-kit', 'raft-metrics'],
+  app: ['raft-core', 'raft-client'],
   'app-kit': ['raft-core'],
   sharding: ['raft-core', 'raft-client'],
   'cli-kit': ['raft-core', 'transport-ws', 'transport-grpc'],

@@ -1,15 +1,29 @@
-import { connectClassApp, type AppClient } from './class-app/client.js';
+import { type DeclaredApp, DeclaredClient } from '@lolraft/app';
+import { isDeclaredApp } from '@lolraft/app/internal';
+import { type AppClient, connectClassApp } from './class-app/client.js';
 import type { App } from './class-app/types.js';
-import type { ConnectOptions } from './open-client.js';
+import { type ConnectOptions, openClient } from './open-client.js';
+
+type Addresses = string | readonly string[];
 
 /**
- * A client of the app `A`, for a process that is not one of its nodes. It connects when you first use it.
+ * A client of a declared app, for a process that is not one of its nodes. It connects when you first use it. A cluster
+ * of another app or name refuses its calls.
  * @param addresses of some nodes, such as `ws://127.0.0.1:7001`. The client learns the others.
  * @throws {InvalidArgumentError} if an address or option can never work.
  */
-export function connect<A extends App>(
-  addresses: string | readonly string[],
-  options: ConnectOptions = {},
-): AppClient<A> {
-  return connectClassApp(addresses, options);
+export function connect<A extends DeclaredApp>(
+  app: A,
+  addresses: Addresses,
+  options?: ConnectOptions,
+): DeclaredClient<A>;
+/** The same for the class app `A`. */
+export function connect<A extends App>(addresses: Addresses, options?: ConnectOptions): AppClient<A>;
+export function connect(
+  ...given: [DeclaredApp, Addresses, (ConnectOptions | undefined)?] | [Addresses, (ConnectOptions | undefined)?]
+): DeclaredClient<DeclaredApp> | AppClient<App> {
+  if (!isDeclaredApp(given[0])) return connectClassApp(given[0], (given[1] as ConnectOptions | undefined) ?? {});
+  const [app, addresses, options = {}] = given as [DeclaredApp, Addresses, ConnectOptions?];
+  const { cluster, timeout } = options as ConnectOptions & { cluster?: string };
+  return new DeclaredClient(app, openClient(addresses, options), { cluster, timeout });
 }

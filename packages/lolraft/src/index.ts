@@ -1,7 +1,27 @@
+export { defineApp, effect, Table } from '@lolraft/app';
 export { start } from './start.js';
 export { connect } from './connect.js';
 export type { ConnectOptions } from './open-client.js';
 export type { NodeOptions } from './node/options.js';
+export type {
+  AppStatus,
+  Context,
+  CronOptions,
+  CronRun,
+  DeclaredApp,
+  DeclaredClient,
+  EffectOptions,
+  Failure,
+  Key,
+  Lead,
+  QueryContext,
+  Range,
+  Run,
+  StateOf,
+} from '@lolraft/app';
+export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js';
+// Class apps.
+export { classApp } from './declared-app/class-version.js';
 export { AppClient } from './class-app/client.js';
 export type { AppNode, StartOptions } from './class-app/node.js';
 export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './class-app/types.js';

@@ -1,5 +1,8 @@
-import { startClassApp, type AppNode, type StartOptions } from './class-app/node.js';
+import type { DeclaredApp } from '@lolraft/app';
+import { isDeclaredApp } from '@lolraft/app/internal';
+import { type AppNode, startClassApp, type StartOptions } from './class-app/node.js';
 import type { App } from './class-app/types.js';
+import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
 import { checkStartOptions } from './node/options.js';
 
 /**
@@ -7,7 +10,18 @@ import { checkStartOptions } from './node/options.js';
  * folder. Once this resolves, the node runs.
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
-export async function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>> {
-  checkStartOptions(options);
-  return await startClassApp(options);
+export function start<A extends DeclaredApp>(options: DeclaredStartOptions<A>): Promise<DeclaredNode<A>>;
+/** The same for a class with `state` and `apply`. */
+export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>>;
+export async function start(
+  options: DeclaredStartOptions<DeclaredApp> | StartOptions<App>,
+): Promise<DeclaredNode<DeclaredApp> | AppNode<App>> {
+  const app = (options as Partial<typeof options> | undefined)?.app;
+  if (isDeclaredApp(app)) {
+    const declared = { ...options, app, cluster: options.cluster ?? app.name };
+    checkStartOptions(declared);
+    return await startDeclaredApp(declared);
+  }
+  checkStartOptions(options as StartOptions<App>);
+  return await startClassApp(options as StartOptions<App>);
 }

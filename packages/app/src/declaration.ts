@@ -1,0 +1,97 @@
+import type { RaftApp } from '@lolraft/raft-core';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+
+/** Standard Schemas, such as those of Zod or Valibot, by the name of a command, query or effect. */
+export type Schemas = Readonly<Record<string, StandardSchemaV1>>;
+
+/** The argument of a call. It may be left out if its type allows `undefined`. */
+export type InputArguments<T> = undefined extends T ? [input?: T] : [input: T];
+
+type TimerInput<I, N> = N extends keyof I
+  ? I[N] extends StandardSchemaV1
+    ? InputArguments<StandardSchemaV1.InferInput<I[N]>>
+    : never
+  : [input?: unknown];
+
+/** What a command gets beside the state and its input. All of it is equal on all nodes, and at each replay. */
+export interface Context<Name extends string = string, I = object, E extends Schemas = Schemas> {
+  /**
+   * The date at which the leader received the command. It does not go back, unless the leader's clock is behind by
+   * more than a minute.
+   */
+  readonly now: Date;
+  /** A random number from 0, included, to 1, excluded. */
+  readonly random: () => number;
+  /** A random UUID, version 4. */
+  readonly uuid: () => string;
+  /** Runs a command once, `delay` milliseconds from `now` or later. Returns the id of the timer. */
+  readonly after: <N extends Name>(delay: number, command: N, ...input: TimerInput<I, N>) => string;
+  /** Runs a command once, at `date` or later. Returns the id of the timer. */
+  readonly at: <N extends Name>(date: Date, command: N, ...input: TimerInput<I, N>) => string;
+  /** Cancels a timer. Returns false if it has fired or was cancelled before. */
+  readonly cancel: (timer: string) => boolean;
+  /** Has the handler of an effect run at least once, after this command has succeeded. Returns the effect's key. */
+  readonly emit: <N extends keyof E & string>(
+    effect: N,
+    ...input: InputArguments<StandardSchemaV1.InferInput<E[N]>>
+  ) => string;
+}
+
+export interface QueryContext {
+  /** The date at the node that runs the query. */
+  readonly now: Date;
+}
+
+/** Functions by name. A function with a schema gets the type of its input from the schema. */
+type Functions<Name extends string, S, I, C> = {
+  readonly [N in Name]: (
+    state: S,
+    input: N extends keyof I ? (I[N] extends StandardSchemaV1 ? StandardSchemaV1.InferOutput<I[N]> : never) : never,
+    context: C,
+  ) => unknown;
+};
+
+/** A class app as the version before a declared app: see `classApp` of `lolraft`. */
+export interface ClassVersion<S = unknown> {
+  readonly version: 0;
+  /** @internal Creates the app for one node. `state` returns a copy of its state. */
+  host(log: (line: string) => void): { readonly app: RaftApp; state(): S };
+}
+
+/** The argument of `defineApp`. */
+export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends string, QueryName extends string, Old> {
+  /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
+  readonly name: string;
+  /** An integer from 1 on; 1 by default. Raise it if a command or the form of the state changes. */
+  readonly version?: number;
+  /** Creates the state of a new cluster: a plain object. */
+  readonly state: () => S;
+  /** Schemas that check the input of commands and queries, by their names. */
+  readonly input?: I;
+  /** The effects that commands may emit, each with a schema or `effect<T>()`. */
+  readonly effects?: E;
+  /** Synchronous functions that change the state. If one throws, nothing has changed. */
+  readonly commands: C & Functions<Name, NoInfer<S>, NoInfer<I>, NoInfer<Context<Name, I, E>>>;
+  /** Synchronous functions that read the state. */
+  readonly queries?: Q & Functions<QueryName, NoInfer<S>, NoInfer<I>, QueryContext>;
+  /** The version before this one, unchanged. Its rules apply until all members run this version, and at replay. */
+  readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
+  /** Turns the state of `previous` into the state of this version. It may change and reuse `old`. */
+  readonly migrate?: (old: NoInfer<Old>) => NoInfer<S>;
+}
+
+type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;
+
+/** What `defineApp` returns. The next version may reuse its parts, such as `...shop.commands`. */
+export interface DeclaredApp<S extends object = object, C = AnyFunctions, Q = AnyFunctions, I = Schemas, E = Schemas> {
+  readonly name: string;
+  readonly version: number;
+  readonly state: () => S;
+  readonly input: I;
+  readonly effects: E;
+  readonly commands: C;
+  readonly queries: Q;
+}
+
+/** The type of the state of an app. */
+export type StateOf<A extends DeclaredApp> = ReturnType<A['state']>;

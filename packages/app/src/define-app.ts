@@ -1,0 +1,172 @@
+import { checkOptionNames, InvalidArgumentError, type OptionNames, REQUIRED } from '@lolraft/raft-core';
+import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declaration.js';
+import { errorMessage } from './errors.js';
+import { changedFields, type Manifest, manifestOf } from './manifest.js';
+import { isSchema } from './schema.js';
+import { storeState } from './state/transaction.js';
+
+/** One version of an app, with the link to the version before it. */
+export interface Version {
+  readonly app: DeclaredApp;
+  readonly manifest: Manifest;
+  readonly previous: Version | ClassVersion | undefined;
+  readonly migrate: ((old: never) => unknown) | undefined;
+}
+
+type Definition = AppDefinition<
+  object,
+  DeclaredApp['commands'],
+  DeclaredApp['queries'],
+  Schemas,
+  Schemas,
+  never,
+  never,
+  never
+>;
+
+const PARTS: OptionNames<Definition> = {
+  name: REQUIRED,
+  version: true,
+  state: REQUIRED,
+  input: true,
+  effects: true,
+  commands: REQUIRED,
+  queries: true,
+  previous: true,
+  migrate: true,
+};
+
+export const NAME = /^[\w-]{1,63}$/;
+const MAX_NAME = 128;
+const MAX_COMMANDS = 256;
+
+/** Kept beside the app, so that `{ ...shop, version: 3 }` does not inherit the migration to version 2. */
+const versions = new WeakMap<object, Version>();
+
+export function isDeclaredApp(value: unknown): value is DeclaredApp {
+  return versions.has(value as object);
+}
+
+/** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
+export function versionOf(app: DeclaredApp): Version {
+  const version = versions.get(app);
+  if (version === undefined) throw new InvalidArgumentError('the app must be the result of defineApp');
+  return version;
+}
+
+/**
+ * Declares a replicated app: its state, the commands that change it, and the queries that read it.
+ * @throws {InvalidArgumentError} that says which part cannot work.
+ */
+export function defineApp<
+  S extends object,
+  C,
+  Name extends string,
+  Q = Record<never, never>,
+  QueryName extends string = never,
+  I extends Schemas = Record<never, never>,
+  E extends Schemas = Record<never, never>,
+  Old = never,
+>(definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old>): DeclaredApp<S, C, Q, I, E> {
+  return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
+}
+
+function declare(definition: Definition): DeclaredApp {
+  checkOptionNames('defineApp', definition, PARTS, { only: true });
+  const { name, version = 1, state, migrate } = definition;
+  if (typeof name !== 'string' || !NAME.test(name))
+    throw new InvalidArgumentError(
+      `the name of an app has 1 to 63 letters, digits, - or _, not ${JSON.stringify(name)}`,
+    );
+  if (!Number.isSafeInteger(version) || version < 1)
+    throw new InvalidArgumentError(`the version of ${name} must be an integer from 1 on, not ${version}`);
+  checkState(name, state);
+  const app: DeclaredApp = Object.freeze({
+    name,
+    version,
+    state,
+    input: checkedSchemas('input', definition.input),
+    effects: checkedSchemas('effects', definition.effects),
+    commands: checkedFunctions('commands', definition.commands),
+    queries: checkedFunctions('queries', definition.queries),
+  });
+  checkNames(app);
+  const manifest = manifestOf(app);
+  versions.set(app, { app, manifest, previous: checkedPrevious(manifest, definition), migrate });
+  return app;
+}
+
+function checkState(name: string, state: unknown): void {
+  if (typeof state !== 'function')
+    throw new InvalidArgumentError(`the state of ${name} must be a function, such as () => ({ count: 0 })`);
+  try {
+    storeState((state as () => unknown)());
+  } catch (error) {
+    throw new InvalidArgumentError(`the initial state of ${name} is not valid: ${errorMessage(error)}`);
+  }
+}
+
+function checkedRecord<T>(part: string, record: Readonly<Record<string, T>> = {}): Readonly<Record<string, T>> {
+  if (typeof record !== 'object' || Array.isArray(record))
+    throw new InvalidArgumentError(`${part} must be an object with a property for each name`);
+  for (const name of Object.keys(record))
+    if (name.length > MAX_NAME || name === '__proto__' || name === 'then')
+      throw new InvalidArgumentError(`${part} cannot have the name ${JSON.stringify(name)}: choose another one`);
+  return Object.freeze({ ...record });
+}
+
+function checkedSchemas(part: string, given: Schemas | undefined): Schemas {
+  const schemas = checkedRecord(part, given);
+  for (const [name, schema] of Object.entries(schemas))
+    if (!isSchema(schema))
+      throw new InvalidArgumentError(
+        `${part}.${name} must be a Standard Schema, such as one of Zod${part === 'effects' ? ', or effect<T>()' : ''}`,
+      );
+  return schemas;
+}
+
+function checkedFunctions(part: string, given: DeclaredApp['commands'] | undefined): DeclaredApp['commands'] {
+  const functions = checkedRecord(part, given);
+  for (const [name, value] of Object.entries(functions))
+    if (Object.prototype.toString.call(value) !== '[object Function]')
+      throw new InvalidArgumentError(
+        `${part}.${name} must be a synchronous function; for input and output, emit an effect from a command`,
+      );
+  return functions;
+}
+
+function checkNames({ name, commands, queries, input }: DeclaredApp): void {
+  const count = Object.keys(commands).length;
+  if (count === 0 || count > MAX_COMMANDS)
+    throw new InvalidArgumentError(`${name} must have 1 to ${MAX_COMMANDS} commands, not ${count}`);
+  for (const each of Object.keys(queries))
+    if (Object.hasOwn(commands, each))
+      throw new InvalidArgumentError(`${each} is a command and a query of ${name}: rename one of them`);
+  for (const each of Object.keys(input))
+    if (!Object.hasOwn(commands, each) && !Object.hasOwn(queries, each))
+      throw new InvalidArgumentError(`input.${each} checks nothing: ${name} has no command or query of that name`);
+}
+
+function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition): Version['previous'] {
+  const { name, version } = manifest;
+  if (migrate !== undefined && (typeof migrate !== 'function' || previous === undefined))
+    throw new InvalidArgumentError(`migrate of ${name} must be one function, beside previous: the version before`);
+  if (previous === undefined) return undefined;
+  if ('host' in previous) {
+    if (migrate === undefined) throw new InvalidArgumentError(`${name} follows a class app, so it needs migrate`);
+    return previous;
+  }
+  const old = versions.get(previous);
+  if (old === undefined)
+    throw new InvalidArgumentError(`previous of ${name} must be the result of defineApp or classApp`);
+  if (old.app.name !== name)
+    throw new InvalidArgumentError(`previous of ${name} is named ${old.app.name}: the name of an app never changes`);
+  if (old.app.version >= version)
+    throw new InvalidArgumentError(`the version of ${name} must be above ${old.app.version}, the version of previous`);
+  const changed = changedFields(old.manifest, manifest);
+  if (migrate === undefined && changed.length > 0)
+    throw new InvalidArgumentError(
+      `version ${version} of ${name} needs migrate, because these fields of the state have changed: ${changed.join(', ')}`,
+    );
+  return old;
+}

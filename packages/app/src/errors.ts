@@ -1,0 +1,56 @@
+import { AppError } from '@lolraft/raft-core';
+
+/** The code of a call that has to wait for a deploy. A client repeats such a call until its timeout. */
+export const VERSION_PENDING = 'VERSION_PENDING';
+
+/** Error messages are cut to this many characters, because they are stored and sent. */
+const MAX_MESSAGE = 2_000;
+
+export function versionPending(message: string): AppError {
+  return new AppError(VERSION_PENDING, message);
+}
+
+/** A value that the codec cannot restore, or that is too large. */
+export function invalidValue(message: string): AppError {
+  return new AppError('INVALID_VALUE', message);
+}
+
+/** The message of anything that was thrown. Never throws. */
+export function errorMessage(error: unknown): string {
+  try {
+    const message = (error as { readonly message?: unknown } | null | undefined)?.message;
+    return (typeof message === 'string' ? message : String(error)).slice(0, MAX_MESSAGE);
+  } catch {
+    return 'a value that has no text was thrown';
+  }
+}
+
+/** The stack of an error for the log, or its message. */
+export function errorStack(error: unknown): string {
+  return error instanceof Error && error.stack !== undefined ? error.stack : errorMessage(error);
+}
+
+/**
+ * What the caller gets if a command or query throws. The outcome is always `not_applied`, whatever the thrown error
+ * says, because the state has not changed.
+ */
+export function callerError(error: unknown, code: 'COMMAND_FAILED' | 'QUERY_FAILED'): AppError {
+  return new AppError(error instanceof AppError ? error.appCode : code, errorMessage(error));
+}
+
+/** Whether the engine raised the error, which means a bug in the app and not a refusal. */
+export function isBug(error: unknown): boolean {
+  return [TypeError, ReferenceError, RangeError, SyntaxError].some((type) => error instanceof type);
+}
+
+/**
+ * Returns the result of a function that must be synchronous.
+ * @throws {AppError} `ASYNC_FUNCTION` if it is a promise.
+ */
+export function synchronous<T>(result: T, what: string, name: string): Exclude<T, PromiseLike<unknown>> {
+  const promise = result as Partial<PromiseLike<unknown>> | null | undefined;
+  if (typeof promise?.then !== 'function') return result as Exclude<T, PromiseLike<unknown>>;
+  // The caller gets the error below. Without a handler, a rejection would end the process.
+  promise.then(undefined, () => undefined);
+  throw new AppError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);
+}

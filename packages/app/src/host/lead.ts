@@ -1,0 +1,25 @@
+import { waitFor } from '@lolraft/raft-core';
+import { errorStack } from '../errors.js';
+import type { Leader } from './leader.js';
+import { retryPause } from './scheduler.js';
+import type { Lead } from './workers.js';
+
+/** Runs the work of `lead` until it returns or the term ends. Never rejects. */
+export async function runLead(
+  { clock, log, signal }: Pick<Leader, 'clock' | 'log' | 'signal'>,
+  token: number,
+  work: (lead: Lead) => unknown,
+): Promise<void> {
+  const hasEnded = (): boolean => signal.aborted;
+  for (let failures = 1; !hasEnded(); failures++) {
+    try {
+      await work({ token, signal });
+      return;
+    } catch (error) {
+      // Work that passes the signal on ends with an error.
+      if (hasEnded()) return;
+      log(`the work of lead() has failed, and is started again: ${errorStack(error)}`);
+    }
+    await waitFor(clock, retryPause(failures), signal);
+  }
+}

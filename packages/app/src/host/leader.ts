@@ -1,0 +1,45 @@
+import { type AppHost, type Clock, RaftError, readAnswer, waitFor } from '@lolraft/raft-core';
+import type { Machine } from '../machine/machine.js';
+import type { Operation } from '../machine/messages.js';
+import type { Requests } from './requests.js';
+
+/** The clock of timers, retries and cron jobs. */
+export interface AppClock extends Clock {
+  /** Milliseconds since 1970. */
+  date(): number;
+}
+
+/** What the background work of one leader term needs. */
+export interface Leader {
+  readonly machine: Machine;
+  readonly requests: Requests;
+  readonly host: AppHost;
+  readonly clock: AppClock;
+  readonly log: (line: string) => void;
+  /** Fires when the term ends on this node. */
+  readonly signal: AbortSignal;
+}
+
+/** Milliseconds before a refused entry is written again. */
+const RETRY_PAUSE = 100;
+
+/**
+ * Writes an entry, again and again until it is applied or the term ends. Entries are idempotent.
+ * Resolves with false if the term has ended.
+ * @throws {AppError} if the entry was applied, and its response is an error.
+ */
+export async function writeEntry({ host, requests, signal }: Leader, operation: Operation): Promise<boolean> {
+  while (!signal.aborted) {
+    const response = await host.write(requests.entry(operation)).catch((error: unknown) => {
+      // Backpressure, a full disk, or the end of the term. The node reports these itself.
+      if (error instanceof RaftError) return undefined;
+      throw error;
+    });
+    if (response !== undefined) {
+      readAnswer(response);
+      return true;
+    }
+    await waitFor(host.clock, RETRY_PAUSE, signal);
+  }
+  return false;
+}

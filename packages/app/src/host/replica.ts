@@ -1,0 +1,144 @@
+import {
+  type AppHost,
+  type AppliedCommand,
+  bytesCodec,
+  type CodedApp,
+  type Steps,
+  systemClock,
+} from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { versionOf } from '../define-app.js';
+import { errorStack } from '../errors.js';
+import { Machine } from '../machine/machine.js';
+import { isMessage } from '../machine/messages.js';
+import { type Guard, Runner } from '../machine/runner.js';
+import { runLead } from './lead.js';
+import type { AppClock, Leader } from './leader.js';
+import { Requests } from './requests.js';
+import { Scheduler } from './scheduler.js';
+import { Upgrader } from './upgrade.js';
+import { Watches } from './watch-service.js';
+import type { Workers } from './workers.js';
+
+export interface ReplicaOptions {
+  readonly log: (line: string) => void;
+  readonly workers: Workers;
+  readonly clock?: AppClock | undefined;
+  readonly guard?: Guard | undefined;
+  /** On shards: whether this group serves a key. */
+  readonly serves?: ((key: string) => boolean) | undefined;
+}
+
+/** Change it with any change of the bytes of responses or snapshots, so that builds of lol raise no false alarm. */
+const COMPARISON_FORMAT = 'declared app 1';
+
+/** A declared app in one group on one node: its state machine, and the work of its leader. */
+export class Replica {
+  readonly machine: Machine;
+  readonly requests: Requests;
+  readonly watches = new Watches();
+  /** What the node runs. */
+  readonly app: CodedApp<Uint8Array, Uint8Array>;
+  /** Of the last term in which this node led. */
+  scheduler: Scheduler | undefined;
+  readonly #options: ReplicaOptions;
+  readonly #clock: AppClock;
+  readonly #upgrader = new Upgrader();
+
+  /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
+  constructor(declared: DeclaredApp, options: ReplicaOptions) {
+    const runner = new Runner(options.log, options.guard);
+    this.#options = options;
+    this.#clock = options.clock ?? systemAppClock();
+    this.machine = new Machine(versionOf(declared), runner);
+    this.requests = new Requests(this.machine, runner, () => this.#clock.date());
+    this.app = this.#port();
+  }
+
+  #port(): CodedApp<Uint8Array, Uint8Array> {
+    const { machine, requests, watches } = this;
+    return {
+      codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
+      apply: (commands) => {
+        const steps = this.#apply(commands);
+        for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+      },
+      applyInSteps: (commands) => this.#apply(commands),
+      query: (request) => requests.query(request),
+      install: async (snapshot) => {
+        await machine.install(snapshot);
+        watches.changed();
+      },
+      snapshot: () => {
+        machine.wantsSnapshot = false;
+        return machine.snapshot();
+      },
+      wantsSnapshot: () => machine.wantsSnapshot,
+      validate: (payload, terms) => {
+        if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
+      },
+      prepare: (payload) => requests.prepare(payload),
+      describe: () => Buffer.from(JSON.stringify(machine.latest.manifest)),
+      attach: (host) => this.#attach(host),
+      services: [watches.service],
+      comparison: { state: () => machine.snapshot(), format: COMPARISON_FORMAT, repair: true },
+    };
+  }
+
+  *#apply(commands: readonly AppliedCommand[]): Steps<Uint8Array[]> {
+    const { machine } = this;
+    const { changes } = machine.tasks;
+    const { manifest, pausedFor } = machine.meta;
+    const responses: Uint8Array[] = [];
+    for (const command of commands) {
+      if (responses.length > 0) yield;
+      responses.push(machine.apply(command));
+    }
+    const { tasks, meta } = machine;
+    if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor) this.scheduler?.wake();
+    this.watches.changed();
+    return responses;
+  }
+
+  #attach(host: AppHost): void {
+    const { machine, requests } = this;
+    requests.clusterName = host.clusterName;
+    this.watches.host = host;
+    machine.attach(host);
+    host.onLeadership((term, signal) =>
+      this.#lead({ machine, requests, host, clock: this.#clock, log: this.#options.log, signal }, term),
+    );
+  }
+
+  #lead(leader: Leader, term: number): void {
+    const { workers, serves, log } = this.#options;
+    const scheduler = new Scheduler(leader, workers, serves);
+    this.scheduler = scheduler;
+    this.#upgrader
+      .run(leader)
+      .catch((error: unknown) => log(`the upgrade of the app has failed: ${errorStack(error)}`));
+    let started = 0;
+    const startNewWork = (): void => {
+      scheduler.wake();
+      // The work may register more work.
+      for (let work = workers.leads[started]; work !== undefined; work = workers.leads[started]) {
+        started++;
+        void runLead(leader, term, work);
+      }
+    };
+    workers.listeners.add(startNewWork);
+    leader.signal.addEventListener('abort', () => workers.listeners.delete(startNewWork), { once: true });
+    startNewWork();
+  }
+}
+
+function systemAppClock(): AppClock {
+  const clock = systemClock();
+  return {
+    now: () => clock.now(),
+    random: () => clock.random(),
+    setTimer: (delay, callback) => clock.setTimer(delay, callback),
+    defer: (callback) => clock.defer(callback),
+    date: () => Date.now(),
+  };
+}

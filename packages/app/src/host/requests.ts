@@ -1,0 +1,152 @@
+import { randomBytes } from 'node:crypto';
+import { AppError, type RaftApp } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { callerError, versionPending } from '../errors.js';
+import type { Machine } from '../machine/machine.js';
+import { decodeRequest, encodeMessage, isMessage, type Operation, type Request } from '../machine/messages.js';
+import type { Runner } from '../machine/runner.js';
+import { FAILED, TIMERS } from '../machine/tasks.js';
+import { checkInput } from '../schema.js';
+import { decode, encode } from '../state/codec.js';
+import { storeState } from '../state/transaction.js';
+import type { AppStatus, Failure } from '../status.js';
+
+/** One response lists at most this many failures, and stops after this many bytes of their inputs. */
+const MAX_FAILURES = 100;
+const MAX_FAILURE_BYTES = 256 * 1024;
+
+/** Turns the writes of clients into log entries, and answers their queries. */
+export class Requests {
+  /** Known once the group has started. */
+  clusterName: string | undefined;
+  readonly #machine: Machine;
+  readonly #runner: Runner;
+  readonly #date: () => number;
+  readonly #seed = randomBytes(16).toString('base64url');
+  /** Entries that this node has made itself. No client can write one. */
+  readonly #ownEntries = new WeakSet<Uint8Array>();
+
+  /** @param date returns milliseconds since 1970. */
+  constructor(machine: Machine, runner: Runner, date: () => number) {
+    this.#machine = machine;
+    this.#runner = runner;
+    this.#date = date;
+  }
+
+  /** An entry of the leader's own background work. */
+  entry(operation: Operation): Uint8Array {
+    const payload = this.#stamp(operation);
+    this.#ownEntries.add(payload);
+    return payload;
+  }
+
+  /** See `RaftApp.prepare`. @throws {RaftError} to refuse the write. */
+  prepare(payload: Uint8Array): Uint8Array {
+    if (this.#ownEntries.has(payload)) return payload;
+    if (!isMessage(payload)) {
+      const app = this.#classApp();
+      return app.prepare?.(payload) ?? payload;
+    }
+    const { header: request, input } = decodeRequest(payload, ['call', 'retry', 'dismiss']);
+    const { type, name, key } = request;
+    const app = this.#rules(request);
+    if (type === 'retry' || type === 'dismiss') return this.#stamp({ type, id: name, key });
+    if (!Object.hasOwn(app.commands, name)) throw unknownFunction('command', request, app);
+    const refusal = this.#machine.rules === undefined ? undefined : this.#machine.refusal(name, app.version);
+    if (refusal !== undefined) throw refusal;
+    return this.#stamp({ type: 'command', name, version: app.version, key }, checkedInput(app, name, input));
+  }
+
+  /** See `RaftApp.query`. @throws {RaftError} */
+  query(payload: Uint8Array): Uint8Array | Promise<Uint8Array> {
+    if (!isMessage(payload)) return this.#classApp().query(payload);
+    const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
+    const { type, name, key } = request;
+    if (type !== 'query') {
+      this.#checkNames(request);
+      return Buffer.from(encode(type === 'status' ? this.status() : this.#failures(), () => `the ${type}`));
+    }
+    const app = this.#rules(request);
+    if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
+    const { rules, state, meta } = this.#machine;
+    const stored = rules === undefined ? storeState(app.state()) : state;
+    return Buffer.from(this.#runner.query(app, stored, { name, input, key, now: Math.max(this.#date(), meta.now) }));
+  }
+
+  status(): AppStatus {
+    const { latest, meta, tasks, classApp } = this.#machine;
+    const effects = tasks.queues().filter((queue) => queue.startsWith('effect '));
+    return {
+      name: latest.app.name,
+      version: meta.manifest?.version ?? (classApp === undefined ? latest.app.version : 0),
+      upgradeError: meta.upgradeError,
+      timers: tasks.size(TIMERS),
+      effects: effects.reduce((sum, queue) => sum + tasks.size(queue), 0),
+      failures: tasks.size(FAILED),
+    };
+  }
+
+  #failures(): Failure[] {
+    const failures: Failure[] = [];
+    let bytes = 0;
+    for (const { id, kind, name, input, attempts, error = '', due } of this.#machine.tasks.inOrder(FAILED)) {
+      const value = kind === 'cron' ? new Date(Number(input)) : decode(input);
+      failures.push({ key: id, kind, name, input: value, attempts, error, failedAt: new Date(due) });
+      bytes += input.length;
+      if (failures.length >= MAX_FAILURES || bytes >= MAX_FAILURE_BYTES) break;
+    }
+    return failures;
+  }
+
+  #stamp(operation: Operation, input?: string): Uint8Array {
+    const { rules, classApp, latest } = this.#machine;
+    const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
+    return encodeMessage({ ...operation, now: this.#date(), seed: this.#seed, init }, input);
+  }
+
+  #classApp(): RaftApp {
+    const { classApp, latest } = this.#machine;
+    if (classApp !== undefined) return classApp;
+    const { name } = latest.app;
+    throw new AppError('WRONG_APP', `this cluster runs the declared app ${name}: use connect(${name}, addresses)`);
+  }
+
+  #checkNames({ app, cluster }: Request): void {
+    const { name } = this.#machine.latest.app;
+    if (app !== name)
+      throw new AppError('WRONG_APP', `the client is for the app ${app.slice(0, 63)}, and this cluster runs ${name}`);
+    if (this.clusterName !== undefined && cluster !== this.clusterName)
+      throw new AppError(
+        'WRONG_CLUSTER',
+        `the client is for the cluster ${cluster.slice(0, 63)}, and this is the cluster ${this.clusterName}: check its addresses and its option cluster`,
+      );
+  }
+
+  /** The version that handles a request. */
+  #rules(request: Request): DeclaredApp {
+    this.#checkNames(request);
+    const { rules, latest, classApp } = this.#machine;
+    if (classApp !== undefined)
+      throw versionPending(`the class app is in force until all members run the declared app ${latest.app.name}`);
+    return (rules ?? latest).app;
+  }
+}
+
+function unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {
+  const lacks = `the cluster runs version ${app.version} of ${app.name}, which has no ${kind} ${name.slice(0, 128)}`;
+  return version < app.version
+    ? new AppError(`UNKNOWN_${kind.toUpperCase()}`, `${lacks}: update the client`)
+    : versionPending(`${lacks}: deploy the client's version to all members`);
+}
+
+/** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
+function checkedInput(app: DeclaredApp, name: string, text: string): string {
+  try {
+    const input = decode(text);
+    return Object.hasOwn(app.input, name)
+      ? encode(checkInput(app.input, name, input), () => `the input of ${name}`)
+      : text;
+  } catch (error) {
+    throw callerError(error, 'COMMAND_FAILED');
+  }
+}

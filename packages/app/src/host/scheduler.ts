@@ -1,0 +1,194 @@
+import { AppError, type Timer } from '@lolraft/raft-core';
+import { errorMessage, errorStack } from '../errors.js';
+import type { Settlement } from '../machine/messages.js';
+import { cronId, runKey } from '../machine/task-entries.js';
+import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
+import { type Leader, writeEntry } from './leader.js';
+import type { Handler, Workers } from './workers.js';
+
+/** Timers whose entries are under way at once. */
+const TIMER_CONCURRENCY = 256;
+/** Milliseconds. The date may jump while the leader waits, so it looks again after this long. */
+const MAX_SLEEP = 10_000;
+/** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
+const HANDLER_GRACE = 5_000;
+const FIRST_RETRY = 1_000;
+const LAST_RETRY = 300_000;
+
+/** Milliseconds to wait after this many failures. */
+export function retryPause(failures: number): number {
+  return Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(failures - 1, 20));
+}
+
+/** Fires the timers and runs the effects and cron jobs that are due, during one term of the leader. */
+export class Scheduler {
+  readonly #leader: Leader;
+  readonly #workers: Workers;
+  readonly #serves: ((key: string) => boolean) | undefined;
+  readonly #startedAt: number;
+  /** By queue: the ids of the tasks that run. */
+  readonly #running = new Map<string, Set<string>>();
+  /** Queues for which the missing handler is logged. */
+  readonly #warned = new Set<string>();
+  /** The attempts of handlers that are under way. */
+  readonly #attempts = new Set<AbortController>();
+  #timer: Timer | undefined;
+  #isAwake = false;
+
+  /** @param serves on shards: whether this group has a key. It may also hold copies of the tasks of other groups. */
+  constructor(leader: Leader, workers: Workers, serves?: (key: string) => boolean) {
+    this.#leader = leader;
+    this.#workers = workers;
+    this.#serves = serves;
+    this.#startedAt = leader.clock.date();
+    leader.signal.addEventListener('abort', () => this.#stop(), { once: true });
+    this.wake();
+  }
+
+  /** Whether no task runs or is about to start. */
+  get isIdle(): boolean {
+    return !this.#isAwake && [...this.#running.values()].every(({ size }) => size === 0);
+  }
+
+  /** Tasks or handlers have changed. */
+  wake(): void {
+    if (this.#isAwake) return;
+    this.#isAwake = true;
+    this.#leader.host.clock.defer(() => {
+      this.#isAwake = false;
+      this.#startDueTasks();
+    });
+  }
+
+  #stop(): void {
+    this.#timer?.cancel();
+    for (const attempt of this.#attempts) attempt.abort(new Error('this node does not lead any more'));
+  }
+
+  #startDueTasks(): void {
+    const { machine, clock, signal } = this.#leader;
+    this.#timer?.cancel();
+    // The end of a pause wakes the scheduler.
+    if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
+    const now = clock.date();
+    this.#scheduleCronJobs(now);
+    const next = Math.min(...machine.tasks.queues().map((queue) => this.#startQueue(queue, now)));
+    if (next !== Infinity) this.#timer = clock.setTimer(Math.min(next - now, MAX_SLEEP), () => this.wake());
+  }
+
+  #scheduleCronJobs(now: number): void {
+    if (this.#serves?.('') === false) return;
+    for (const [queue, { name, cron }] of this.#workers.handlers) {
+      const id = cronId(name);
+      if (cron === undefined || this.#runningIn(queue).has(id)) continue;
+      const { schedule } = cron;
+      const next = this.#leader.machine.tasks.get('', id)?.schedule === schedule ? undefined : cron.next(now);
+      if (next === undefined) continue;
+      const key = this.#serves && '';
+      this.#track(queue, id, writeEntry(this.#leader, { type: 'schedule', name, schedule, next, key }));
+    }
+  }
+
+  /** Returns the date at which the queue needs attention again. */
+  #startQueue(queue: string, now: number): number {
+    if (queue === FAILED) return Infinity;
+    const handler = this.#workers.handlers.get(queue);
+    const running = this.#runningIn(queue);
+    const due: Task[] = [];
+    let next = Infinity;
+    for (const task of this.#leader.machine.tasks.inOrder(queue)) {
+      if (running.size + due.length >= (handler?.concurrency ?? TIMER_CONCURRENCY)) break;
+      if (running.has(task.id) || this.#serves?.(task.key) === false) continue;
+      if (task.due > now) {
+        next = task.due;
+        break;
+      }
+      if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, now);
+      due.push(task);
+    }
+    for (const task of due) this.#track(queue, task.id, handler ? this.#run(task, handler) : this.#fire(task));
+    return next;
+  }
+
+  #warnOfMissingHandler(queue: string, { kind, name }: Task, now: number): number {
+    if (now < this.#startedAt + HANDLER_GRACE) return this.#startedAt + HANDLER_GRACE;
+    if (!this.#warned.has(queue))
+      this.#leader.log(
+        `the ${kind === 'cron' ? 'cron job' : 'effect'} ${name} is due, and this leader has no handler for it: call ${kind === 'cron' ? 'cron' : 'handle'}('${name}', ...) on every node`,
+      );
+    this.#warned.add(queue);
+    return Infinity;
+  }
+
+  #runningIn(queue: string): Set<string> {
+    const running = this.#running.get(queue) ?? new Set<string>();
+    this.#running.set(queue, running);
+    return running;
+  }
+
+  #track(queue: string, id: string, work: Promise<unknown>): void {
+    const running = this.#runningIn(queue).add(id);
+    void work
+      .catch((error: unknown) => {
+        // The task has moved to another shard, whose leader runs it.
+        if (error instanceof AppError && error.appCode === 'NOT_HERE') return;
+        this.#leader.log(`the ${queue} ${id} has failed, and is listed by failures(): ${errorMessage(error)}`);
+      })
+      .finally(() => {
+        running.delete(id);
+        this.wake();
+      });
+  }
+
+  #fire({ id, key }: Task): Promise<unknown> {
+    return writeEntry(this.#leader, { type: 'fire', id, key: this.#serves && key });
+  }
+
+  async #run(task: Task, handler: Handler): Promise<void> {
+    const { clock, log, signal } = this.#leader;
+    const attempt = task.attempts + 1;
+    const failure = await this.#attempt(task, handler);
+    // The next leader runs the task again.
+    if (signal.aborted) return;
+    let settlement: Settlement = { type: 'settle', id: task.id, due: task.due };
+    const isFinal = failure === undefined || attempt >= handler.attempts;
+    if (failure !== undefined) {
+      const retryAt = isFinal ? undefined : clock.date() + retryPause(attempt);
+      settlement = { ...settlement, error: errorMessage(failure.error), retryAt };
+      const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
+      if (isFinal) log(`${what} has failed for good, and is listed by failures(): ${errorStack(failure.error)}`);
+      else if (attempt === 1) log(`${what} has failed, and is tried again: ${errorMessage(failure.error)}`);
+    }
+    if (isFinal && task.schedule !== undefined && handler.cron !== undefined) {
+      const scheduledAt = Number(task.input);
+      const after = handler.cron.catchUp ? scheduledAt : Math.max(scheduledAt, clock.date());
+      settlement = { ...settlement, next: handler.cron.next(after) };
+    }
+    await writeEntry(this.#leader, { ...settlement, key: this.#serves && task.key });
+  }
+
+  /** Resolves with the error of the handler, if any. It does not wait for a handler that ignores its signal. */
+  async #attempt(task: Task, { run, timeout }: Handler): Promise<{ readonly error: unknown } | undefined> {
+    const attempt = new AbortController();
+    const { signal } = attempt;
+    const timer = this.#leader.clock.setTimer(timeout, () =>
+      attempt.abort(new Error(`the handler did not end within its timeout of ${timeout} ms`)),
+    );
+    this.#attempts.add(attempt);
+    try {
+      await new Promise((resolve, reject) => {
+        signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true });
+        Promise.resolve(run(task.input, { key: runKey(task), attempt: task.attempts + 1, signal })).then(
+          resolve,
+          reject,
+        );
+      });
+      return undefined;
+    } catch (error) {
+      return { error };
+    } finally {
+      timer.cancel();
+      this.#attempts.delete(attempt);
+    }
+  }
+}

@@ -1,0 +1,172 @@
+import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { Cron } from 'croner';
+import type { DeclaredApp } from '../declaration.js';
+import { NAME, versionOf } from '../define-app.js';
+import { errorMessage } from '../errors.js';
+import { queueOf } from '../machine/tasks.js';
+import { historyOf } from '../machine/versions.js';
+import { decode } from '../state/codec.js';
+
+/** One attempt of an effect or of a cron run. */
+export interface Run {
+  /** The same for all attempts, on all nodes. Use it as an idempotency key. */
+  readonly key: string;
+  /** From 1 on. An attempt that a change of leader has interrupted is not counted. */
+  readonly attempt: number;
+  /** Fires at the timeout, and when this node stops leading. */
+  readonly signal: AbortSignal;
+}
+
+export interface CronRun extends Run {
+  /** The date for which the run was scheduled. */
+  readonly scheduledAt: Date;
+}
+
+export interface RetryOptions {
+  /** Attempts before the failure is final: 10. The pause between two doubles from 1 second up to 5 minutes. */
+  readonly attempts?: number | undefined;
+  /** Milliseconds after which an attempt counts as failed: 30,000 for an effect, and an hour for a cron job. */
+  readonly timeout?: number | undefined;
+}
+
+export interface EffectOptions extends RetryOptions {
+  /** Effects of this name that run at once: 16. They start in the order in which they are due. */
+  readonly concurrency?: number | undefined;
+}
+
+export interface CronOptions extends RetryOptions {
+  /** An IANA time zone, such as `Europe/Paris`: `UTC`. */
+  readonly timeZone?: string | undefined;
+  /** Whether all runs that were missed are made up for, one after the other: true. If false, only the first is. */
+  readonly catchUp?: boolean | undefined;
+}
+
+export interface Lead {
+  /** The leader's term: a fencing token, which is higher for each later leader. */
+  readonly token: number;
+  /** Fires when this node stops leading. Another node may lead before it does, so pass `token` to other systems. */
+  readonly signal: AbortSignal;
+}
+
+type EffectInput<A extends DeclaredApp, N extends keyof A['effects']> = A['effects'][N] extends StandardSchemaV1
+  ? StandardSchemaV1.InferOutput<A['effects'][N]>
+  : never;
+
+/** Work outside of the state machine. Only the leader does it, so register the same work on every node. */
+export interface Background<A extends DeclaredApp> {
+  /**
+   * Sets the handler of an effect. It runs at least once for each `emit`, and again if it throws.
+   * @throws {InvalidArgumentError}
+   */
+  handle<N extends keyof A['effects'] & string>(
+    effect: N,
+    handler: (input: EffectInput<A, N>, run: Run) => unknown,
+    options?: EffectOptions,
+  ): void;
+  /**
+   * Runs `job` at least once for each date of a cron pattern, such as `0 3 * * *`. A run starts after the one before.
+   * @throws {InvalidArgumentError}
+   */
+  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options?: CronOptions): void;
+  /** Calls `work` whenever this node becomes the leader, and again after a pause if it throws. */
+  lead(work: (lead: Lead) => unknown): void;
+}
+
+/** The handler of one queue of tasks. */
+export interface Handler {
+  readonly name: string;
+  readonly run: (input: string, run: Run) => unknown;
+  readonly attempts: number;
+  readonly timeout: number;
+  readonly concurrency: number;
+  readonly cron?: {
+    /** The pattern and the time zone. */
+    readonly schedule: string;
+    readonly catchUp: boolean;
+    /** The first date of the pattern after `date`, both in milliseconds since 1970. */
+    next(date: number): number | undefined;
+  };
+}
+
+const EFFECT_OPTIONS: OptionNames<EffectOptions> = { attempts: true, timeout: true, concurrency: true };
+const CRON_OPTIONS: OptionNames<CronOptions> = { attempts: true, timeout: true, timeZone: true, catchUp: true };
+/** The longest delay of a timer of Node, in milliseconds. */
+const MAX_OPTION = 2 ** 31 - 1;
+
+/** The background work that a program has registered. */
+export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<A> {
+  /** By the name of their queue. */
+  readonly handlers = new Map<string, Handler>();
+  readonly leads: ((lead: Lead) => unknown)[] = [];
+  /** Called after each registration. */
+  readonly listeners = new Set<() => void>();
+  readonly #app: A;
+
+  constructor(app: A) {
+    this.#app = app;
+  }
+
+  handle<N extends keyof A['effects'] & string>(
+    name: N,
+    handler: (input: EffectInput<A, N>, run: Run) => unknown,
+    options: EffectOptions = {},
+  ): void {
+    checkOptionNames('handle', options, EFFECT_OPTIONS, { only: true });
+    checkFunction(`the handler of ${name}`, handler);
+    if (!historyOf(versionOf(this.#app)).some(({ app }) => Object.hasOwn(app.effects, name)))
+      throw new InvalidArgumentError(`${this.#app.name} has no effect ${name}: add it to the effects of the app`);
+    const { attempts = 10, timeout = 30_000, concurrency = 16 } = options;
+    const run = (input: string, attempt: Run): unknown => handler(decode(input) as EffectInput<A, N>, attempt);
+    this.#add('effect', { name, run, attempts, timeout, concurrency });
+  }
+
+  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options: CronOptions = {}): void {
+    checkOptionNames('cron', options, CRON_OPTIONS, { only: true });
+    checkFunction(`the cron job ${name}`, job);
+    if (!NAME.test(name))
+      throw new InvalidArgumentError(`the name of a cron job has 1 to 63 letters, digits, - or _, not "${name}"`);
+    const { attempts = 10, timeout = 3_600_000, timeZone = 'UTC', catchUp = true } = options;
+    const cron = { schedule: `${pattern} ${timeZone}`, catchUp, next: parseCron(name, pattern, timeZone) };
+    const run = (input: string, attempt: Run): unknown => job({ ...attempt, scheduledAt: new Date(Number(input)) });
+    this.#add('cron', { name, run, attempts, timeout, concurrency: 1, cron });
+  }
+
+  lead(work: (lead: Lead) => unknown): void {
+    checkFunction('the work of lead', work);
+    this.leads.push(work);
+    for (const listener of this.listeners) listener();
+  }
+
+  #add(kind: 'effect' | 'cron', handler: Handler): void {
+    const { name } = handler;
+    for (const option of ['attempts', 'timeout', 'concurrency'] as const) {
+      const value = handler[option];
+      if (
+        !(value === Infinity && option === 'attempts') &&
+        !(Number.isInteger(value) && value > 0 && value <= MAX_OPTION)
+      )
+        throw new InvalidArgumentError(`${option} of ${name} must be an integer from 1 to ${MAX_OPTION}, not ${value}`);
+    }
+    const queue = queueOf({ kind, name });
+    if (this.handlers.has(queue)) throw new InvalidArgumentError(`the ${kind} ${name} has a handler already`);
+    this.handlers.set(queue, handler);
+    for (const listener of this.listeners) listener();
+  }
+}
+
+function checkFunction(what: string, value: unknown): void {
+  if (typeof value !== 'function') throw new InvalidArgumentError(`${what} must be a function`);
+}
+
+function parseCron(name: string, pattern: string, timeZone: string): (date: number) => number | undefined {
+  try {
+    const cron = new Cron(pattern, { timezone: timeZone });
+    if (cron.nextRun(new Date(0)) === null) throw new Error('no date matches it');
+    return (date) => cron.nextRun(new Date(date))?.getTime();
+  } catch (error) {
+    throw new InvalidArgumentError(
+      `the cron job ${name} cannot use the pattern "${pattern}" in the time zone ${timeZone}: ${errorMessage(error)}`,
+    );
+  }
+}

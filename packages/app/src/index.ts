@@ -1,0 +1,10 @@
+export { defineApp } from './define-app.js';
+export { effect } from './schema.js';
+export { type Range, Table } from './state/table.js';
+export type { Key } from './state/keys.js';
+export type { AppDefinition, ClassVersion, Context, DeclaredApp, QueryContext, StateOf } from './declaration.js';
+export { hostApp, type HostAppOptions, type HostedApp } from './host/host-app.js';
+export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOptions, Run } from './host/workers.js';
+export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
+export type { WatchOptions } from './client/watch.js';
+export type { AppStatus, Failure } from './status.js';

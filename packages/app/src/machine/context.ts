@@ -1,0 +1,124 @@
+import { createHash } from 'node:crypto';
+import { AppError } from '@lolraft/raft-core';
+import type { Context, DeclaredApp } from '../declaration.js';
+import { checkInput } from '../schema.js';
+import { decode, encode } from '../state/codec.js';
+import type { Task, Tasks } from './tasks.js';
+
+/** The largest time value of a `Date`, in milliseconds. */
+const MAX_DATE = 8.64e15;
+
+export interface CommandInfo {
+  readonly index: number;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  readonly seed: string;
+  /** On shards: the key of the command. */
+  readonly key: string | undefined;
+}
+
+/** The context of one command. It collects the command's timers and effects, which count only if it succeeds. */
+export class CommandScope {
+  readonly context: Context;
+  readonly #app: DeclaredApp;
+  readonly #commands: readonly string[];
+  readonly #tasks: Tasks;
+  readonly #info: CommandInfo;
+  /** By id. Undefined cancels the timer. */
+  #changes: Map<string, Omit<Task, 'sequence'> | undefined> | undefined;
+  #randomBytes: Buffer | undefined;
+  #blocks = 0;
+  #hasEnded = false;
+
+  /** @param commands the names of the commands in force. */
+  constructor(app: DeclaredApp, commands: readonly string[], tasks: Tasks, info: CommandInfo) {
+    this.#app = app;
+    this.#commands = commands;
+    this.#tasks = tasks;
+    this.#info = info;
+    this.context = {
+      now: new Date(info.now),
+      random: () => this.#random(6).readUIntBE(0, 6) / 2 ** 48,
+      uuid: () => this.#uuid(),
+      after: (delay, command, input?: unknown) =>
+        this.#addTimer(typeof delay === 'number' ? info.now + Math.ceil(delay) : NaN, command, input),
+      at: (date, command, input?: unknown) => this.#addTimer(Number(date), command, input),
+      cancel: (id) => this.#cancel(id),
+      emit: (name, input?: unknown) => this.#emit(name, input),
+    };
+  }
+
+  /** Stores the timers and effects. `sequence` gives the number of the next task. */
+  commit(sequence: () => number): void {
+    if (this.#changes === undefined) return;
+    for (const [id, task] of this.#changes) {
+      if (task === undefined) this.#tasks.delete(this.#info.key ?? '', id);
+      else this.#tasks.put({ ...task, sequence: sequence() });
+    }
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  #checkOpen(): void {
+    if (this.#hasEnded) throw new AppError('OUTSIDE_COMMAND', 'the context was used after its command had ended');
+  }
+
+  /** SHA-256 in counter mode, so that one number or id does not reveal another. */
+  #random(length: number): Buffer {
+    this.#checkOpen();
+    if (this.#randomBytes === undefined || this.#randomBytes.length < length) {
+      const { seed, index } = this.#info;
+      this.#randomBytes = createHash('sha256')
+        .update(`${seed} ${index} ${this.#blocks++}`)
+        .digest();
+    }
+    const bytes = this.#randomBytes.subarray(0, length);
+    this.#randomBytes = this.#randomBytes.subarray(length);
+    return bytes;
+  }
+
+  #uuid(): string {
+    const bytes = this.#random(16);
+    // The version and the variant of RFC 9562.
+    bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
+    bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
+    return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  }
+
+  #addTimer(due: number, name: string, input: unknown): string {
+    if (!this.#commands.includes(name))
+      throw new AppError('UNKNOWN_COMMAND', `a timer needs the name of a command, and there is no command ${name}`);
+    if (!(Math.abs(due) <= MAX_DATE))
+      throw new AppError('INVALID_TIMER', `the timer for ${name} needs a number of milliseconds, or a valid Date`);
+    // The schema runs again when the timer fires, by the version that is in force then.
+    const text = encode(input, () => `the input of the timer for ${name}`);
+    checkInput(this.#app.input, name, decode(text));
+    return this.#add('timer', name, text, due);
+  }
+
+  #emit(name: string, input: unknown): string {
+    if (!Object.hasOwn(this.#app.effects, name))
+      throw new AppError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
+    const text = encode(checkInput(this.#app.effects, name, input), () => `the input of the effect ${name}`);
+    return this.#add('effect', name, text, this.#info.now);
+  }
+
+  #add(kind: Task['kind'], name: string, input: string, due: number): string {
+    const id = this.#uuid();
+    this.#changes ??= new Map();
+    this.#changes.set(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0 });
+    return id;
+  }
+
+  #cancel(id: string): boolean {
+    this.#checkOpen();
+    if (typeof id !== 'string') return false;
+    const task = this.#changes?.has(id) === true ? this.#changes.get(id) : this.#tasks.get(this.#info.key ?? '', id);
+    if (task?.kind !== 'timer' || task.error !== undefined) return false;
+    this.#changes ??= new Map();
+    this.#changes.set(id, undefined);
+    return true;
+  }
+}

@@ -1,0 +1,259 @@
+import {
+  AppError,
+  AppFailedError,
+  type AppHost,
+  type AppliedCommand,
+  encodeError,
+  type RaftApp,
+  type SnapshotSource,
+  type StoredSnapshot,
+  UnknownEntryError,
+} from '@lolraft/raft-core';
+import type { ClassVersion } from '../declaration.js';
+import type { Version } from '../define-app.js';
+import { errorMessage, versionPending } from '../errors.js';
+import { isSameVersion, type Manifest } from '../manifest.js';
+import { type StoredState, storeState } from '../state/transaction.js';
+import type { CommandInfo } from './context.js';
+import { decodeMessage, type Entry, isMessage } from './messages.js';
+import type { Runner } from './runner.js';
+import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
+import { dismiss, retry, schedule, settle } from './task-entries.js';
+import { Tasks } from './tasks.js';
+import { classVersionOf, migrate, rulesFor, wrongCode } from './versions.js';
+
+const NO_META: Meta = { now: 0, sequence: 0 };
+const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
+const NO_RESPONSE = new Uint8Array();
+
+/** Milliseconds. A leader whose clock is further behind sets the date back: the former leader's clock was wrong. */
+const MAX_CLOCK_SKEW = 60_000;
+
+const CLASS_DATA =
+  'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate';
+
+/** The replicated state of a declared app, as a function of its log. */
+export class Machine implements Contents {
+  readonly latest: Version;
+  meta = NO_META;
+  state = NO_STATE;
+  tasks = new Tasks();
+  /** The declaration of the version in force. */
+  rules: Version | undefined;
+  /** Set by an upgrade: a snapshot spares the next start the migration. */
+  wantsSnapshot = false;
+  readonly #runner: Runner;
+  readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
+  /** The same, as long as the rules of the class app are in force. */
+  #class: ReturnType<ClassVersion['host']> | undefined;
+  /** The result of `tryMigration` during a pause. */
+  #migrated: { readonly from: StoredState; readonly state: StoredState } | undefined;
+
+  constructor(latest: Version, runner: Runner) {
+    this.latest = latest;
+    this.#runner = runner;
+    this.#classHost = classVersionOf(latest)?.host(runner.log);
+    this.#class = this.#classHost;
+  }
+
+  attach(host: AppHost): void {
+    this.#classHost?.app.attach?.(host);
+  }
+
+  /** The class app, as long as its rules are in force. */
+  get classApp(): RaftApp | undefined {
+    return this.#class?.app;
+  }
+
+  /** @throws {AppError} `WRONG_CODE` */
+  async install(snapshot: StoredSnapshot | undefined): Promise<void> {
+    const isDeclared = snapshot !== undefined && (await beginsWithMessage(snapshot));
+    const contents = isDeclared
+      ? await readSnapshot(snapshot.read(), ({ manifest }) => void (manifest && rulesFor(this.latest, manifest)))
+      : { meta: NO_META, state: NO_STATE, tasks: new Tasks(), classSnapshot: [] };
+    const { meta, classSnapshot } = contents;
+    const hosted = meta.manifest === undefined ? this.#classHost : undefined;
+    let ofClass = isDeclared ? undefined : snapshot;
+    if (snapshot !== undefined && classSnapshot.length > 0) {
+      const { index, term, time } = snapshot;
+      ofClass = { index, term, time, read: () => inOrder(classSnapshot) };
+    }
+    if (hosted === undefined && ofClass !== undefined) throw wrongCode(CLASS_DATA);
+    await hosted?.app.install(ofClass);
+    this.#class = hosted;
+    ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
+    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
+    this.#migrated = undefined;
+  }
+
+  /** A class app keeps its own format until the upgrade begins, so that going back to its code stays possible. */
+  snapshot(): SnapshotSource {
+    const { classApp } = this;
+    if (classApp === undefined) return writeSnapshot(this);
+    // `classApp` accepts only classes with this method.
+    const source = classApp.snapshot?.() as SnapshotSource;
+    return this.meta.pausedFor === undefined ? source : writeSnapshot(this, source);
+  }
+
+  /** @throws {AppFailedError} if this code cannot apply the entry. A command that throws is a response. */
+  apply(command: AppliedCommand): Uint8Array {
+    try {
+      return isMessage(command.payload) ? this.#applyEntry(command) : this.#applyToClass(command);
+    } catch (error) {
+      throw error instanceof AppFailedError ? error : new AppFailedError(command.index, error);
+    }
+  }
+
+  #applyToClass(command: AppliedCommand): Uint8Array {
+    if (this.meta.manifest !== undefined || this.meta.pausedFor !== undefined)
+      return encodeError(new AppError('WRONG_APP', 'the class app is being replaced by a declared app'));
+    if (this.classApp === undefined) throw wrongCode(CLASS_DATA);
+    return (this.classApp.apply([command]) as readonly Uint8Array[])[0] as Uint8Array;
+  }
+
+  #applyEntry({ payload, index }: AppliedCommand): Uint8Array {
+    const { header: entry, input } = decodeMessage<Entry>(payload);
+    if (this.meta.manifest === undefined) {
+      if (entry.init !== undefined) this.initialize(entry.init);
+      else if (this.#class === undefined) throw wrongCode(CLASS_DATA);
+    }
+    const behind = this.meta.now - entry.now;
+    if (behind < 0 || behind > MAX_CLOCK_SKEW) this.meta = { ...this.meta, now: entry.now };
+    const response = this.#perform(entry, input, { index, now: this.meta.now, seed: entry.seed, key: entry.key });
+    // The snapshot of a class app has no place for more.
+    if (this.#class !== undefined && this.meta.pausedFor === undefined) this.meta = NO_META;
+    return response instanceof AppError ? encodeError(response) : (response ?? NO_RESPONSE);
+  }
+
+  #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
+    const { tasks, meta } = this;
+    switch (entry.type) {
+      case 'command':
+        return this.refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info, false);
+      case 'fire':
+        return this.#fire(entry.id, info);
+      case 'settle':
+        return settle(tasks, entry, info);
+      case 'schedule':
+        return schedule(tasks, entry, info);
+      case 'retry':
+        return retry(tasks, entry.id, info);
+      case 'dismiss':
+        return dismiss(tasks, entry.id, info);
+      case 'init':
+        return undefined;
+      case 'pause':
+        if (entry.target.version > (meta.manifest?.version ?? 0)) this.#setPause(entry.target, meta.upgradeError);
+        return undefined;
+      case 'resume':
+        this.#setPause(undefined, entry.error);
+        return undefined;
+      case 'upgrade':
+        this.#upgrade(entry.target);
+        return undefined;
+      default:
+        throw new UnknownEntryError(`a declared app has written an entry of an unknown type: run a newer build of lol`);
+    }
+  }
+
+  /** Why a command cannot run now, although it may run later. `version` has checked its input. */
+  refusal(name: string, version: number): AppError | undefined {
+    const { manifest, pausedFor } = this.meta;
+    if (pausedFor !== undefined) return versionPending(`the cluster is migrating to version ${pausedFor.version}`);
+    if (manifest?.version !== version) return versionPending('the version of the app has just changed');
+    if (!manifest.commands.includes(name))
+      return versionPending(`the command ${name} is not in force until all members run code that has it`);
+    return undefined;
+  }
+
+  #run(name: string, input: string, info: CommandInfo, isTimer: boolean): Uint8Array | AppError {
+    const { app } = this.rules as Version;
+    const { commands } = this.meta.manifest as Manifest;
+    const result = this.#runner.command({ app, commands, name, input, isTimer, info }, this);
+    if (result instanceof AppError) return result;
+    this.state = result.state;
+    result.scope.commit(() => {
+      this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
+      return this.meta.sequence;
+    });
+    return Buffer.from(result.response);
+  }
+
+  #fire(id: string, info: CommandInfo): AppError | undefined {
+    const task = this.tasks.get(info.key ?? '', id);
+    if (task?.kind !== 'timer' || task.error !== undefined || this.meta.pausedFor !== undefined) return undefined;
+    this.tasks.delete(task.key, id);
+    const result = this.#run(task.name, task.input, { ...info, now: Math.max(info.now, task.due) }, true);
+    if (!(result instanceof AppError)) return undefined;
+    // Only the code is stored: the message may differ between versions of Node.
+    this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: result.appCode });
+    return result;
+  }
+
+  // ---- versions ----
+
+  /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
+  initialize(manifest: Manifest): void {
+    this.#putInForce(manifest, storeState(rulesFor(this.latest, manifest).app.state()));
+  }
+
+  #putInForce(manifest: Manifest, state: StoredState): void {
+    this.rules = rulesFor(this.latest, manifest);
+    this.meta = { ...this.meta, manifest };
+    this.state = state;
+    this.#class = undefined;
+  }
+
+  #setPause(pausedFor: Manifest | undefined, upgradeError: string | undefined): void {
+    this.meta = { ...this.meta, pausedFor, upgradeError };
+    this.#migrated = undefined;
+  }
+
+  /** A late or repeated entry has no effect. */
+  #upgrade(target: Manifest): void {
+    const { manifest, pausedFor } = this.meta;
+    if (manifest?.version === target.version) {
+      if (manifest.commands.every((name) => target.commands.includes(name))) this.#putInForce(target, this.state);
+    } else if (pausedFor !== undefined && isSameVersion(pausedFor, target)) this.upgradeTo(target);
+  }
+
+  /** Migrates the state, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
+  upgradeTo(target: Manifest): void {
+    const rules = rulesFor(this.latest, target);
+    let state: StoredState;
+    try {
+      state = this.tryMigration(rules);
+    } catch (error) {
+      throw wrongCode(
+        `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
+      );
+    }
+    this.#putInForce(target, state);
+    this.#setPause(undefined, undefined);
+    this.wantsSnapshot = true;
+  }
+
+  /** The state after a migration to `target`. The present state does not change. @throws whatever `migrate` throws. */
+  tryMigration(target: Version): StoredState {
+    const { manifest, pausedFor } = this.meta;
+    const isPaused = pausedFor?.version === target.manifest.version;
+    if (isPaused && this.#migrated?.from === this.state) return this.#migrated.state;
+    const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
+    const state = this.#runner.guard(() => migrate(target, manifest?.version ?? 0, old));
+    if (isPaused) this.#migrated = { from: this.state, state };
+    return state;
+  }
+}
+
+async function beginsWithMessage(snapshot: StoredSnapshot): Promise<boolean> {
+  const first: number[] = [];
+  for await (const piece of snapshot.read()) {
+    first.push(...piece.subarray(0, 3));
+    if (first.length >= 3) break;
+  }
+  return isMessage(Uint8Array.from(first));
+}
+
+async function* inOrder(pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
+  yield* pieces;
+}

@@ -1,0 +1,110 @@
+import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core';
+import type { Manifest } from '../manifest.js';
+
+/**
+ * Requests and log entries of a declared app have one layout: the bytes 0xFF 0x4C, the format, a header as JSON, a line
+ * feed, and the encoded input. No JSON text begins with 0xFF, so they differ from the commands of a class app.
+ */
+const MARK = [0xff, 0x4c] as const;
+const FORMAT = 1;
+const HEAD_BYTES = 3;
+
+export interface Message<H> {
+  readonly header: H;
+  /** Encoded by the codec. */
+  readonly input: string;
+}
+
+/** What a client sends. `name` is that of the command or query, or the key of a failure. */
+export interface Request {
+  readonly type: 'call' | 'retry' | 'dismiss' | 'query' | 'status' | 'failures';
+  readonly app: string;
+  readonly cluster: string;
+  /** The version of the client's code. */
+  readonly version: number;
+  readonly name: string;
+  /** On shards: the key of the call. */
+  readonly key?: string | undefined;
+}
+
+/** What the leader adds to each entry. */
+export interface Stamp {
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  /** With the index of the entry, the source of its random numbers. */
+  readonly seed: string;
+  /** The leader's code, if the leader has not seen a version in force. The first such entry sets the version. */
+  readonly init?: Manifest | undefined;
+}
+
+/** The result of one run of a handler. */
+export interface Settlement {
+  readonly type: 'settle';
+  readonly id: string;
+  /** The due date of the task that ran. An entry for an earlier run has no effect. */
+  readonly due: number;
+  readonly error?: string | undefined;
+  /** After an error: the date of the next attempt. Without it, the failure is final. */
+  readonly retryAt?: number | undefined;
+  /** For a cron job: the date of its next run. */
+  readonly next?: number | undefined;
+}
+
+export type Operation = { readonly key?: string | undefined } & (
+  | {
+      readonly type: 'command';
+      readonly name: string /** Its schemas have checked the input. */;
+      readonly version: number;
+    }
+  | { readonly type: 'init' }
+  /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
+  | { readonly type: 'pause'; readonly target: Manifest }
+  | { readonly type: 'resume'; readonly error?: string | undefined }
+  | { readonly type: 'upgrade'; readonly target: Manifest }
+  | { readonly type: 'fire' | 'retry' | 'dismiss'; readonly id: string }
+  | { readonly type: 'schedule'; readonly name: string; readonly schedule: string; readonly next: number }
+  | Settlement
+);
+
+export type Entry = Operation & Stamp;
+
+export function isMessage(bytes: Uint8Array): boolean {
+  return bytes[0] === MARK[0] && bytes[1] === MARK[1];
+}
+
+export function encodeMessage(header: object, input = ''): Uint8Array {
+  const bytes = Buffer.from(`...${JSON.stringify(header)}\n${input}`);
+  bytes[0] = MARK[0];
+  bytes[1] = MARK[1];
+  bytes[2] = FORMAT;
+  return bytes;
+}
+
+/** @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
+export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
+  if (bytes[2] !== FORMAT)
+    throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
+  const text = textOf(bytes, HEAD_BYTES);
+  const end = text.indexOf('\n');
+  return { header: JSON.parse(text.slice(0, Math.max(end, 0))) as H, input: text.slice(end + 1) };
+}
+
+/** @throws {InvalidArgumentError} unless the bytes are a request of one of these types. */
+export function decodeRequest(bytes: Uint8Array, types: readonly Request['type'][]): Message<Request> {
+  let message: Message<Partial<Record<keyof Request, unknown>> | null> | undefined;
+  try {
+    message = decodeMessage(bytes);
+  } catch (error) {
+    if (!(error instanceof SyntaxError || error instanceof UnknownEntryError)) throw error;
+  }
+  const { type, app, cluster, version, name, key = '' } = message?.header ?? {};
+  const areTexts = [app, cluster, name, key].every((field) => typeof field === 'string');
+  if (!areTexts || typeof version !== 'number' || !types.includes(type as Request['type']))
+    throw new InvalidArgumentError('the request is damaged, or comes from a newer build of lol');
+  return message as Message<Request>;
+}
+
+/** Decodes UTF-8. */
+export function textOf(bytes: Uint8Array, from = 0): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8', from);
+}

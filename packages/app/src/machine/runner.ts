@@ -1,0 +1,107 @@
+import { AppError } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { callerError, errorStack, isBug, synchronous } from '../errors.js';
+import { checkInput, own } from '../schema.js';
+import { decode, encode } from '../state/codec.js';
+import { type StoredState, Transaction } from '../state/transaction.js';
+import { type CommandInfo, CommandScope } from './context.js';
+import type { Contents } from './snapshot.js';
+
+/** Each command decodes and encodes all fields that are no tables. From this many bytes on, that is slow. */
+const LARGE_FIELDS = 64 * 1024;
+/** Milliseconds between two log lines about bugs in one function. */
+const BUG_LOG_INTERVAL = 10_000;
+
+/** Wraps each call of code that must be deterministic. */
+export type Guard = <T>(run: () => T) => T;
+
+export interface CommandCall {
+  readonly app: DeclaredApp;
+  /** The names of the commands in force. The code may have more. */
+  readonly commands: readonly string[];
+  readonly name: string;
+  readonly input: string;
+  /** The leader has checked the input of a client, but not that of a timer. */
+  readonly isTimer: boolean;
+  readonly info: CommandInfo;
+}
+
+export interface CommandResult {
+  readonly state: StoredState;
+  readonly response: string;
+  readonly scope: CommandScope;
+}
+
+/** Runs the functions of an app, each in a transaction, with one rule for errors. */
+export class Runner {
+  readonly log: (line: string) => void;
+  readonly guard: Guard;
+  readonly #bugLoggedAt = new Map<string, number>();
+  #warnAboveLength = LARGE_FIELDS;
+
+  constructor(log: (line: string) => void, guard: Guard = (run) => run()) {
+    this.log = log;
+    this.guard = guard;
+  }
+
+  /** Returns the error for the caller if the command fails. Then nothing has changed. */
+  command(call: CommandCall, { state: stored, tasks }: Contents): CommandResult | AppError {
+    const { app, commands, name, isTimer, info } = call;
+    const run = commands.includes(name) ? own(app.commands, name) : undefined;
+    if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
+    const transaction = new Transaction(stored, 'write', info.key);
+    const scope = new CommandScope(app, commands, tasks, info);
+    try {
+      const result = this.guard(() => {
+        const input = isTimer ? checkInput(app.input, name, decode(call.input)) : decode(call.input);
+        return run(transaction.state as never, input as never, scope.context as never);
+      });
+      const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
+      const state = transaction.commit();
+      this.#warnIfLarge(state);
+      return { state, response, scope };
+    } catch (error) {
+      this.#logBug(name, `the command ${name} at index ${info.index}`, error);
+      return callerError(error, 'COMMAND_FAILED');
+    } finally {
+      transaction.end();
+      scope.end();
+    }
+  }
+
+  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {AppError} */
+  query(
+    app: DeclaredApp,
+    stored: StoredState,
+    call: { name: string; input: string; key?: string | undefined; now: number },
+  ): string {
+    const { name, key, now } = call;
+    const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
+    const transaction = new Transaction(stored, 'read', key);
+    try {
+      const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
+      return encode(synchronous(result, 'the query', name), () => `the result of ${name}`);
+    } catch (error) {
+      this.#logBug(name, `the query ${name}`, error);
+      throw callerError(error, 'QUERY_FAILED');
+    } finally {
+      transaction.end();
+    }
+  }
+
+  #logBug(name: string, what: string, error: unknown): void {
+    if (!isBug(error)) return;
+    const now = performance.now();
+    if (now - (this.#bugLoggedAt.get(name) ?? -Infinity) < BUG_LOG_INTERVAL) return;
+    this.#bugLoggedAt.set(name, now);
+    this.log(`${what} has failed, and has changed nothing: ${errorStack(error)}`);
+  }
+
+  #warnIfLarge({ fields }: StoredState): void {
+    if (fields.length <= this.#warnAboveLength) return;
+    this.#warnAboveLength = 2 * fields.length;
+    this.log(
+      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. Each call copies all of that, and commands fail above 4 MiB: move large collections into a Table`,
+    );
+  }
+}

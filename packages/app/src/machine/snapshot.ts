@@ -1,0 +1,140 @@
+import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
+import type { Manifest } from '../manifest.js';
+import { newRowTree, type RowTree } from '../state/rows.js';
+import { cloneState, type StoredState } from '../state/transaction.js';
+import { decodeMessage, encodeMessage, textOf } from './messages.js';
+import { type Task, Tasks } from './tasks.js';
+
+/** The small part of the replicated state. */
+export interface Meta {
+  /** The version in force. Undefined before the first entry, and while a class app runs. */
+  readonly manifest?: Manifest | undefined;
+  /** The version for which commands are paused. */
+  readonly pausedFor?: Manifest | undefined;
+  /** Why the last upgrade was given up. */
+  readonly upgradeError?: string | undefined;
+  /** The date of the last entry, in milliseconds since 1970. */
+  readonly now: number;
+  /** The sequence number of the last task. */
+  readonly sequence: number;
+}
+
+/** All of the replicated state. */
+export interface Contents {
+  readonly meta: Meta;
+  readonly state: StoredState;
+  readonly tasks: Tasks;
+}
+
+interface Header extends Meta {
+  readonly fields: string;
+  readonly tables: readonly string[];
+}
+
+/** The first item of a line: the position of a table in the header, or one of these. */
+const TASKS = 'tasks';
+const CLASS = 'class';
+const END = 'end';
+
+/** Characters after which a line ends. A line is written and read in one step. */
+const LINE_LENGTH = 32 * 1024;
+const LINE_FEED = 0x0a;
+
+/**
+ * A view of the state that later entries do not change. Equal states give equal bytes, so replicas are compared by it.
+ *
+ * The first line is a message whose header has the `Meta`. Each further line is a JSON array.
+ * @param classSnapshot the state of a class app, while its upgrade is under way.
+ */
+export function writeSnapshot({ meta, state, tasks }: Contents, classSnapshot?: SnapshotSource): SnapshotSource {
+  const { manifest, pausedFor, upgradeError, now, sequence } = meta;
+  const { fields, tables } = cloneState(state);
+  const header: Header = { manifest, pausedFor, upgradeError, now, sequence, fields, tables: [...tables.keys()] };
+  const taskView = tasks.byId.clone();
+  return {
+    async *read() {
+      yield encodeMessage(header);
+      for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, tree.entries());
+      yield* lines(TASKS, taskTexts(taskView.values()));
+      for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);
+      yield line([END]);
+    },
+    release: () => classSnapshot?.release?.(),
+  };
+}
+
+function line(items: readonly unknown[]): Uint8Array {
+  return Buffer.from(`${JSON.stringify(items)}\n`);
+}
+
+function* lines(section: number | string, groups: Iterable<readonly string[]>): Generator<Uint8Array> {
+  let items: (number | string)[] = [section];
+  let length = 0;
+  for (const texts of groups) {
+    for (const text of texts) {
+      items.push(text);
+      length += text.length + 8;
+    }
+    if (length < LINE_LENGTH) continue;
+    yield line(items);
+    items = [section];
+    length = 0;
+  }
+  if (length > 0) yield line(items);
+}
+
+/** The fields have a fixed order, whichever entries made the task. */
+function* taskTexts(tasks: Iterable<Task>): Generator<[string]> {
+  for (const { id, key, kind, name, input, due, sequence, attempts, schedule, error } of tasks)
+    yield [JSON.stringify({ id, key, kind, name, input, due, sequence, attempts, schedule, error })];
+}
+
+async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let parts: Uint8Array[] = [];
+  for await (const piece of pieces) {
+    let from = 0;
+    for (let end = piece.indexOf(LINE_FEED); end >= 0; end = piece.indexOf(LINE_FEED, from)) {
+      yield Buffer.concat([...parts, piece.subarray(from, end + 1)]);
+      parts = [];
+      from = end + 1;
+    }
+    // The source may reuse the memory of a piece.
+    parts.push(Buffer.from(piece.subarray(from)));
+  }
+}
+
+/**
+ * @param check is called with the first line, before the rows are read.
+ * @throws {CorruptionError | UnknownEntryError}
+ */
+export async function readSnapshot(
+  pieces: AsyncIterable<Uint8Array>,
+  check: (meta: Meta) => void,
+): Promise<Contents & { readonly classSnapshot: readonly Uint8Array[] }> {
+  let header: Header | undefined;
+  let trees: RowTree[] = [];
+  const tasks = new Tasks();
+  const classSnapshot: Uint8Array[] = [];
+  let isComplete = false;
+  for await (const bytes of splitLines(pieces)) {
+    if (header === undefined) {
+      header = decodeMessage<Header>(bytes).header;
+      check(header);
+      trees = header.tables.map(newRowTree);
+      continue;
+    }
+    const [section, ...texts] = JSON.parse(textOf(bytes)) as [number | string, ...string[]];
+    if (section === END) isComplete = true;
+    else if (section === TASKS) for (const text of texts) tasks.put(JSON.parse(text) as Task);
+    else if (section === CLASS) classSnapshot.push(Buffer.from(texts.join(''), 'base64'));
+    else {
+      const tree = trees[section as number];
+      if (tree === undefined) throw new CorruptionError('the snapshot of the app has rows of an unknown table');
+      for (let i = 0; i < texts.length; i += 2) tree.set(texts[i] as string, texts[i + 1] as string);
+    }
+  }
+  if (header === undefined || !isComplete) throw new CorruptionError('the snapshot of the app is incomplete');
+  const { fields, tables, ...meta } = header;
+  const state = { fields, tables: new Map(tables.map((name, position) => [name, trees[position] as RowTree])) };
+  return { meta, state, tasks, classSnapshot };
+}

@@ -1,0 +1,57 @@
+import { AppError } from '@lolraft/raft-core';
+import type { CommandInfo } from './context.js';
+import type { Operation, Settlement } from './messages.js';
+import type { Task, Tasks } from './tasks.js';
+
+/** The key that a handler gets. It is the same for all attempts of one effect, or of one run of a cron job. */
+export function runKey({ id, name, input, schedule }: Task): string {
+  return schedule === undefined ? id : `${name}@${new Date(Number(input)).toISOString()}`;
+}
+
+/** The id of the recurring task of a cron job. */
+export function cronId(name: string): string {
+  return `cron ${name}`;
+}
+
+/** Records the result of a handler: the task is done, is tried again, or has failed for good. */
+export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settlement, info: CommandInfo): undefined {
+  const task = tasks.get(info.key ?? '', id);
+  if (task?.due !== due || task.error !== undefined) return;
+  const attempts = task.attempts + 1;
+  if (retryAt !== undefined) {
+    tasks.put({ ...task, attempts, due: retryAt });
+    return;
+  }
+  tasks.delete(task.key, id);
+  if (error !== undefined)
+    tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error });
+  if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0 });
+}
+
+/** Creates a cron job, or changes its schedule. A run that is due already stays due. */
+export function schedule(tasks: Tasks, entry: Extract<Operation, { type: 'schedule' }>, info: CommandInfo): undefined {
+  const { name, schedule, next, key = '' } = entry;
+  const id = cronId(name);
+  const old = tasks.get(key, id);
+  if (old?.schedule === schedule) return;
+  if (old !== undefined && Number(old.input) <= info.now) tasks.put({ ...old, schedule });
+  else tasks.put({ id, key, kind: 'cron', name, input: String(next), due: next, sequence: 0, attempts: 0, schedule });
+}
+
+function noFailure(id: string): AppError {
+  return new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(id)}`);
+}
+
+export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
+  const task = tasks.get(info.key ?? '', id);
+  if (task?.error === undefined) return noFailure(id);
+  tasks.put({ ...task, due: info.now, attempts: 0, error: undefined });
+  return undefined;
+}
+
+export function dismiss(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
+  const task = tasks.get(info.key ?? '', id);
+  if (task?.error === undefined) return noFailure(id);
+  tasks.delete(task.key, id);
+  return undefined;
+}

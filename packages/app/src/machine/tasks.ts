@@ -1,0 +1,85 @@
+import btree from 'sorted-btree';
+import { compareStrings, encodeKey } from '../state/keys.js';
+
+/** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
+export interface Task {
+  readonly id: string;
+  /** On shards: the key that the task belongs to. Otherwise empty. */
+  readonly key: string;
+  readonly kind: 'timer' | 'effect' | 'cron';
+  /** Of the command, effect or job. */
+  readonly name: string;
+  /** Encoded by the codec. For a cron job: the scheduled date of the run. */
+  readonly input: string;
+  /** Milliseconds since 1970: when it runs next, or when it failed. */
+  readonly due: number;
+  /** Orders tasks with the same due date by their creation. */
+  readonly sequence: number;
+  /** Attempts that have failed. */
+  readonly attempts: number;
+  /** Only for the recurring task of a cron job: its pattern and time zone. */
+  readonly schedule?: string | undefined;
+  /** Only after the final failure. */
+  readonly error?: string | undefined;
+}
+
+/** The queue of all timers, and the queue of all failures. Each effect and cron job has a queue of its own. */
+export const TIMERS = 'timer';
+export const FAILED = 'failed';
+
+export function queueOf({ kind, name, error }: Pick<Task, 'kind' | 'name' | 'error'>): string {
+  if (error !== undefined) return FAILED;
+  return kind === 'timer' ? TIMERS : `${kind} ${name}`;
+}
+
+function byDueDate(a: Task, b: Task): number {
+  return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
+}
+
+/** The tasks of an app: part of its replicated state. */
+export class Tasks {
+  /** By the encoded tuple of key and id. */
+  readonly byId = new btree.default<string, Task>(undefined, compareStrings);
+  /** Grows with each change on this node. */
+  changes = 0;
+  readonly #queues = new Map<string, btree.default<Task, undefined>>();
+
+  get(key: string, id: string): Task | undefined {
+    return this.byId.get(encodeKey([key, id]));
+  }
+
+  /** Adds a task, or replaces the one with its key and id. */
+  put(task: Task): void {
+    this.delete(task.key, task.id);
+    this.byId.set(encodeKey([task.key, task.id]), task);
+    const name = queueOf(task);
+    const queue = this.#queues.get(name) ?? new btree.default<Task, undefined>(undefined, byDueDate);
+    this.#queues.set(name, queue);
+    queue.set(task, undefined);
+    this.changes++;
+  }
+
+  delete(key: string, id: string): void {
+    const task = this.get(key, id);
+    if (task === undefined) return;
+    this.byId.delete(encodeKey([key, id]));
+    const queue = this.#queues.get(queueOf(task));
+    queue?.delete(task);
+    if (queue?.size === 0) this.#queues.delete(queueOf(task));
+    this.changes++;
+  }
+
+  /** The names of the queues that are not empty. */
+  queues(): string[] {
+    return [...this.#queues.keys()];
+  }
+
+  size(queue: string): number {
+    return this.#queues.get(queue)?.size ?? 0;
+  }
+
+  /** The tasks of a queue, the earliest first. The tasks must not change meanwhile. */
+  inOrder(queue: string): Iterable<Task> {
+    return this.#queues.get(queue)?.keys() ?? [];
+  }
+}

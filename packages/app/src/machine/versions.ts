@@ -1,0 +1,95 @@
+import { AppError } from '@lolraft/raft-core';
+import type { ClassVersion } from '../declaration.js';
+import type { Version } from '../define-app.js';
+import { synchronous } from '../errors.js';
+import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
+import { isPlainObject } from '../state/check-value.js';
+import { cloneState, type StoredState, storeState, Transaction } from '../state/transaction.js';
+
+/** The declared versions that the code has, the oldest first. */
+export function historyOf(latest: Version): Version[] {
+  const history = [latest];
+  for (let { previous } = latest; previous !== undefined && 'app' in previous; { previous } = previous)
+    history.unshift(previous);
+  return history;
+}
+
+export function classVersionOf(latest: Version): ClassVersion | undefined {
+  return historyOf(latest)[0]?.previous as ClassVersion | undefined;
+}
+
+/** The code cannot apply this log. The node stops, because it would differ from the others. */
+export function wrongCode(message: string): AppError {
+  return new AppError('WRONG_CODE', message);
+}
+
+const START_ANEW = 'During development, you may delete the data folder instead';
+
+/**
+ * The rules for a version that the log has put in force.
+ * @throws {AppError} `WRONG_CODE` if the code does not have them.
+ */
+export function rulesFor(latest: Version, inForce: Manifest): Version {
+  const { name, version } = inForce;
+  const code = latest.manifest;
+  if (name !== code.name)
+    throw wrongCode(`the data belongs to the app ${name}, and this code is the app ${code.name}: use another folder`);
+  if (version > code.version)
+    throw wrongCode(
+      `the cluster runs version ${version} of ${name}, and this code is version ${code.version}: deploy version ${version} or newer`,
+    );
+  const rules = historyOf(latest).find(({ manifest }) => manifest.version === version);
+  if (rules === undefined)
+    throw wrongCode(
+      `the data needs the rules of version ${version} of ${name}, and this code has only version ${code.version}: pass the declaration of version ${version} as previous`,
+    );
+  const lacking = missingFrom(rules.manifest.commands, inForce.commands);
+  if (lacking.length > 0)
+    throw wrongCode(
+      `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them: deploy code that has them. To remove a command, declare a new version. ${START_ANEW}`,
+    );
+  const changed = changedFields(inForce, rules.manifest);
+  if (changed.length > 0)
+    throw wrongCode(
+      `the state of ${name} has changed without a new version, in ${changed.join(', ')}: restore version ${version}, and declare a new version with previous and migrate. ${START_ANEW}`,
+    );
+  return rules;
+}
+
+/**
+ * Runs the migrations after version `from` up to `target`, on a copy of the state.
+ * @param old the stored state of version `from`, or for version 0 a copy of the state of the class app.
+ * @throws whatever a migration throws.
+ */
+export function migrate(
+  target: Version,
+  from: number,
+  old: StoredState | { readonly classState: unknown },
+): StoredState {
+  let stored = 'classState' in old ? undefined : cloneState(old);
+  for (const step of historyOf(target)) {
+    if (step.manifest.version <= from || step.migrate === undefined) continue;
+    const transaction = stored === undefined ? undefined : new Transaction(stored, 'write');
+    try {
+      const input = 'classState' in old && transaction === undefined ? old.classState : transaction?.state;
+      const state = synchronous(step.migrate(input as never), 'migrate of', step.manifest.name);
+      checkMigrated(step, state);
+      stored = transaction === undefined ? storeState(state) : transaction.commit(state);
+    } finally {
+      transaction?.end();
+    }
+  }
+  return stored as StoredState;
+}
+
+/** A field that a version adds to the initial state must also be in the migrated state. */
+function checkMigrated({ manifest, previous }: Version, state: unknown): void {
+  const what = `migrate to version ${manifest.version}`;
+  if (!isPlainObject(state)) throw new AppError('INVALID_VALUE', `${what} must return the new state`);
+  const added =
+    previous !== undefined && 'app' in previous
+      ? missingFrom(previous.manifest.fields, manifest.fields)
+      : manifest.fields.filter((path) => !path.includes('.'));
+  const lacking = missingFrom(fieldsOf(state, Infinity), added);
+  if (lacking.length > 0) throw new AppError('INVALID_VALUE', `${what} returned a state without ${lacking.join(', ')}`);
+}

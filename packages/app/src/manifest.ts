@@ -1,0 +1,61 @@
+import { createHash } from 'node:crypto';
+import type { DeclaredApp } from './declaration.js';
+import { isPlainObject } from './state/check-value.js';
+import { Table } from './state/table.js';
+
+/** What the log records about a version of an app. */
+export interface Manifest {
+  readonly name: string;
+  readonly version: number;
+  /** Sorted names. */
+  readonly commands: readonly string[];
+  /** Sorted paths of the fields of the initial state: see `fieldsOf`. */
+  readonly fields: readonly string[];
+  /** A hash of the source text of the commands. A build tool may change it, so a change is only reported. */
+  readonly source: string;
+}
+
+/** An initial state may hold data. These bounds keep the manifest small then. */
+const MAX_FIELDS = 200;
+const MAX_DEPTH = 4;
+const MAX_PATH = 120;
+
+/** The paths of the fields in the plain objects of a state, such as `settings.fee` and `orders (Table)`. */
+export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
+  const fields: string[] = [];
+  let level: [string, object][] = [['', state]];
+  for (let depth = 0; depth < MAX_DEPTH; depth++) {
+    const next: [string, object][] = [];
+    for (const [parent, object] of level)
+      for (const [name, value] of Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1))) {
+        const path = `${parent}${name}`.slice(0, MAX_PATH);
+        if (fields.length < limit) fields.push(value instanceof Table ? `${path} (Table)` : path);
+        if (isPlainObject(value)) next.push([`${path}.`, value]);
+      }
+    level = next;
+  }
+  return fields.sort();
+}
+
+export function manifestOf({ name, version, state, commands }: DeclaredApp): Manifest {
+  const names = Object.keys(commands).sort();
+  const hash = createHash('sha256');
+  for (const each of names) hash.update(String(commands[each]).replaceAll(/\s+/g, ''));
+  return { name, version, commands: names, fields: fieldsOf(state()), source: hash.digest('hex').slice(0, 16) };
+}
+
+/** The items of `list` that `other` lacks. */
+export function missingFrom(other: readonly string[], list: readonly string[]): string[] {
+  const present = new Set(other);
+  return list.filter((item) => !present.has(item));
+}
+
+/** The fields that only one of the two has. */
+export function changedFields(a: Manifest, b: Manifest): string[] {
+  return [...missingFrom(a.fields, b.fields), ...missingFrom(b.fields, a.fields)];
+}
+
+/** Whether two manifests describe the same version, apart from the source text. */
+export function isSameVersion(a: Manifest, b: Manifest): boolean {
+  return JSON.stringify({ ...a, source: '' }) === JSON.stringify({ ...b, source: '' });
+}

@@ -1,0 +1,37 @@
+import { AppError } from '@lolraft/raft-core';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import type { Schemas } from './declaration.js';
+import { errorMessage, synchronous } from './errors.js';
+
+/** Issues that an error message lists. */
+const MAX_ISSUES = 5;
+
+/** Declares an effect whose input has the type `T`, without a check at run time. */
+export function effect<T = undefined>(): StandardSchemaV1<T> {
+  return { '~standard': { version: 1, vendor: 'lolraft', validate: (value) => ({ value: value as T }) } };
+}
+
+export function isSchema(value: unknown): boolean {
+  return typeof (value as Partial<StandardSchemaV1> | null | undefined)?.['~standard']?.validate === 'function';
+}
+
+/** The own property of that name. Names come from clients, so inherited ones such as `toString` do not count. */
+export function own<T>(record: Readonly<Record<string, T>>, name: string): T | undefined {
+  return Object.hasOwn(record, name) ? record[name] : undefined;
+}
+
+/**
+ * Returns the output of the schema of that name, or the input if there is no such schema.
+ * @throws {AppError} `INVALID_INPUT`, or `ASYNC_FUNCTION` for an asynchronous schema.
+ */
+export function checkInput(schemas: Schemas, name: string, input: unknown): unknown {
+  const schema = own(schemas, name);
+  if (schema === undefined) return input;
+  const result = synchronous(schema['~standard'].validate(input), 'the schema of', name);
+  if (result.issues === undefined) return result.value;
+  const issues = result.issues.slice(0, MAX_ISSUES).map(({ path = [], message }) => {
+    const steps = path.map((step) => String(typeof step === 'object' ? step.key : step));
+    return steps.length === 0 ? message : `${steps.join('.')}: ${message}`;
+  });
+  throw new AppError('INVALID_INPUT', errorMessage(`the input of ${name} is not valid: ${issues.join('; ')}`));
+}

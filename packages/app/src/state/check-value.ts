@@ -1,0 +1,141 @@
+import { types } from 'node:util';
+import { invalidValue } from '../errors.js';
+
+/** The codec is recursive. A fixed limit keeps its result independent of the stack size of a node. */
+const MAX_DEPTH = 100;
+
+/** For each object that a command stores: the row or state that holds it. */
+export type Owners = Map<object, ValueCheck>;
+
+/** Whether the prototype is `Object.prototype`, also of another realm, such as the sandbox of a test runner. */
+export function isPlainObject(value: unknown): value is Record<string, unknown> {
+  if (typeof value !== 'object' || value === null) return false;
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  if (prototype === Object.prototype) return true;
+  return prototype !== null && Object.getPrototypeOf(prototype) === null && Object.hasOwn(prototype, 'isPrototypeOf');
+}
+
+/** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
+export class ValueCheck {
+  /** Whether JSON restores the value. Valid after `visit`. */
+  isJson = true;
+  readonly #name: () => string;
+  readonly #path: (string | number)[] = [];
+  #owners: Owners | undefined;
+
+  /**
+   * @param name names the value in error messages.
+   * @param owners is shared by all values that one command stores, to find an object that is in two of them.
+   */
+  constructor(name: () => string, owners?: Owners) {
+    this.#name = name;
+    this.#owners = owners;
+  }
+
+  /** @throws {AppError} `INVALID_VALUE`, with the path of the part that cannot be restored. */
+  visit(value: unknown): void {
+    switch (typeof value) {
+      case 'string':
+      case 'boolean':
+        return;
+      case 'number':
+        if (!Number.isFinite(value) || Object.is(value, -0)) this.isJson = false;
+        return;
+      case 'undefined':
+      case 'bigint':
+        this.isJson = false;
+        return;
+      case 'object':
+        if (value !== null && this.#claim(value)) this.#visitObject(value);
+        return;
+      default:
+        this.#refuse(`is a ${typeof value}, which cannot be stored`);
+    }
+  }
+
+  /** Records the owner of an object. Returns false if this value has the object already. */
+  #claim(object: object): boolean {
+    this.#owners ??= new Map();
+    const owner = this.#owners.get(object);
+    if (owner === this) {
+      this.isJson = false;
+      return false;
+    }
+    // Rows are stored apart, so a later change of the object would reach only one of them.
+    if (owner !== undefined && !Object.isFrozen(object) && !types.isDate(object) && !types.isUint8Array(object))
+      this.#refuse(`is an object that is also in ${owner.#name()}: store its key, or a copy (structuredClone)`);
+    this.#owners.set(object, this);
+    return true;
+  }
+
+  #visitObject(object: object): void {
+    if (this.#path.length >= MAX_DEPTH) this.#refuse(`is nested more than ${MAX_DEPTH} levels deep`);
+    if (isPlainObject(object)) {
+      this.#visitProperties(object);
+      return;
+    }
+    const prototype = Object.getPrototypeOf(object) as { readonly constructor?: { readonly name?: string } } | null;
+    const kind = prototype?.constructor?.name;
+    if (kind === 'Array' && Array.isArray(object)) {
+      this.#visitArray(object);
+      return;
+    }
+    this.isJson = false;
+    if (prototype === null) this.#visitProperties(object);
+    else if ((kind === 'Uint8Array' || kind === 'Buffer') && types.isUint8Array(object)) return;
+    else if (kind === 'Map' && types.isMap(object)) this.#visitItems(object, kind, [...object].flat());
+    else if (kind === 'Set' && types.isSet(object)) this.#visitItems(object, kind, [...object]);
+    else if (kind === 'Date' && types.isDate(object)) this.#visitItems(object, kind, []);
+    else if (kind === 'Table')
+      this.#refuse('is a Table, which can only be a field of the state itself: use its rows, such as [...table]');
+    else if (typeof (object as Partial<Iterator<unknown>>).next === 'function')
+      this.#refuse('is an iterator, which cannot be stored: make an array of it, with [...iterator]');
+    else
+      this.#refuse(
+        `is an instance of ${kind ?? 'a class'}, which cannot be stored: use plain objects, arrays, Map, Set, Date or Uint8Array`,
+      );
+  }
+
+  #visitProperties(object: object): void {
+    for (const key of Reflect.ownKeys(object)) {
+      if (typeof key === 'symbol') this.#refuse('has a symbol as a key, which cannot be stored');
+      const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
+      this.#path.push(key);
+      if (key === '__proto__') this.#refuse('is not allowed as a key: use a Map or a Table');
+      if (!('value' in property)) this.#refuse('is a getter or setter, which cannot be stored: use a query');
+      if (property.enumerable !== true) this.#refuse('is not enumerable, which cannot be stored');
+      this.visit(property.value);
+      this.#path.pop();
+    }
+  }
+
+  #visitArray(array: readonly unknown[]): void {
+    const keys = Object.keys(array);
+    // Indexes come first among the keys.
+    const last = keys.at(-1);
+    if (last !== undefined && !(String(Number(last) >>> 0) === last && Number(last) < array.length))
+      this.#refuse(`is an array with the property ${JSON.stringify(last)}, which cannot be stored`);
+    const isDense = keys.length === array.length;
+    if (!isDense) this.isJson = false;
+    for (let i = 0; i < keys.length; i++) {
+      const index = isDense ? i : Number(keys[i]);
+      this.#path.push(index);
+      this.visit(array[index]);
+      this.#path.pop();
+    }
+  }
+
+  #visitItems(object: object, kind: string, items: readonly unknown[]): void {
+    const [property] = Object.keys(object);
+    if (property !== undefined)
+      this.#refuse(`is a ${kind} with the property ${JSON.stringify(property)}, which cannot be stored`);
+    this.#path.push(`(in the ${kind})`);
+    for (const item of items) this.visit(item);
+    this.#path.pop();
+  }
+
+  #refuse(problem: string): never {
+    const steps = this.#path.slice(0, 10).map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
+    throw invalidValue(`${this.#name()}${steps.join('').slice(0, 200)} ${problem}`);
+  }
+}

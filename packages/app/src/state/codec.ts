@@ -1,0 +1,48 @@
+import { types } from 'node:util';
+import { parse, stringify } from 'devalue';
+import { invalidValue } from '../errors.js';
+import { type Owners, ValueCheck } from './check-value.js';
+
+/** Characters of one encoded value. A snapshot handles a value in one step, so this bounds the length of a step. */
+export const MAX_VALUE_LENGTH = 4 * 1024 * 1024;
+
+/** Precedes the output of devalue. No JSON text begins with it. */
+const DEVALUE = '~';
+
+const toBase64 = (bytes: Uint8Array): [string] => [
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'),
+];
+
+// devalue would store the whole buffer behind a view, which differs between nodes if it is Node's shared pool.
+const REDUCERS = {
+  Buffer: (value: unknown) => Buffer.isBuffer(value) && toBase64(value),
+  Bytes: (value: unknown) => types.isUint8Array(value) && toBase64(value),
+};
+const REVIVERS = {
+  Buffer: ([text]: [string]) => Buffer.from(new Uint8Array(Buffer.from(text, 'base64')).buffer),
+  Bytes: ([text]: [string]) => new Uint8Array(Buffer.from(text, 'base64')),
+};
+
+/**
+ * Encodes a value as one line of well-formed text. Equal values give equal text on every node.
+ *
+ * A value that JSON restores exactly is stored as JSON, which takes half the time of devalue.
+ * @param name names the value in error messages.
+ * @param owners see `ValueCheck`.
+ * @throws {AppError} `INVALID_VALUE` if `decode` would not restore the value, or if the value is too large.
+ */
+export function encode(value: unknown, name: () => string, owners?: Owners): string {
+  if (value === undefined) return '';
+  const check = new ValueCheck(name, owners);
+  check.visit(value);
+  const text = check.isJson ? JSON.stringify(value) : DEVALUE + stringify(value, REDUCERS);
+  if (text.length > MAX_VALUE_LENGTH)
+    throw invalidValue(`${name()} takes ${text.length} bytes, and the limit is 4 MiB: split it into rows of a Table`);
+  return text;
+}
+
+/** Returns a new copy of the encoded value. @throws {Error} if `encode` did not make the text. */
+export function decode(text: string): unknown {
+  if (text === '') return undefined;
+  return text.startsWith(DEVALUE) ? parse(text.slice(1), REVIVERS) : JSON.parse(text);
+}

@@ -1,0 +1,122 @@
+import { AppError } from '@lolraft/raft-core';
+import btree from 'sorted-btree';
+import type { Owners } from './check-value.js';
+import { decode, encode } from './codec.js';
+import { compareStrings, decodeKey, type Key } from './keys.js';
+
+/** Encoded rows by encoded key. `clone` takes constant time, and a copy does not see later changes. */
+export type RowTree = btree.default<string, string>;
+
+export function newRowTree(): RowTree {
+  return new btree.default<string, string>(undefined, compareStrings);
+}
+
+/** What a command or query may do with the tables of the state. */
+export interface Access {
+  mode: 'read' | 'write' | 'ended';
+  /** On shards: the key of the call. Only the rows of this key can be used. */
+  readonly shardKey: string | undefined;
+}
+
+/**
+ * The rows of one table during one command or query.
+ *
+ * A command works on decoded copies, which are encoded again when it ends. The set of keys changes in the tree at
+ * once, so that a scan sees it; an undo log restores it if the command fails.
+ */
+export class Rows {
+  #tree: RowTree;
+  /** Undefined for a table that the app has created, which is not part of a stored state. */
+  readonly #access: Access | undefined;
+  readonly #decoded = new Map<string, unknown>();
+  #undo: [tree: RowTree, key: string, text: string | undefined][] = [];
+
+  constructor(tree: RowTree = newRowTree(), access?: Access) {
+    this.#tree = tree;
+    this.#access = access;
+  }
+
+  /** @throws {AppError} `OUTSIDE_COMMAND` after the command or query has ended. */
+  get tree(): RowTree {
+    if (this.#access?.mode === 'ended')
+      throw new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended');
+    return this.#tree;
+  }
+
+  /** @throws {AppError} `OTHER_SHARD` on shards, unless `key` belongs to the key of the call. */
+  checkShard(key: Key | undefined): void {
+    const shardKey = this.#access?.shardKey;
+    if (shardKey === undefined || (typeof key === 'object' ? key[0] : key) === shardKey) return;
+    const text = JSON.stringify(shardKey);
+    throw new AppError(
+      'OTHER_SHARD',
+      `a call for the key ${text} can only use the rows ${text} and [${text}, ...]: other rows may be on other shards`,
+    );
+  }
+
+  get(key: string): unknown {
+    const { tree } = this;
+    if (this.#decoded.has(key)) return this.#decoded.get(key);
+    const text = tree.get(key);
+    if (text === undefined) return undefined;
+    const value = decode(text);
+    // A command may change the object in place.
+    if (typeof value === 'object' && this.#access?.mode !== 'read') this.#decoded.set(key, value);
+    return value;
+  }
+
+  set(key: string, value: unknown): void {
+    const tree = this.#writable();
+    if (!this.#decoded.has(key) && tree.setIfNotPresent(key, '')) this.#logUndo(key, undefined);
+    this.#decoded.set(key, value);
+  }
+
+  delete(key: string): boolean {
+    const tree = this.#writable();
+    const text = tree.get(key);
+    if (text === undefined) return false;
+    this.#logUndo(key, text);
+    this.#decoded.delete(key);
+    return tree.delete(key);
+  }
+
+  clear(): void {
+    this.#writable();
+    this.#tree = newRowTree();
+    this.#decoded.clear();
+  }
+
+  #writable(): RowTree {
+    if (this.#access?.mode === 'read')
+      throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
+    return this.tree;
+  }
+
+  #logUndo(key: string, text: string | undefined): void {
+    if (this.#access !== undefined) this.#undo.push([this.#tree, key, text]);
+  }
+
+  /**
+   * Encodes the rows that may have changed. Returns the function that stores them, which cannot fail.
+   * @throws {AppError} `INVALID_VALUE`
+   */
+  prepare(field: string, owners: Owners): () => RowTree {
+    // The app may keep a table that it has created, so the state gets a copy.
+    const tree = this.#access === undefined ? this.#tree.clone() : this.tree;
+    const texts: [string, string][] = [];
+    for (const [key, value] of this.#decoded)
+      texts.push([key, encode(value, () => `state.${field}.get(${JSON.stringify(decodeKey(key))})`, owners)]);
+    return () => {
+      for (const [key, text] of texts) tree.set(key, text);
+      return tree;
+    };
+  }
+
+  rollBack(): void {
+    for (const [tree, key, text] of this.#undo.reverse()) {
+      if (text === undefined) tree.delete(key);
+      else tree.set(key, text);
+    }
+    this.#undo = [];
+  }
+}

@@ -1,0 +1,135 @@
+import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import { decodeKey, encodeKey, type Key, prefixEnd } from './keys.js';
+import { Rows } from './rows.js';
+
+/** The beginning of a string key, or the first parts of a tuple key. */
+export type KeyPrefix<K extends Key> = K extends string ? string : K extends number ? never : Readonly<Partial<K>>;
+
+/** Selects rows of a table. All bounds that are given apply. */
+export interface Range<K extends Key> {
+  /** The least key, included. */
+  readonly from?: K | KeyPrefix<K> | undefined;
+  /** The upper bound, excluded. */
+  readonly to?: K | KeyPrefix<K> | undefined;
+  /** Only keys above this one: the last key of the previous page. */
+  readonly after?: K | undefined;
+  readonly prefix?: KeyPrefix<K> | undefined;
+  /** Begins at the largest key. */
+  readonly reverse?: boolean | undefined;
+  /** The largest number of rows. */
+  readonly limit?: number | undefined;
+}
+
+const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
+
+let getRows: (table: Table<Key>) => Rows;
+/** Hands the rows of a stored table to the constructor. */
+let storedRows: Rows | undefined;
+
+/**
+ * A map that is ordered by key, for the large parts of a state. A command costs only the rows that it uses.
+ *
+ * A table is a field of the state itself. In a command, a row may be changed in place, as in a `Map`.
+ */
+export class Table<K extends Key = string, V = unknown> implements Iterable<[K, V]> {
+  readonly #rows: Rows = storedRows ?? new Rows();
+
+  static {
+    getRows = (table) => table.#rows;
+  }
+
+  constructor(entries?: Iterable<readonly [K, V]>) {
+    if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
+  }
+
+  get size(): number {
+    this.#rows.checkShard(undefined);
+    return this.#rows.tree.size;
+  }
+
+  has(key: K): boolean {
+    return this.#rows.tree.has(this.#encode(key));
+  }
+
+  get(key: K): V | undefined {
+    return this.#rows.get(this.#encode(key)) as V | undefined;
+  }
+
+  set(key: K, value: V): this {
+    this.#rows.set(this.#encode(key), value);
+    return this;
+  }
+
+  /** Returns whether the row existed. */
+  delete(key: K): boolean {
+    return this.#rows.delete(this.#encode(key));
+  }
+
+  clear(): void {
+    this.#rows.checkShard(undefined);
+    this.#rows.clear();
+  }
+
+  /** The keys in order. Rows may be added and deleted meanwhile. */
+  *keys(range?: Range<K>): Generator<K, void, undefined> {
+    for (const key of this.#scan(range)) yield decodeKey(key) as K;
+  }
+
+  /** The values in the order of their keys. */
+  *values(range?: Range<K>): Generator<V, void, undefined> {
+    for (const key of this.#scan(range)) yield this.#rows.get(key) as V;
+  }
+
+  /** The rows in the order of their keys. */
+  *entries(range?: Range<K>): Generator<[K, V], void, undefined> {
+    for (const key of this.#scan(range)) yield [decodeKey(key) as K, this.#rows.get(key) as V];
+  }
+
+  [Symbol.iterator](): Generator<[K, V], void, undefined> {
+    return this.entries();
+  }
+
+  #encode(key: K): string {
+    const encoded = encodeKey(key);
+    this.#rows.checkShard(key);
+    return encoded;
+  }
+
+  /** Searches anew for each key, because the caller may change the tree between two keys. */
+  *#scan(range: Range<K> = {}): Generator<string, void, undefined> {
+    const rows = this.#rows;
+    const { low, high, reverse, limit } = boundsOf(range as Range<Key>);
+    rows.checkShard(typeof range.prefix === 'object' ? (range.prefix as Key) : undefined);
+    let key = reverse ? rows.tree.nextLowerKey(high) : rows.tree.getPairOrNextHigher(low)?.[0];
+    for (let left = limit; left > 0 && key !== undefined; left--) {
+      if (key < low || (high !== undefined && key >= high)) return;
+      yield key;
+      key = reverse ? rows.tree.nextLowerKey(key) : rows.tree.nextHigherKey(key);
+    }
+  }
+}
+
+/** Encoded bounds: `low` is included, `high` is excluded. */
+function boundsOf(range: Range<Key>): { low: string; high: string | undefined; reverse: boolean; limit: number } {
+  checkOptionNames('a range', range, RANGE, { only: true });
+  const { reverse = false, limit = Infinity } = range;
+  if (!(limit === Infinity || (Number.isInteger(limit) && limit >= 0)))
+    throw new InvalidArgumentError(`limit must be an integer from 0 on, not ${limit}`);
+  const [from, to, after, prefix] = [range.from, range.to, range.after, range.prefix].map((key) =>
+    key === undefined ? undefined : encodeKey(key as Key),
+  );
+  const lows = [from ?? '', after === undefined ? '' : `${after}\0`, prefix ?? ''];
+  const highs = [to, prefixEnd(prefix ?? '')].filter((bound) => bound !== undefined);
+  return { low: lows.sort().at(-1) as string, high: highs.sort()[0], reverse, limit };
+}
+
+export function rowsOf(table: Table<Key>): Rows {
+  return getRows(table);
+}
+
+export function tableOver(rows: Rows): Table<Key> {
+  storedRows = rows;
+  const table = new Table<Key>();
+  storedRows = undefined;
+  return table;
+}

@@ -1,0 +1,27 @@
+/** The replicated facts about a declared app. */
+export interface AppStatus {
+  readonly name: string;
+  /** The version in force; 0 while the class app before it runs. */
+  readonly version: number;
+  /** Why the last migration has failed. The old version stays in force, and the leader tries again. */
+  readonly upgradeError: string | undefined;
+  /** The number of timers that have not fired. */
+  readonly timers: number;
+  /** The number of effects that are not done. */
+  readonly effects: number;
+  /** The number of timers, effects and cron runs that have failed for good. */
+  readonly failures: number;
+}
+
+/** A timer, effect or cron run that has failed for good. It is kept until `retry` or `dismiss`. */
+export interface Failure {
+  readonly key: string;
+  readonly kind: 'timer' | 'effect' | 'cron';
+  /** Of the command, effect or cron job. */
+  readonly name: string;
+  readonly input: unknown;
+  readonly attempts: number;
+  /** The message of the last error. For a timer, its code: the leader's log has the message. */
+  readonly error: string;
+  readonly failedAt: Date;
+}

@@ -1,0 +1,28 @@
+import type { ClassVersion } from '@lolraft/app';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { hosted } from '../class-app/hosted.js';
+import type { App } from '../class-app/types.js';
+
+/**
+ * A class app as the `previous` version of a declared app, whose `migrate` gets a copy of its `state`.
+ * A class that makes its own snapshots needs `snapshot()`, and a getter `state` that returns all of its data.
+ * @param create returns a new instance of the class, unchanged.
+ * @throws {InvalidArgumentError}
+ */
+export function classApp<A extends App & { readonly state: unknown }>(create: () => A): ClassVersion<A['state']> {
+  if (typeof create !== 'function' || /^class\b/.test(String(create)))
+    throw new InvalidArgumentError('classApp needs a function that creates the app: classApp(() => new Bank())');
+  return {
+    version: 0,
+    host: (log) => {
+      const instance = create();
+      const app = hosted(instance, log);
+      if (!('state' in instance) || app.snapshot === undefined)
+        throw new InvalidArgumentError('classApp needs a class with state, and with snapshot() if it has install()');
+      // A node that has loaded a snapshot has the state as JSON restores it, so all nodes must migrate that.
+      const copy = (state: unknown): unknown =>
+        'install' in instance ? structuredClone(state) : (JSON.parse(JSON.stringify([state])) as unknown[])[0];
+      return { app, state: () => copy(instance.state) };
+    },
+  };
+}
