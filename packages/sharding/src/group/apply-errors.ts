@@ -8,13 +8,16 @@ const OUT_OF_MEMORY = /call stack|allocation/i;
 /**
  * What to throw for an error of `apply`: an `AppError`, which goes to the writer. If this host is out of memory or
  * stack, others may have applied the command. That error stays as it is, and stops the group here.
- * @param effect tells the log what has become of the command's changes.
+ * @param outcome `unknown` if changes before the throw may have stayed.
  */
-export function applyError(error: unknown, index: number, effect: string, warn: Warn): Error {
+export function applyError(error: unknown, index: number, outcome: 'not_applied' | 'unknown', warn: Warn): Error {
   if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) return error;
   const engine = ENGINE_ERRORS.find((type) => error instanceof type);
   const message = error instanceof Error ? error.message : String(error);
   const details = error instanceof Error ? (error.stack ?? message) : message;
+  const effect = outcome === 'unknown' ? 'Changes that it made before the throw stay.' : 'The key keeps its value.';
   warn(engine?.name ?? 'throw', `apply threw at index ${index}. ${effect} ${details}`);
-  return new AppError('APPLY_FAILED', engine === undefined ? message : `${engine.name} in apply: see the hosts' logs`);
+  return new AppError('APPLY_FAILED', engine === undefined ? message : `${engine.name} in apply: see the hosts' logs`, {
+    outcome,
+  });
 }

@@ -1,4 +1,4 @@
-import type { AppCodec, AppComparison, CommandContext, RaftApp, TypedApp } from '@lolraft/raft-core';
+import type { AppCodec, CommandContext, RaftApp, TypedApp } from '@lolraft/raft-core';
 import { AppError, checkAppMethods, typedApp } from '@lolraft/raft-core';
 import { isKeys, notKeys } from '../keys/check-keys.js';
 import type { Key, KeyRange, Keys } from '../keys/key-range.js';
@@ -81,7 +81,6 @@ export interface TypedPartedApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>
   apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;
   keysOfQuery(query: Q): Keys;
-  readonly comparison?: AppComparison;
 }
 
 /** As `typedApp`, for an app whose state can be split. @throws {InvalidArgumentError} */
@@ -99,7 +98,7 @@ export function partedApp<C, R, Q, A>(
     try {
       return app.apply(command, context);
     } catch (error) {
-      throw applyError(error, context.index, 'Changes that it made before the throw stay.', warn);
+      throw applyError(error, context.index, 'unknown', warn);
     }
   };
   const validate: NonNullable<TypedApp<C, R>['validate']> = (command, terms) => {
@@ -109,7 +108,6 @@ export function partedApp<C, R, Q, A>(
   };
   return {
     ...typedApp(overriding<TypedApp<C, R, Q, A>>(app, { apply, validate }), codec),
-    ...(app.comparison === undefined ? undefined : { comparison: app.comparison }),
     keysOfCommand: (payload) => {
       const keys = app.keysOfCommand(codec.command.decode(payload));
       return isKeys(keys) ? keys : [];

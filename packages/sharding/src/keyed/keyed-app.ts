@@ -153,7 +153,7 @@ function applyChecked<C, V, R>(
     if (isStrict || !(error instanceof AppError)) before?.undo();
     else if (before?.hasChanged === true)
       warn('changed', `apply changed its value at index ${index}, and then threw an AppError. The change stays.`);
-    throw applyError(error, index, 'The key keeps its value.', warn);
+    throw applyError(error, index, 'not_applied', warn);
   }
 }
 

@@ -57,7 +57,9 @@ describe('a throw in apply of a sharded app', () => {
     await using service = await new MapService(['h1']).start(['h1'], options);
     await using client = new KeyedClient(stock, { transport: service.network.client(), endpoints: ['mem:h1'] });
     const error = await client.write({ item: 'figs', add: -1 }).catch((thrown: unknown) => thrown);
-    expect(error).to.be.instanceOf(AppError).and.include({ appCode: 'APPLY_FAILED', message: 'sold out' });
+    expect(error)
+      .to.be.instanceOf(AppError)
+      .and.include({ appCode: 'APPLY_FAILED', message: 'sold out', outcome: 'not_applied' });
     expect(lines.join()).to.include('sold out');
     expect(await client.write({ item: 'figs', add: 1 })).to.equal(1);
     await service.stop('h1');
@@ -117,7 +119,9 @@ describe('a throw in apply of a sharded app', () => {
       { log: (line) => lines.push(line) },
     );
     const [response] = app.apply([{ index: 7, term: 1, time: 0, payload: codec.command.encode(1) }]) as Uint8Array[];
-    expect(() => codec.response.decode(response!)).to.throw(AppError, 'sold out');
+    expect(() => codec.response.decode(response!))
+      .to.throw(AppError, 'sold out')
+      .with.property('outcome', 'unknown');
     expect(lines.join()).to.include('index 7').and.include('before the throw stay');
     expect(app.comparison).to.equal(comparison);
   });
