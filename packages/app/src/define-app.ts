@@ -147,12 +147,16 @@ function checkNames({ name, commands, queries, input }: DeclaredApp): void {
       throw new InvalidArgumentError(`input.${each} checks nothing: ${name} has no command or query of that name`);
 }
 
+function isClassVersion(value: unknown): value is ClassVersion {
+  return typeof (value as Partial<ClassVersion> | null)?.host === 'function';
+}
+
 function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition): Version['previous'] {
   const { name, version } = manifest;
   if (migrate !== undefined && (typeof migrate !== 'function' || previous === undefined))
     throw new InvalidArgumentError(`migrate of ${name} must be one function, beside previous: the version before`);
   if (previous === undefined) return undefined;
-  if ('host' in previous) {
+  if (isClassVersion(previous)) {
     if (migrate === undefined) throw new InvalidArgumentError(`${name} follows a class app, so it needs migrate`);
     return previous;
   }

@@ -1,0 +1,237 @@
+import { deepStrictEqual } from 'node:assert';
+import { AppError } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import * as v from 'valibot';
+import { z } from 'zod';
+import { type Context, defineApp, effect, Table } from '../src/index.js';
+import { encodeMessage } from '../src/machine/messages.js';
+import { START, TestLog, thrown } from './support/log.js';
+
+const state = () => ({ total: 0, list: [] as unknown[], rows: new Table<string, any>() });
+type State = ReturnType<typeof state>;
+
+/** A replica whose command `run` calls `body`, after one row has been stored. */
+function running(body: (state: State, context: Context) => unknown) {
+  const app = defineApp({
+    name: 'test',
+    state,
+    effects: { mail: effect() },
+    commands: {
+      seed: (state) => void state.rows.set('a', { n: 1 }),
+      run: (state, _input, context) => body(state, context as unknown as Context),
+    },
+    queries: {
+      all: (state) => ({ ...state, rows: [...state.rows] }),
+      look: (state) => body(state, undefined as never),
+    },
+  });
+  const log = new TestLog(app);
+  log.call('seed');
+  return Object.assign(log, { app });
+}
+
+describe('a command that fails changes nothing', () => {
+  const shared = { n: 1 };
+  const failures: [string, (state: State) => unknown, string, string][] = [
+    ['an AppError', () => raise(new AppError('POOR', 'no money', { outcome: 'unknown' })), 'POOR', 'no money'],
+    ['an Error', () => raise(new Error('sold out')), 'COMMAND_FAILED', 'sold out'],
+    ['a value without a text', () => raise(Object.create(null)), 'COMMAND_FAILED', 'no text'],
+    ['a bug', (state) => state.rows.get('none').n, 'COMMAND_FAILED', 'undefined'],
+    [
+      'endless recursion',
+      function again(): unknown {
+        return [again()];
+      },
+      'COMMAND_FAILED',
+      'call stack',
+    ],
+    ['a promise', () => Promise.reject(new Error('later')), 'ASYNC_FUNCTION', 'must be synchronous'],
+    ['a result that cannot be encoded', () => () => 1, 'INVALID_VALUE', 'the result of run is a function'],
+    ['a field that cannot be stored', (state) => state.list.push(new URL('a:b')), 'INVALID_VALUE', 'state.list[0]'],
+    [
+      'a row that cannot be stored',
+      (state) => void state.rows.set('z', { f() {} }),
+      'INVALID_VALUE',
+      'rows.get("z").f',
+    ],
+    [
+      'an object in a row and in a list',
+      (state) => state.list.push(state.rows.get('b')),
+      'INVALID_VALUE',
+      'also in state',
+    ],
+    [
+      'an object in two rows',
+      (state) => void state.rows.set('x', shared).set('y', [shared]),
+      'INVALID_VALUE',
+      'also in',
+    ],
+    [
+      'a table in two fields',
+      (state) => void Object.assign(state, { same: state.rows }),
+      'INVALID_VALUE',
+      'same Table',
+    ],
+    ['a state that contains itself', (state) => state.list.push(state), 'INVALID_VALUE', 'state.list[0]'],
+  ];
+  function raise(error: unknown): never {
+    throw error;
+  }
+  for (const [what, fail, code, message] of failures)
+    it(`with ${what}`, async () => {
+      const log = running((state, { after, emit }) => {
+        state.total++;
+        state.rows.get('a').n++;
+        state.rows.set('b', { n: 2 });
+        after(1, 'seed');
+        emit('mail', undefined);
+        return fail(state);
+      });
+      const before = await log.snapshot();
+      const error = thrown(() => log.call('run'));
+      expect(error).to.include({ appCode: code, outcome: 'not_applied' });
+      expect(error.message).to.include(message);
+      expect(await log.snapshot()).to.deep.equal(before);
+    });
+
+  it('and a bug is logged with its stack, but not for each call', () => {
+    const log = running((state) => state.rows.get('none').n);
+    for (let i = 0; i < 3; i++) thrown(() => log.call('run'));
+    expect(log.lines).to.have.lengthOf(1);
+    expect(log.lines[0]).to.match(/the command run at index 2 has failed.*commands\.test/s);
+  });
+});
+
+describe('the state', () => {
+  it('keeps Map, Set, Date, BigInt, bytes, NaN and undefined, in results and across a snapshot', async () => {
+    const values = () => [new Map([[1, 2n]]), new Set(['a']), new Date(5), Uint8Array.of(1), NaN, undefined];
+    const log = running((state) => {
+      state.list = values();
+      state.rows.set('a', values());
+      return values();
+    });
+    deepStrictEqual(log.call('run'), values());
+    deepStrictEqual((await log.restore(log.app)).query('all'), { total: 0, list: values(), rows: [['a', values()]] });
+  });
+
+  it('may have one date or frozen object in several rows', () => {
+    const frozen = Object.freeze({ n: 1 });
+    const log = running((state, { now }) => void state.rows.set('a', [now, frozen]).set('b', [now, frozen]));
+    log.call('run');
+    expect(log.query('all').rows).to.have.lengthOf(2);
+  });
+
+  it('cannot be changed through what a command has kept', () => {
+    let kept: any;
+    const log = running((state, context) => void (kept = { state, context, row: state.rows.get('a') }));
+    log.call('run');
+    kept.state.total = 5;
+    kept.row.n = 5;
+    expect(thrown(() => kept.state.rows.set('b', 1)).appCode).to.equal('OUTSIDE_COMMAND');
+    expect(thrown(() => kept.context.after(1, 'seed')).appCode).to.equal('OUTSIDE_COMMAND');
+    expect(log.query('all')).to.deep.equal({ total: 0, list: [], rows: [['a', { n: 1 }]] });
+  });
+
+  it('cannot be changed by a query', () => {
+    const log = running((state) => {
+      state.list.push(1);
+      state.rows.get('a').n++;
+      state.rows.delete('a');
+    });
+    expect(thrown(() => log.query('look')).appCode).to.equal('OUTSIDE_COMMAND');
+    expect(log.query('all')).to.deep.equal({ total: 0, list: [], rows: [['a', { n: 1 }]] });
+  });
+
+  it('causes a warning when it grows large outside of tables', () => {
+    const log = running((state) => state.list.push('x'.repeat(40_000)));
+    for (let i = 0; i < 3; i++) log.call('run');
+    expect(log.lines).to.have.lengthOf(1);
+    expect(log.lines[0]).to.include('move large collections into a Table');
+  });
+});
+
+describe('the context', () => {
+  it('gives the same date, numbers and ids at each replay, and new ones to each command', () => {
+    const log = running((_state, { now, random, uuid }) => ({
+      now,
+      numbers: [random(), random()],
+      ids: [uuid(), uuid(), uuid()],
+    }));
+    const results = [log.call('run'), log.call('run')];
+    expect(results[0].now).to.deep.equal(new Date(START));
+    const ids = results.flatMap((result) => result.ids);
+    expect(new Set(ids).size).to.equal(6);
+    for (const id of ids) expect(z.uuidv4().parse(id)).to.equal(id);
+    const numbers = results.flatMap((result) => result.numbers);
+    expect(new Set(numbers.filter((number) => number >= 0 && number < 1)).size).to.equal(4);
+    expect(log.replay(log.app).responses).to.deep.equal(log.responses);
+  });
+
+  it('holds the date if the clock steps back a little, and follows the correction of a wrong clock', () => {
+    const log = running((_state, { now }) => now.getTime() - START);
+    const dates = [5_000, 1_000, 1e9, 6_000].map((offset) => {
+      log.date = START + offset;
+      return log.call('run');
+    });
+    expect(dates).to.deep.equal([5_000, 5_000, 1e9, 6_000]);
+  });
+
+  const mistakes: [string, (context: Context) => unknown][] = [
+    ['UNKNOWN_COMMAND', ({ after }) => after(1, 'toString')],
+    ['UNKNOWN_EFFECT', ({ emit }) => emit('sms', 1)],
+    ['INVALID_TIMER', ({ after }) => after('5s' as never, 'seed')],
+    ['INVALID_TIMER', ({ at }) => at(new Date('never'), 'seed')],
+    ['INVALID_VALUE', ({ after }) => after(1, 'seed', () => 1)],
+  ];
+  for (const [code, mistake] of mistakes)
+    it(`fails the command with ${code} for ${String(mistake).split('=> ')[1]}`, () => {
+      expect(thrown(() => running((_state, context) => mistake(context)).call('run')).appCode).to.equal(code);
+    });
+});
+
+describe('input', () => {
+  let defaults = 0;
+  const app = defineApp({
+    name: 'test',
+    state: () => ({}),
+    input: {
+      zod: z.object({ cents: z.number().int(), id: z.number().default(() => ++defaults) }),
+      valibot: v.object({ name: v.string() }),
+      later: z.string().refine(async () => true),
+      find: z.string(),
+    },
+    commands: { zod: (_state, input) => input, valibot: (_state, input) => input, later: () => 1 },
+    queries: { find: (_state, input) => input },
+  });
+
+  it('is refused by its schema before it enters the log', () => {
+    const log = new TestLog(app);
+    expect(thrown(() => log.prepare('zod', { cents: 0.5 })).message).to.match(/input of zod is not valid: cents: /);
+    expect(thrown(() => log.prepare('valibot', { name: 1 })).message).to.match(/input of valibot is not valid: name: /);
+    expect(thrown(() => log.prepare('later', 'x')).appCode).to.equal('ASYNC_FUNCTION');
+    expect(thrown(() => log.query('find', 1)).appCode).to.equal('INVALID_INPUT');
+  });
+
+  it('enters the log as the output of its schema, so a default is equal on all nodes', () => {
+    const log = new TestLog(app);
+    expect(log.call('zod', { cents: 1 })).to.deep.equal({ cents: 1, id: defaults });
+    expect(log.replay(app).responses).to.deep.equal(log.responses);
+  });
+
+  it('that is damaged, or is an entry of the leader, never enters the log', () => {
+    const log = new TestLog(app);
+    const request = { type: 'call', app: 'test', cluster: 'test', version: 1, name: 'zod' };
+    const payloads = [
+      Buffer.from('{"add":1}'),
+      Uint8Array.of(0xff, 0x4c),
+      Uint8Array.of(0xff, 0x4c, 1, 0x7b),
+      encodeMessage(request, '{"cents"'),
+      encodeMessage({ ...request, name: 'constructor' }),
+      encodeMessage({ ...request, name: 7 }),
+      encodeMessage({ ...request, app: 'bank' }, '{"cents":1}'),
+      Uint8Array.from(log.replica.requests.entry({ type: 'resume' })),
+    ];
+    for (const payload of payloads)
+      expect(thrown(() => log.replica.requests.prepare(payload)).outcome).to.equal('not_applied');
+  });
+});

@@ -1,0 +1,109 @@
+import { type AppliedCommand, readAnswer, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
+import { Replica } from '../../src/host/replica.js';
+import { Workers } from '../../src/host/workers.js';
+import type { DeclaredApp } from '../../src/index.js';
+import { encodeMessage, type Operation, textOf } from '../../src/machine/messages.js';
+import { decode, encode } from '../../src/state/codec.js';
+
+export const START = Date.UTC(2030, 0, 1);
+
+/** One replica and its log, without Raft: each write is prepared and applied at once. */
+export class TestLog {
+  readonly replica: Replica;
+  readonly lines: string[] = [];
+  readonly entries: AppliedCommand[] = [];
+  readonly responses: Uint8Array[] = [];
+  date = START;
+
+  constructor(app: DeclaredApp) {
+    const clock = Object.assign(Object.create(systemClock()), { date: () => this.date });
+    this.replica = new Replica(app, { log: (line) => this.lines.push(line), workers: new Workers(app), clock });
+  }
+
+  get machine() {
+    return this.replica.machine;
+  }
+
+  request(type: string, name: string, input?: unknown): Uint8Array {
+    const { name: app, version } = this.machine.latest.app;
+    return encodeMessage(
+      { type, app, cluster: app, version, name },
+      encode(input, () => 'the input'),
+    );
+  }
+
+  prepare(name: string, input?: unknown): Uint8Array {
+    return this.replica.requests.prepare(this.request('call', name, input));
+  }
+
+  append(payload: Uint8Array): any {
+    const entry = { index: this.entries.length + 1, term: 1, time: 0, payload };
+    const [response] = this.replica.app.apply([entry]) as Uint8Array[];
+    this.entries.push(entry);
+    this.responses.push(response!);
+    return decode(textOf(readAnswer(response!)));
+  }
+
+  call(name: string, input?: unknown): any {
+    return this.append(this.prepare(name, input));
+  }
+
+  operate(operation: Operation): any {
+    return this.append(this.replica.requests.entry(operation));
+  }
+
+  query(name: string, input?: unknown): any {
+    return decode(textOf(this.replica.requests.query(this.request('query', name, input)) as Uint8Array));
+  }
+
+  snapshot(): Promise<Buffer> {
+    return bytesOf(this.machine.snapshot().read());
+  }
+
+  /** A new replica with the code `app` that has applied this log. */
+  replay(app: DeclaredApp): TestLog {
+    const other = new TestLog(app);
+    for (const entry of this.entries) {
+      other.responses.push(...(other.replica.app.apply([entry]) as Uint8Array[]));
+      other.entries.push(entry);
+    }
+    return other;
+  }
+
+  /** A new replica with the code `app` that has loaded a snapshot of this one. */
+  async restore(app: DeclaredApp): Promise<TestLog> {
+    const other = new TestLog(app);
+    await other.machine.install(stored(await this.snapshot()));
+    other.entries.push(...this.entries);
+    return other;
+  }
+}
+
+export async function bytesOf(pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Buffer> {
+  const all: Uint8Array[] = [];
+  for await (const piece of pieces) all.push(piece);
+  return Buffer.concat(all);
+}
+
+export function stored(bytes: Uint8Array, pieceLength = 1_000): StoredSnapshot {
+  async function* read() {
+    for (let at = 0; at < bytes.length; at += pieceLength) yield bytes.subarray(at, at + pieceLength);
+  }
+  return { index: 1, term: 1, time: 0, read };
+}
+
+export function thrown(call: () => unknown): any {
+  try {
+    call();
+  } catch (error) {
+    return error;
+  }
+  throw new Error('the call did not throw');
+}
+
+export function rejection(promise: Promise<unknown>): Promise<any> {
+  return promise.then(
+    () => Promise.reject(new Error('the promise was not rejected')),
+    (error: unknown) => error,
+  );
+}
