@@ -270,8 +270,8 @@ function lookSoon(s: ConsensusState, from: number): void {
  * The host of the leader does not vouch for it any more. Other followers hear of that within a heartbeat interval, and refuse who asks before.
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
-  if (!s.atRest) return;
   countRest(s);
+  if (!s.atRest) return;
   s.atRest = false;
   lookSoon(s, s.now + s.options.heartbeatInterval);
 }
@@ -283,6 +283,6 @@ export function onTimeoutNow(s: ConsensusState, from: NodeId, m: TimeoutNow): vo
     s.emit({ type: 'peerFault', peer: from, why: `hands over term ${m.term}, which ${s.leader} leads` });
     return;
   }
-  countLeaderContact(s);
+  if (s.leader === from) countLeaderContact(s);
   campaign(s, true);
 }

@@ -103,6 +103,17 @@ describe('rule 15: log time', () => {
     expect(counted(net, 'c')).to.be.within(IDLE - HEARTBEAT, IDLE);
   });
 
+  it('adds nothing at a restarted node that takes over before it has heard its leader', () => {
+    const net = idle(false);
+    net.hold(({ to, message }) => to === 'b' && message.type !== 'voteReply');
+    net.crash('b');
+    const { term } = net.restart('b').state;
+    net.now += HEARTBEAT;
+    net.deliverOne({ from: nodeId('a'), to: nodeId('b'), message: { type: 'timeoutNow', term } });
+    net.settle();
+    expect(counted(net, 'b')).to.equal(0);
+  });
+
   it('counts at most an election timeout for a heartbeat that comes late', () => {
     const net = idle(false);
     const late = net.messages('heartbeat', 'a').filter(({ to }) => to === 'b');
