@@ -1,17 +1,24 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError, type ClientTransport, type OptionNames } from '@lolraft/raft-core';
 import { WsClientTransport, type ClientTlsOptions } from '@lolraft/transport-ws';
+import { checkClusterName, onlyClusterNamed } from './cluster-check.js';
 
 export interface ConnectOptions {
+  /** The name of the cluster, as in `start`. Nodes of any other cluster are refused, at each new connection. */
+  readonly cluster?: string;
   /** Timeout in milliseconds of calls that have none of their own: 10,000. */
   readonly timeout?: number;
   /** For `wss:` addresses. */
   readonly tls?: ClientTlsOptions;
   /** Token to send with every call, if the nodes have an access policy. */
   readonly credential?: string;
+  /** Replaces WebSockets: the `clientTransport` of the nodes. */
+  readonly transport?: ClientTransport;
+  /** Called with warnings. Default: prints them to standard error. */
+  readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<ConnectOptions> = { timeout: true, tls: true, credential: true };
+const NAMES: OptionNames<ConnectOptions> = { cluster: true, transport: true, log: true, timeout: true, tls: true, credential: true };
 
 /**
  * Makes the client below `connect`, for any form of app. It connects at its first call.
@@ -19,12 +26,16 @@ const NAMES: OptionNames<ConnectOptions> = { timeout: true, tls: true, credentia
  */
 export function openClient(addresses: string | readonly string[], options: ConnectOptions): RaftClient {
   checkOptionNames('connect', options, NAMES, { only: true });
-  const { tls, timeout, credential } = options;
-  const transport = new WsClientTransport(tls === undefined ? {} : { tls });
+  const { cluster, tls, timeout, credential } = options;
+  if (cluster !== undefined) checkClusterName(cluster);
+  if (options.transport !== undefined && tls !== undefined)
+    throw new InvalidArgumentError('tls is for the default transport: give it to your own transport instead');
+  const plain = options.transport ?? new WsClientTransport(tls === undefined ? {} : { tls });
+  const transport = cluster === undefined ? plain : onlyClusterNamed(cluster, plain, credential);
   if (typeof addresses !== 'string' && !Array.isArray(addresses))
     throw new InvalidArgumentError('connect needs the address of a node, or a list of them');
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
-  for (const endpoint of endpoints) transport.checkAddress(endpoint);
+  for (const endpoint of endpoints) transport.checkAddress?.(endpoint);
   return new RaftClient({
     ...{ transport, endpoints },
     ...(timeout === undefined ? undefined : { timeout }),

@@ -21,6 +21,7 @@ export type {
   ValueSeries,
 } from './family.js';
 export { HostMetrics } from './host-metrics.js';
+export { prometheusText } from './prometheus-text.js';
 export type { Distribution } from './recorder.js';
 export type { Sample, Samples } from './sample.js';
 export type { Labels } from './series.js';

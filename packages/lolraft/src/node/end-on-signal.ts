@@ -1,37 +1,53 @@
 import process from 'node:process';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
-/** How the nodes of this process end. */
-const running = new Set<() => Promise<void>>();
 
-/**
- * Waits until every node has ended, and then ends the process by the same signal, as it would have without us. If the program
- * listens to the signal too, its end is left to the program. A second signal ends it at once.
- */
-async function heard(signal: NodeJS.Signals): Promise<void> {
-  listen(false);
-  for (const { status, ...end } of await Promise.allSettled([...running].map((close) => close())))
-    if (status === 'rejected') console.error('a node could not end well:', 'reason' in end ? end.reason : undefined);
-  if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+/** The two ways in which a node reacts to a signal. Neither rejects. */
+export interface SignalTarget {
+  /** The process ends after this has resolved. */
+  stop(): Promise<void>;
+  /** The program handles the signal itself, and may still need the node. */
+  drain(): Promise<void>;
 }
 
+const targets = new Set<SignalTarget>();
+/** Signals that have lost a listener in this turn. A `once` listener is removed before it runs, and may run first. */
+const justRemoved = new Set<string | symbol>();
+
+function onRemoveListener(event: string | symbol, listener: unknown): void {
+  if (listener === onSignal) return;
+  justRemoved.add(event);
+  queueMicrotask(() => justRemoved.delete(event));
+}
+
+/** Removes its listeners at once, so a second signal does what it would do without lolraft. */
 function onSignal(signal: NodeJS.Signals): void {
-  void heard(signal);
+  listen(false);
+  if (process.listenerCount(signal) > 0 || justRemoved.has(signal)) for (const target of targets) void target.drain();
+  else void stopAndExit(signal);
+}
+
+async function stopAndExit(signal: NodeJS.Signals): Promise<void> {
+  await Promise.all([...targets].map((target) => target.stop()));
+  process.kill(process.pid, signal);
 }
 
 function listen(wanted: boolean): void {
+  process.removeListener('removeListener', onRemoveListener);
   for (const signal of SIGNALS) {
     process.removeListener(signal, onSignal);
-    if (wanted) process.on(signal, onSignal);
+    // First, because libraries such as signal-exit end the process only if no other listener is left.
+    if (wanted) process.prependListener(signal, onSignal);
   }
+  if (wanted) process.on('removeListener', onRemoveListener);
 }
 
-/** At the first SIGINT or SIGTERM `close` is called, and then the process ends. Returns what ends the watch. */
-export function endOnSignal(close: () => Promise<void>): () => void {
-  running.add(close);
+/** Notifies `target` of the first SIGINT or SIGTERM. Returns the function that ends this. */
+export function endOnSignal(target: SignalTarget): () => void {
+  targets.add(target);
   listen(true);
   return () => {
-    running.delete(close);
-    if (running.size === 0) listen(false);
+    targets.delete(target);
+    if (targets.size === 0) listen(false);
   };
 }

@@ -1,10 +1,23 @@
 import type { StorageName } from '@lolraft/data-directory';
-import { checkOptionNames, REQUIRED, type OptionNames } from '@lolraft/raft-core';
+import {
+  checkOptionNames,
+  InvalidArgumentError,
+  REQUIRED,
+  type ClientTransport,
+  type HostOptions,
+  type Mounting,
+  type OptionNames,
+  type RaftNode,
+  type RaftStorage,
+  type SnapshotStore,
+  type Transport,
+} from '@lolraft/raft-core';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
+import { checkClusterName } from '../cluster-check.js';
 
 /** The options of `start` that do not depend on the form of the app. */
-export interface NodeOptions {
-  /** Name of this node: 1 to 63 letters, digits, `-` or `_`. Never use it for another node. */
+export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'settings'> {
+  /** Name of this node: 1 to 63 letters, digits, `-` or `_`. A dot counts as `_`. Never use it for another node. */
   readonly id: string;
   /** Name of the cluster: 1 to 63 letters, digits, `-` or `_`. */
   readonly cluster: string;
@@ -16,10 +29,31 @@ export interface NodeOptions {
   /** Folder for the data of this node. Default: `data/CLUSTER/ID`. */
   readonly folder?: string;
   /**
-   * What keeps a new folder. Default: `wal`, or `rocksdb` if the system cannot lock the folder for `wal`. An existing folder stays what it is; if this names
-   * another storage, it is refused.
+   * The storage engine of a new folder. Default: `wal`, or `rocksdb` if the system cannot lock the folder for `wal`. An
+   * existing folder keeps its engine, and is refused if this names another. `memory` keeps nothing beyond `close`, for
+   * tests. The node closes a storage that you pass.
    */
-  readonly storage?: StorageName;
+  readonly storage?: StorageName | 'memory' | RaftStorage;
+  /** The snapshot store, such as `S3Snapshots`. The node closes it. Default: `snapshots` in the folder. */
+  readonly snapshots?: SnapshotStore;
+  /** Replaces WebSockets, together with `clientTransport`. The node starts and closes it. */
+  readonly transport?: Transport;
+  /** How this node calls nodes that listen on `transport`. */
+  readonly clientTransport?: ClientTransport;
+  /** Services of your own, which clients call with `RaftClient.call`. */
+  readonly services?: Mounting<RaftNode<unknown, unknown>>;
+  /**
+   * A file from `raftctl snapshot save`, with which a new cluster begins. Give the same file to each first member. It
+   * is read only if the folder is new.
+   */
+  readonly restore?: string;
+  /** Serves `/livez`, `/readyz` and `/metrics`: on this port of the loopback interface, or on `host:port`. */
+  readonly http?: number | string;
+  /**
+   * Timeout in milliseconds of calls that have none of their own. Without this option it is 10,000, except that calls
+   * made before this node has seen its first leader wait until the cluster is up.
+   */
+  readonly timeout?: number;
   /** Address at which others reach this node. Default: the one in `members`. */
   readonly address?: string;
   /**
@@ -35,7 +69,10 @@ export interface NodeOptions {
   readonly access?: AccessPolicy;
   /** Token that this node sends with its own calls, if there is an access policy. */
   readonly credential?: string;
-  /** Whether SIGINT and SIGTERM stop the node cleanly, and then end the process: true. */
+  /**
+   * Whether SIGINT and SIGTERM stop the node cleanly, and then end the process: true. If the program has its own
+   * handler for the signal, the process is not ended, and the node serves until you close it, for at most 30 seconds.
+   */
   readonly endOnSignals?: boolean;
   /** Called with a message if something keeps the node from working. Default: prints it to standard error. */
   readonly log?: (line: string) => void;
@@ -45,14 +82,34 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   ...{ id: REQUIRED, cluster: REQUIRED, members: REQUIRED, app: REQUIRED },
   ...{ folder: true, storage: true, address: true, listen: true },
   ...{ join: true, tls: true, access: true, credential: true, endOnSignals: true, log: true },
+  ...{ snapshots: true, transport: true, clientTransport: true, services: true, restore: true, http: true },
+  ...{ timeout: true, consensus: true, compaction: true, limits: true, settings: true },
 };
 
 /**
- * Checks the names of the options of `start`, with `app` among them. Call it before you read any of them.
+ * Checks the options of `start`, with `app` among them. Call it before you read any of them.
  * @throws {InvalidArgumentError}
  */
 export function checkStartOptions(options: NodeOptions & { readonly app: unknown }): void {
   checkOptionNames('start', options, NAMES, { only: true });
+  const { cluster, members, restore, timeout, transport, clientTransport } = options;
+  checkClusterName(cluster);
+  if (!isAddressMap(members))
+    throw new InvalidArgumentError("members must map ids to addresses, such as { n1: 'ws://10.0.0.1:7001' }");
+  if (restore !== undefined && (typeof restore !== 'string' || restore === ''))
+    throw new InvalidArgumentError('restore must be the path of a file from "raftctl snapshot save"');
+  if (timeout !== undefined && !(Number.isFinite(timeout) && timeout > 0))
+    throw new InvalidArgumentError(`timeout must be a number of milliseconds above 0, not ${timeout}`);
+  if ((transport === undefined) !== (clientTransport === undefined))
+    throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
+  const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
+  if (transport !== undefined && ignored !== undefined)
+    throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);
+}
+
+function isAddressMap(members: unknown): boolean {
+  if (typeof members !== 'object' || members === null || Array.isArray(members)) return false;
+  return Object.values(members).every((address) => typeof address === 'string');
 }
 
 /** The logger of a node: that of the options, or standard error. */

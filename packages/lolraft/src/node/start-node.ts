@@ -1,24 +1,38 @@
-import { isIP } from 'node:net';
-import path from 'node:path';
-import { openStorage } from '@lolraft/data-directory';
-import { RaftClient } from '@lolraft/raft-client';
-import { InvalidArgumentError, RaftNode, type CodedApp } from '@lolraft/raft-core';
-import { FsSnapshots } from '@lolraft/snapshot-fs';
-import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
-import { endOnSignal } from './end-on-signal.js';
+import type { RaftClient } from '@lolraft/raft-client';
+import { RaftNode, type CodedApp, type MaybePromise, type StoredSnapshot } from '@lolraft/raft-core';
+import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
+import { errorMessage } from '../error-message.js';
+import { ClusterIdentity } from './identity.js';
+import { Monitoring, type NodeHealth } from './monitoring.js';
+import { hasPortZero, networkOf, type Network } from './network.js';
+import { NodeClient } from './node-client.js';
 import { logOf, type NodeOptions } from './options.js';
+import { openBackup } from './restore.js';
+import { Shutdown } from './shutdown.js';
+import { openStores, type Stores } from './stores.js';
 import { logTroubles } from './troubles.js';
 
-/** A node that runs, and a client of its cluster. */
+/** A node that runs, and a client of its cluster. Every form of node offers `health`, `metrics` and `httpUrl`. */
 export interface RunningNode<C, R, Q = C, A = R> {
   readonly raft: RaftNode<C, R, Q, A>;
   readonly client: RaftClient;
+  /** What `/livez` and `/readyz` say now. */
+  readonly health: () => NodeHealth;
+  /** The metrics of this node, in the text format of Prometheus. */
+  readonly metrics: () => string;
+  /** Such as `http://127.0.0.1:9464`; undefined without the option `http`. */
+  readonly httpUrl: string | undefined;
   /** Hands leadership to another node if this one leads, stops the node, and closes the client. */
   readonly close: () => Promise<void>;
 }
 
-/** Milliseconds; the longest that timers can wait. The calls of a node wait for their cluster, however long it takes. */
-const NO_TIMEOUT = 2 ** 31 - 1;
+/** What a form of app may add to the start and the shutdown of its node. */
+export interface AppLifecycle {
+  /** Throws if the app must not start from this backup. By default the app's `install` decides. */
+  checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
+  /** Whether a graceful shutdown takes a snapshot now. Default: no. */
+  wantsSnapshotOnClose?(): boolean;
+}
 
 /**
  * Starts a node for any form of app. The caller has passed the options through `checkStartOptions`.
@@ -27,54 +41,110 @@ const NO_TIMEOUT = 2 ** 31 - 1;
 export async function startNode<C, R, Q, A>(
   app: CodedApp<C, R, Q, A>,
   options: NodeOptions,
+  lifecycle: AppLifecycle = {},
 ): Promise<RunningNode<C, R, Q, A>> {
-  const { id, cluster, members, join = false, tls, access, credential, endOnSignals = true } = options;
   const log = logOf(options);
-  if (!/^[\w-]{1,63}$/.test(cluster))
-    throw new InvalidArgumentError(`cluster ${JSON.stringify(cluster)} is no name: 1 to 63 letters, digits, - or _`);
-  const address = options.address ?? members[id];
-  if (address === undefined)
-    throw new InvalidArgumentError(`members has no ${id}: add it, or for a node that joins, give its address`);
-  const dialling = new WsClientTransport(tls === undefined ? {} : { tls });
-  for (const each of [address, ...Object.values(members)]) dialling.checkAddress(each);
-  const transport = new WsTransport({
-    ...{ listen: options.listen ?? listenOf(address), advertise: address },
-    ...(tls === undefined ? undefined : { tls }),
-    ...(access === undefined ? undefined : { access }),
-  });
-  const folder = options.folder ?? path.join('data', cluster, id);
-  const raft = await RaftNode.start({
-    id,
-    // Two clusters that were given one name, such as a test's and the real one, must not take each other for their own.
-    cluster: { name: cluster, token: JSON.stringify(Object.values(members).sort()) },
-    initial: join ? 'existing' : 'new',
-    members: Object.entries(members).map(([member, at]) => ({ id: member, address: at })),
-    app,
-    transport,
-    storage: await openStorage(folder, { storage: options.storage }),
-    snapshots: new FsSnapshots(path.join(folder, 'snapshots')),
-    forward: { transport: dialling },
-  });
-  const client = new RaftClient({
-    transport: dialling,
-    endpoints: [...new Set([address, ...Object.values(members)])],
-    timeout: NO_TIMEOUT,
-    ...(credential === undefined ? undefined : { credential }),
-  });
-  const ends = [logTroubles(raft, members, log)];
-  // The client lives on until the process is gone: what waits for it need not hear of the end.
-  if (endOnSignals) ends.push(endOnSignal(() => raft.shutdown()));
-  const close = async (): Promise<void> => {
-    await raft.shutdown();
-    for (const end of ends) end();
-    await client.close();
+  const network = networkOf(options);
+  const stores = await openStores(options, network.id);
+  const monitoring = new Monitoring();
+  const identity = new ClusterIdentity(options, network, stores.name);
+  let started: Started<C, R, Q, A>;
+  try {
+    if (options.http !== undefined) await monitoring.listen(options.http, log);
+    started = await startRaft(app, options, { network, stores, monitoring, identity, lifecycle });
+  } catch (error) {
+    await Promise.all([network.transport.close(), stores.storage.close(), stores.snapshots.close(), monitoring.close()]);
+    await stores.removeTemporary();
+    throw error;
+  }
+  const { raft, mayBootstrap } = started;
+  monitoring.watchHealth(raft.host);
+  const client = clientOf(raft, network, options);
+  const wantsSnapshot = (): boolean => options.storage !== 'memory' && lifecycle.wantsSnapshotOnClose?.() === true;
+  const shutdown = new Shutdown({ raft, client, monitoring, stores, wantsSnapshot, log });
+  shutdown.after(logTroubles(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
+  if (options.endOnSignals ?? true) shutdown.onSignals();
+
+  const starting = new AbortController();
+  const onState = ({ leader }: { readonly leader: string | undefined }): void => {
+    if (leader === undefined) return;
+    client.leaderSeen();
+    starting.abort();
   };
-  return { raft, client, close };
+  onState(raft.status());
+  raft.events.on('state', onState);
+  shutdown.after(() => starting.abort());
+  if (mayBootstrap)
+    identity
+      .findOlderCluster(starting.signal)
+      .then(async (reason) => {
+        if (reason === undefined || starting.signal.aborted) return;
+        log(reason);
+        await shutdown.close();
+      })
+      .catch((error: unknown) => log(`the check for an older cluster failed: ${errorMessage(error)}`));
+
+  return {
+    raft,
+    client,
+    health: () => monitoring.health(),
+    metrics: () => monitoring.metrics(),
+    httpUrl: monitoring.url,
+    close: () => shutdown.close(),
+  };
 }
 
-function listenOf(address: string): string {
-  const { hostname, port, protocol } = new URL(address);
-  const at = port === '' ? (protocol === 'wss:' ? '443' : '80') : port;
-  const isHere = hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0;
-  return `${isHere ? hostname : '0.0.0.0'}:${at}`;
+interface Parts {
+  readonly network: Network;
+  readonly stores: Stores;
+  readonly monitoring: Monitoring;
+  readonly identity: ClusterIdentity;
+  readonly lifecycle: AppLifecycle;
+}
+
+interface Started<C, R, Q, A> {
+  readonly raft: RaftNode<C, R, Q, A>;
+  /** Whether the node is a first member with an empty log, among several. */
+  readonly mayBootstrap: boolean;
+}
+
+async function startRaft<C, R, Q, A>(
+  app: CodedApp<C, R, Q, A>,
+  options: NodeOptions,
+  { network, stores: { storage, snapshots }, monitoring, identity, lifecycle }: Parts,
+): Promise<Started<C, R, Q, A>> {
+  const { id, members, peers, transport, clientTransport } = network;
+  const { consensus, compaction, limits, settings, services = [] } = options;
+  const stored = await storage.load();
+  const { cluster, initial, restore } = await identity.resolve(stored);
+  const checkBackup = lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app);
+  const raft = await RaftNode.start({
+    ...{ id, cluster, initial, members, app, transport, storage, snapshots },
+    forward: { transport: clientTransport },
+    services: (node) => [
+      clusterNameService(options.cluster),
+      monitoring.countMetrics(node.host),
+      ...(typeof services === 'function' ? services(node) : services),
+    ],
+    ...(restore !== undefined && { restore: await openBackup(restore, checkBackup) }),
+    ...(consensus !== undefined && { consensus }),
+    ...(compaction !== undefined && { compaction }),
+    ...(limits !== undefined && { limits }),
+    ...(settings !== undefined && { settings }),
+  });
+  const isEmpty = stored.groups.every(({ lastIndex }) => lastIndex === 0);
+  return { raft, mayBootstrap: initial === 'new' && isEmpty && peers.length > 0 };
+}
+
+function clientOf(
+  { address, clusterId }: { readonly address: string; readonly clusterId: string },
+  { members, clientTransport }: Network,
+  { timeout, credential }: NodeOptions,
+): NodeClient {
+  return new NodeClient({
+    transport: onlyClusterWithId(clusterId, clientTransport, credential),
+    endpoints: [address, ...members.map((member) => member.address).filter((each) => !hasPortZero(each))],
+    ...(timeout !== undefined && { timeout }),
+    ...(credential !== undefined && { credential }),
+  });
 }

@@ -33,6 +33,8 @@ export function logTroubles(
     events.on('snapshotFailed', ({ what, error }) => {
       log(`a snapshot failed (${what}), and is tried again: ${error instanceof Error ? error.message : String(error)}`);
     }),
+    events.on('diverged', ({ message }) => log(message)),
+    events.on('repaired', ({ message }) => log(message)),
     events.on('diskFull', ({ full }) => {
       log(full ? 'the disk is full: writes are refused' : 'the disk has room again');
     }),

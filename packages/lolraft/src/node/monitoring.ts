@@ -1,0 +1,89 @@
+import { Health, healthRoutes, HttpServer, isPassed, type Barrier } from '@lolraft/health-kit';
+import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@lolraft/raft-core';
+import { CountedMetrics, prometheusText } from '@lolraft/raft-metrics';
+import { MetricsService } from '@lolraft/raft-metrics/service';
+import { errorMessage } from '../error-message.js';
+
+/** What `/livez` and `/readyz` say of a node. */
+export interface NodeHealth {
+  /** False if a restart of the process would help. */
+  readonly live: boolean;
+  /** Whether the node knows a leader, has caught up with it, and is not shutting down. */
+  readonly ready: boolean;
+  /** The checks that have failed, each as `name: reason`. */
+  readonly problems: readonly string[];
+}
+
+/** The query of the readiness check. It is no JSON, so no client sends it. An app should respond with anything. */
+export const PROBE_QUERY = Uint8Array.of(0xff);
+
+/** Errors that come from the app, so the read has reached it. */
+const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['APP_FAILED', 'APP_ERROR', 'INVALID_ARGUMENT']);
+
+/** A linearizable read reaches the app only after the node has caught up. It does not matter what the app says. */
+const barrier: Barrier = async (group, options) => {
+  try {
+    await group.read(PROBE_QUERY, options);
+  } catch (error) {
+    if (!(error instanceof RaftError && FROM_THE_APP.has(error.code)) || group.failure !== undefined) throw error;
+  }
+};
+
+/** Health and metrics of a node: as calls, as a service for `raftctl metrics`, and over HTTP. */
+export class Monitoring {
+  readonly #health = new Health();
+  #metrics: CountedMetrics | undefined;
+  #http: HttpServer | undefined;
+
+  /** @throws {RaftError} if the address is wrong or in use. */
+  async listen(address: number | string, log: (line: string) => void): Promise<void> {
+    const type = 'text/plain; version=0.0.4; charset=utf-8';
+    this.#http = await HttpServer.start({
+      listen: String(address),
+      routes: [
+        ...healthRoutes(this.#health),
+        { method: 'GET', path: '/metrics', handle: () => ({ status: 200, type, body: this.metrics() }) },
+      ],
+      onError: (error) => log(`a request for health or metrics failed: ${errorMessage(error)}`),
+    });
+  }
+
+  get url(): string | undefined {
+    return this.#http?.url;
+  }
+
+  /** Begins to count, and returns the service to mount. */
+  countMetrics(host: RaftHost): MountedService {
+    this.#metrics = new CountedMetrics(host);
+    return new MetricsService(host, { metrics: this.#metrics }).mounted;
+  }
+
+  /** Call it once the host has started. */
+  watchHealth(host: RaftHost): void {
+    this.#health.attach(host, barrier);
+  }
+
+  health(): NodeHealth {
+    const live = this.#health.live();
+    const ready = this.#health.ready();
+    const problems = [...live, ...ready].flatMap(({ name, problem }) =>
+      problem === undefined ? [] : [`${name}: ${problem}`],
+    );
+    return { live: isPassed(live), ready: isPassed(ready), problems };
+  }
+
+  metrics(): string {
+    return this.#metrics === undefined ? '' : prometheusText(this.#metrics);
+  }
+
+  /** From now on the node is not ready. */
+  drain(): void {
+    this.#health.drain();
+  }
+
+  async close(): Promise<void> {
+    this.#health[Symbol.dispose]();
+    this.#metrics?.[Symbol.dispose]();
+    await this.#http?.close();
+  }
+}

@@ -1,0 +1,61 @@
+import { isIP } from 'node:net';
+import {
+  InvalidArgumentError,
+  nodeId,
+  type ClientTransport,
+  type MemberOption,
+  type Transport,
+} from '@lolraft/raft-core';
+import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+import type { NodeOptions } from './options.js';
+
+/** The ids, addresses and transports of a node. Nothing listens yet. */
+export interface Network {
+  readonly id: string;
+  readonly members: readonly MemberOption[];
+  /** Addresses of the first members other than this node. */
+  readonly peers: readonly string[];
+  readonly transport: Transport;
+  readonly clientTransport: ClientTransport;
+}
+
+/** @throws {InvalidArgumentError} on an id or address that can never work. */
+export function networkOf(options: NodeOptions): Network {
+  const { tls, access } = options;
+  const id = idOf(options.id);
+  const members = Object.entries(options.members).map(([name, address]) => ({ id: idOf(name), address }));
+  const address = options.address ?? members.find((member) => member.id === id)?.address;
+  if (address === undefined)
+    throw new InvalidArgumentError(`members has no ${options.id}: add it, or for a node that joins, give its address`);
+  const peers = members.filter((member) => member.id !== id).map((member) => member.address);
+  const clientTransport = options.clientTransport ?? new WsClientTransport(tls === undefined ? {} : { tls });
+  for (const each of [address, ...members.map((member) => member.address)]) clientTransport.checkAddress?.(each);
+  const unreachable = peers.length === 0 ? undefined : [address, ...peers].find(hasPortZero);
+  if (unreachable !== undefined)
+    throw new InvalidArgumentError(`no other node can reach ${unreachable}: port 0 is only for a cluster of one node`);
+  const transport =
+    options.transport ??
+    new WsTransport({
+      listen: options.listen ?? listenOf(address),
+      ...(!hasPortZero(address) && { advertise: address }),
+      ...(tls !== undefined && { tls }),
+      ...(access !== undefined && { access }),
+    });
+  return { id, members, peers, transport, clientTransport };
+}
+
+/** Host names such as `web-0.web` make good ids, but the wire protocol allows no dot in an id. */
+function idOf(name: string): string {
+  return nodeId(typeof name === 'string' ? name.replaceAll('.', '_') : name);
+}
+
+export function hasPortZero(address: string): boolean {
+  return /:0+(\/|$)/.test(address);
+}
+
+function listenOf(address: string): string {
+  const { hostname, port, protocol } = new URL(address);
+  const at = port === '' ? (protocol === 'wss:' ? '443' : '80') : port;
+  const isHere = hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0;
+  return `${isHere ? hostname : '0.0.0.0'}:${at}`;
+}

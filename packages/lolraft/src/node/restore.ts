@@ -1,0 +1,56 @@
+import { createReadStream } from 'node:fs';
+import {
+  changeSnapshot,
+  openResource,
+  RaftError,
+  RESTORE_GAP,
+  type MaybePromise,
+  type RestoreSource,
+  type StoredSnapshot,
+  type StoredState,
+} from '@lolraft/raft-core';
+import { errorMessage } from '../error-message.js';
+
+/**
+ * Gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so none of the old
+ * cluster may come again: at one election a second, the gap lasts for 136 years.
+ */
+const TERM_GAP = 2 ** 32;
+
+/** Whether the cluster of this storage began with a backup. No other cluster gets that far in its log. */
+export function wasRestored({ groups }: StoredState): boolean {
+  return groups.some(({ snapshot }) => snapshot.index >= RESTORE_GAP);
+}
+
+/**
+ * Verifies a backup, and returns it as the first snapshot of a new cluster. Nothing is stored yet, so a wrong file
+ * leaves the folder usable.
+ * @param checkState throws if the app cannot start from this state.
+ * @throws {RaftError} if the file is unreadable, damaged, or of another app.
+ */
+export async function openBackup(
+  file: string,
+  checkState: (snapshot: StoredSnapshot) => MaybePromise<void>,
+): Promise<RestoreSource> {
+  async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
+    yield* (await openResource(createReadStream(file))).state;
+  }
+  const { index, term, time } = await step(`${file} is no complete backup`, async () => {
+    const { header, state } = await openResource(createReadStream(file));
+    // Reading verifies the checksums.
+    for await (const _ of state);
+    return header;
+  });
+  await step(`${file} is no backup of this app`, () => checkState({ index, term, time, read }));
+  return () =>
+    changeSnapshot(createReadStream(file), { index: (taken) => taken + RESTORE_GAP, term: (taken) => taken + TERM_GAP });
+}
+
+async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {
+  try {
+    return await run();
+  } catch (cause) {
+    const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
+    throw new RaftError(code, `restore: ${failure}: ${errorMessage(cause)}`, { cause });
+  }
+}

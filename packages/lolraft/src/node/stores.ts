@@ -1,0 +1,46 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { openStorage } from '@lolraft/data-directory';
+import { STORAGE_NAMES } from '@lolraft/data-directory/names';
+import { InvalidArgumentError, type RaftStorage, type SnapshotStore } from '@lolraft/raft-core';
+import { FsSnapshots } from '@lolraft/snapshot-fs';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import type { NodeOptions } from './options.js';
+
+/** The log and the snapshots of a node. */
+export interface Stores {
+  readonly storage: RaftStorage;
+  readonly snapshots: SnapshotStore;
+  /** Names the storage in messages. */
+  readonly name: string;
+  /** Deletes the temporary snapshots of a storage in memory. Call it after both stores are closed. */
+  readonly removeTemporary: () => Promise<void>;
+}
+
+/** @throws {RaftError} */
+export async function openStores(options: NodeOptions, id: string): Promise<Stores> {
+  const { storage: given, cluster, folder = path.join('data', cluster, id) } = options;
+  const storage = await storageOf(given, folder);
+  const isTemporary = given === 'memory' && options.snapshots === undefined;
+  const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');
+  return {
+    storage,
+    snapshots: options.snapshots ?? new FsSnapshots(snapshotFolder),
+    name: given === 'memory' || typeof given === 'object' ? 'the storage' : `the folder ${folder}`,
+    removeTemporary: async () => {
+      if (isTemporary) await rm(snapshotFolder, { recursive: true, force: true });
+    },
+  };
+}
+
+async function storageOf(given: NodeOptions['storage'], folder: string): Promise<RaftStorage> {
+  if (given === 'memory') return new MemoryStorage();
+  if (isStorage(given)) return given;
+  if (given === undefined || STORAGE_NAMES.includes(given)) return await openStorage(folder, { storage: given });
+  throw new InvalidArgumentError(`storage must be ${STORAGE_NAMES.join(', ')}, memory, or a storage that is open`);
+}
+
+function isStorage(value: unknown): value is RaftStorage {
+  return typeof value === 'object' && value !== null && 'load' in value && typeof value.load === 'function';
+}
