@@ -2,6 +2,7 @@ export { defineApp, effect, Table } from '@lolraft/app';
 export { start } from './start.js';
 export { connect } from './connect.js';
 export type { ConnectOptions } from './open-client.js';
+export type { NodeHealth } from './node/monitoring.js';
 export type { NodeOptions } from './node/options.js';
 export type {
   AppStatus,

@@ -18,7 +18,14 @@ export interface ConnectOptions {
   readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<ConnectOptions> = { cluster: true, transport: true, log: true, timeout: true, tls: true, credential: true };
+const NAMES: OptionNames<ConnectOptions> = {
+  cluster: true,
+  transport: true,
+  log: true,
+  timeout: true,
+  tls: true,
+  credential: true,
+};
 
 /**
  * Makes the client below `connect`, for any form of app. It connects at its first call.

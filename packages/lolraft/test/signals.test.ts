@@ -1,8 +1,9 @@
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { freeMembers } from './support/cluster.js';
@@ -50,4 +51,28 @@ describe('a program that is asked to end', function () {
           rmSync(folder, { recursive: true, force: true });
         }
       });
+
+  for (const [when, method] of [
+    ['before', 'once'],
+    ['after', 'on'],
+    ['after', 'prependOnceListener'],
+  ] as const)
+    it(`drains with its node if it has called process.${method} ${when} start`, async () => {
+      const handler = `process.${method}('SIGTERM', async () => {
+        while (node.health().ready) await new Promise(setImmediate);
+        console.log(await node.write(1));
+        await node.close();
+      });`;
+      const source = `
+        import { start } from ${JSON.stringify(PACKAGE)};
+        ${when === 'before' ? handler : ''}
+        const app = { state: 0, apply() { return ++this.state; } };
+        const node = await start({ id: 'n1', cluster: 'c', members: { n1: 'ws://127.0.0.1:0' }, storage: 'memory', app });
+        ${when === 'after' ? handler : ''}
+        await node.write(1);
+        process.kill(process.pid, 'SIGTERM');
+      `;
+      const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', source]);
+      expect([stdout, stderr]).to.deep.equal(['2\n', '']);
+    });
 });

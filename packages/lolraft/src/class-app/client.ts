@@ -1,7 +1,8 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { jsonCodec, type AppCodec } from '@lolraft/raft-core';
 import { openClient, type ConnectOptions } from '../open-client.js';
+import { decodeReading, decodeResponse, encodeRequest } from './client-codec.js';
 import type { AnswerOf, App, CommandOf, QueryOf, ReadingOf } from './types.js';
+import { rateLimited, type Warn } from './warnings.js';
 
 type ReadArguments<Q> = undefined extends Q ? [query?: Q, options?: ReadOptions] : [query: Q, options?: ReadOptions];
 
@@ -9,21 +10,24 @@ type ReadArguments<Q> = undefined extends Q ? [query?: Q, options?: ReadOptions]
 export class AppClient<A extends App> implements AsyncDisposable {
   /** The Raft client below, for everything else, such as the status and the members. */
   readonly client: RaftClient;
-  readonly #codec: AppCodec<CommandOf<A>, AnswerOf<A>, QueryOf<A>, ReadingOf<A>> = jsonCodec();
+  readonly #warn: Warn;
 
-  constructor(client: RaftClient) {
+  /** @param log gets warnings; by default they go to standard error. */
+  constructor(client: RaftClient, log: (line: string) => void = (line) => console.error(`lolraft: ${line}`)) {
+    this.#warn = rateLimited(log);
     this.client = client;
   }
 
   /**
    * Sends a command, and resolves with the answer of `apply`. The command is applied once, however often it has to be
    * sent.
-   * @throws {AppError} if `apply` has thrown.
+   * @throws {InvalidArgumentError} if JSON would lose a part of the command, such as a Map or NaN.
+   * @throws {AppError} if `apply` has thrown. The outcome is `unknown` unless it has thrown an `AppError`.
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
   async write(command: CommandOf<A>, options?: CallerOptions): Promise<AnswerOf<A>> {
-    const { value } = await this.client.write(this.#codec.command.encode(command), options);
-    return this.#codec.response.decode(value);
+    const { value } = await this.client.write(encodeRequest('command', command, this.#warn), options);
+    return decodeResponse(value) as AnswerOf<A>;
   }
 
   /**
@@ -32,8 +36,8 @@ export class AppClient<A extends App> implements AsyncDisposable {
    * @throws {RaftError}
    */
   async read(...[query, options]: ReadArguments<QueryOf<A>>): Promise<ReadingOf<A>> {
-    const { value } = await this.client.read(this.#codec.query.encode(query as QueryOf<A>), options);
-    return this.#codec.answer.decode(value);
+    const { value } = await this.client.read(encodeRequest('query', query, this.#warn), options);
+    return decodeReading(value) as ReadingOf<A>;
   }
 
   /** Ends all calls and connections. */
@@ -51,5 +55,5 @@ export function connectClassApp<A extends App>(
   addresses: string | readonly string[],
   options: ConnectOptions,
 ): AppClient<A> {
-  return new AppClient(openClient(addresses, options));
+  return new AppClient(openClient(addresses, options), options.log);
 }

@@ -3,21 +3,27 @@ import {
   checkAppMethods,
   jsonCodec,
   typedApp,
+  UnknownEntryError,
+  type AppCodec,
   type CodedApp,
   type CommandContext,
   type CommandTerms,
-  type SnapshotSource,
-  type StoredSnapshot,
   type TypedApp,
 } from '@lolraft/raft-core';
-import { decodeState, encodeState, inSlices } from './state.js';
-import type { App, SnapshotApp, StateApp } from './types.js';
+import { errorMessage } from '../error-message.js';
+import { PROBE_QUERY } from '../node/monitoring.js';
+import type { AppLifecycle } from '../node/start-node.js';
+import { CANONICAL_FORMAT } from './canonical.js';
+import { StateSnapshots } from './state-snapshots.js';
+import type { App, SnapshotApp } from './types.js';
+import { findJsonChange, pathText } from './values.js';
+import { rateLimited, type Warn } from './warnings.js';
 
-export type HostedApp = CodedApp<unknown, unknown>;
+export type HostedApp = CodedApp<unknown, unknown> & AppLifecycle;
 
-/** How errors of the engine begin: what they say differs from one Node to the next, and answers must not. */
+/** Errors of the engine. Their messages differ between versions of Node, and responses must not. */
 const ENGINE_ERRORS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError, EvalError];
-/** The memory of this node is at its end: others may have come further. */
+/** This node is out of memory, and others may not be. */
 const OUT_OF_MEMORY = /call stack|allocation/i;
 
 /** An app of any types. */
@@ -28,65 +34,152 @@ interface Untyped {
 }
 
 /**
- * The app as a node runs it.
- * @param log told of errors that are bugs of the app's.
+ * A class app as a node runs it.
+ * @param log gets warnings of mistakes in the app, at a limited rate.
  * @throws {InvalidArgumentError} on an app that could not work.
  */
 export function hosted(app: App, log: (line: string) => void): HostedApp {
-  const ownsSnapshots = makesSnapshots(app);
-  checkAppMethods(app, ownsSnapshots ? ['apply', 'query', 'install'] : ['apply']);
+  checkAppMethods(app, makesSnapshots(app) ? ['apply', 'query', 'install'] : ['apply']);
+  const warn = rateLimited(log);
   const untyped = app as unknown as Untyped;
-  const behaviour = {
-    apply: (command: unknown, context: CommandContext) => applied(untyped, command, context, log),
-    ...(untyped.validate !== undefined && { validate: untyped.validate.bind(app) }),
+  const state = makesSnapshots(app) ? undefined : new StateSnapshots(app, warn);
+  const commands = new Commands(untyped, warn);
+  const typed = typedApp(
+    {
+      apply: (command, context) =>
+        state === undefined
+          ? commands.apply(command, context)
+          : state.guard.around(context.index, () => commands.apply(command, context)),
+      query: (query) => (untyped.query === undefined && 'state' in app ? app.state : untyped.query?.(query)),
+      ...(untyped.validate !== undefined && { validate: untyped.validate.bind(app) }),
+      ...(state === undefined
+        ? ownSnapshots(app as SnapshotApp)
+        : { install: (snapshot) => state.install(snapshot), snapshot: () => state.snapshot() }),
+    },
+    checkingCodec(warn),
+  );
+  return {
+    ...typed,
+    apply: (batch) => {
+      const responses = typed.apply(batch);
+      state?.guard.changed();
+      return responses;
+    },
+    validate: (payload, terms) => {
+      refuseDeclared(payload);
+      typed.validate?.(payload, terms);
+    },
+    query: (request) => {
+      refuseDeclared(request);
+      return request.length === 1 && request[0] === PROBE_QUERY[0] ? new Uint8Array() : typed.query(request);
+    },
+    // Snapshots that an app makes itself need not be equal on all nodes, so only its responses are compared.
+    comparison: { format: CANONICAL_FORMAT, ...(state !== undefined && { state: () => state.canonical() }) },
+    ...(state !== undefined && { checkBackup: (snapshot) => state.checkBackup(snapshot) }),
+    wantsSnapshotOnClose: () => {
+      if (!commands.hasApplied) return false;
+      const reason = commands.hasFailed
+        ? 'apply has thrown an error that is no AppError'
+        : state?.guard.reasonToReplay();
+      if (reason !== undefined) log(`no snapshot at this shutdown, so the next start replays the log: ${reason}`);
+      return reason === undefined;
+    },
   };
-  if (ownsSnapshots)
-    return typedApp(
-      {
-        ...behaviour,
-        query: (query) => untyped.query?.(query),
-        install: app.install.bind(app),
-        ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
-        ...(app.fold !== undefined && { fold: app.fold.bind(app) as NonNullable<TypedApp<unknown, unknown>['fold']> }),
-      },
-      jsonCodec(),
-    );
-  const query = (question: unknown): unknown => (untyped.query === undefined ? app.state : untyped.query(question));
-  return typedApp({ ...behaviour, query, ...snapshotsOf(app) }, jsonCodec());
 }
 
 function makesSnapshots(app: App): app is SnapshotApp {
   return 'install' in app;
 }
 
-/** A throw is as good as an answer: every node comes to the same one. It is none if a node is at the end of its memory. */
-function applied(app: Untyped, command: unknown, context: CommandContext, log: (line: string) => void): unknown {
-  try {
-    return app.apply(command, context);
-  } catch (error) {
-    if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) throw error;
+function ownSnapshots(app: SnapshotApp): Pick<TypedApp<unknown, unknown>, 'install' | 'snapshot' | 'fold'> {
+  return {
+    install: app.install.bind(app),
+    ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
+    ...(app.fold !== undefined && { fold: app.fold.bind(app) as NonNullable<TypedApp<unknown, unknown>['fold']> }),
+  };
+}
+
+/** Applies commands. A throw becomes a response, because every node with the same code comes to the same one. */
+class Commands {
+  hasApplied = false;
+  /** Whether a command has failed that other code might apply, such as one that only a newer version knows. */
+  hasFailed = false;
+  readonly #app: Untyped;
+  readonly #warn: Warn;
+
+  constructor(app: Untyped, warn: Warn) {
+    this.#app = app;
+    this.#warn = warn;
+  }
+
+  apply(command: unknown, context: CommandContext): unknown {
+    this.hasApplied = true;
+    try {
+      return this.#app.apply(command, context);
+    } catch (error) {
+      if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) throw error;
+      throw this.#failure(error, context.index);
+    }
+  }
+
+  #failure(error: unknown, index: number): AppError {
+    this.hasFailed = true;
     const engine = ENGINE_ERRORS.find((type) => error instanceof type);
-    if (engine === undefined)
-      throw new AppError('APPLY_FAILED', error instanceof Error ? error.message : String(error));
-    log(`apply has a bug: at index ${context.index} ${String((error as Error).stack)}`);
-    throw new AppError('APPLY_FAILED', `${engine.name} in apply: the nodes have logged it`);
+    const detail = (): string => (error instanceof Error ? String(error.stack) : String(error));
+    if (engine !== undefined) this.#warn(engine.name, () => `apply has a bug: at index ${index} ${detail()}`);
+    else
+      this.#warn(
+        'throw',
+        () =>
+          `apply threw at index ${index}, and its changes stay. If other nodes run other code, they differ from this ` +
+          `one now. To refuse a command on purpose, throw an AppError. ${detail()}`,
+      );
+    const message = engine === undefined ? errorMessage(error) : `${engine.name} in apply: the nodes have logged it`;
+    return new AppError('APPLY_FAILED', message, { outcome: 'unknown' });
   }
 }
 
-/** Snapshots of a state that is one value. */
-function snapshotsOf(app: StateApp): {
-  install(snapshot: StoredSnapshot | undefined): Promise<void>;
-  snapshot(): SnapshotSource;
-} {
-  const initial = encodeState(app.state);
+/** JSON, with a warning for each response that does not arrive as the app returned it. */
+function checkingCodec(warn: Warn): AppCodec<unknown, unknown> {
+  const json = jsonCodec<unknown, unknown>();
+  const checking = (method: string, codec: typeof json.answer): typeof json.answer => ({
+    decode: (bytes) => codec.decode(bytes),
+    encode: (value) => {
+      const change = findJsonChange(value);
+      if (change !== undefined)
+        warn(
+          method,
+          () =>
+            `${method} has returned a value that JSON changes: ${pathText('response', change.path)} is ${change.kind}, ` +
+            'and the caller gets something else. Return plain JSON',
+        );
+      return codec.encode(value);
+    },
+  });
   return {
-    install: async (snapshot) => {
-      app.state = await decodeState(snapshot === undefined ? [initial] : snapshot.read());
+    ...json,
+    command: {
+      encode: (value) => json.command.encode(value),
+      decode: (bytes) => {
+        // No AppError: the node would skip the entry, and it has to stop.
+        if (isDeclared(bytes))
+          throw new UnknownEntryError('this cluster runs a declared app now: deploy that here too');
+        return json.command.decode(bytes);
+      },
     },
-    snapshot: () => {
-      // Now, as the state will have changed by the time at which it is read.
-      const bytes = encodeState(app.state);
-      return { read: () => inSlices(bytes) };
-    },
+    response: checking('apply', json.response),
+    answer: checking('query', json.answer),
   };
+}
+
+/** Requests of a declared app begin with these two bytes, and no JSON does. */
+function isDeclared(payload: Uint8Array): boolean {
+  return payload[0] === 0xff && payload[1] === 0x4c;
+}
+
+function refuseDeclared(payload: Uint8Array): void {
+  if (isDeclared(payload))
+    throw new AppError('VERSION_PENDING', 'this cluster runs a class app, and the request is for a declared app', {
+      retryable: true,
+    });
 }

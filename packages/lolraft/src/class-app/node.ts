@@ -1,4 +1,5 @@
 import type { RaftNode } from '@lolraft/raft-core';
+import type { NodeHealth } from '../node/monitoring.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { startNode, type RunningNode } from '../node/start-node.js';
 import { AppClient } from './client.js';
@@ -16,8 +17,8 @@ export class AppNode<A extends App> extends AppClient<A> {
 
   readonly #node: RunningNode<unknown, unknown>;
 
-  constructor(node: RunningNode<unknown, unknown>) {
-    super(node.client);
+  constructor(node: RunningNode<unknown, unknown>, log: (line: string) => void) {
+    super(node.client, log);
     this.raft = node.raft;
     this.#node = node;
   }
@@ -26,7 +27,22 @@ export class AppNode<A extends App> extends AppClient<A> {
     return this.raft.id;
   }
 
-  /** Hands leadership to another node if this one leads, then stops this node. */
+  /** The URL of health and metrics, such as `http://127.0.0.1:9464`; undefined without the option `http`. */
+  get httpUrl(): string | undefined {
+    return this.#node.httpUrl;
+  }
+
+  /** What `/livez` and `/readyz` say now. */
+  health(): NodeHealth {
+    return this.#node.health();
+  }
+
+  /** The metrics of this node, in the text format of Prometheus. */
+  metrics(): string {
+    return this.#node.metrics();
+  }
+
+  /** Hands leadership to another node if this one leads, takes a snapshot, and stops this node. */
   override close(): Promise<void> {
     return this.#node.close();
   }
@@ -34,5 +50,16 @@ export class AppNode<A extends App> extends AppClient<A> {
 
 /** `start` for a class app. */
 export async function startClassApp<A extends App>(options: StartOptions<A>): Promise<AppNode<A>> {
-  return new AppNode(await startNode(hosted(options.app, logOf(options)), options));
+  const log = logOf(options);
+  const app = hosted(options.app, log);
+  // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
+  let hasDiverged = false;
+  const node = await startNode(app, options, {
+    ...app,
+    wantsSnapshotOnClose: () => !hasDiverged && app.wantsSnapshotOnClose?.() === true,
+  });
+  node.raft.events.on('diverged', () => {
+    hasDiverged = true;
+  });
+  return new AppNode(node, log);
 }

@@ -1,53 +1,80 @@
+import { deserialize, serialize } from 'node:v8';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { scanState, type Finding } from './scan.js';
+import { isPlainObject, pathText, replaceAt, valueAt, type Path } from './values.js';
 
 const SLICE = 256 * 1024;
 
 /**
- * A state as JSON. Strict: what would come back as something else after a restart is refused, be it a `Map` that JSON takes for an
- * empty object.
- * @throws {InvalidArgumentError} that says what is in the way, and where.
+ * Format 1 is JSON: `{ state, initialKeys?, shared? }`, of which older builds read `state`. Format 2 is this line and
+ * the same object as `node:v8` serializes it. It is written only for a state that JSON would change. Older builds
+ * fail on it, as they must: they could not bring that state back.
  */
-export function encodeState(state: unknown): Uint8Array {
-  const text = JSON.stringify({ state }, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
-    // `value` is what toJSON made of it, if it has one.
-    const given = this[key];
-    const problem = problemOf(given, Array.isArray(this));
-    if (problem !== undefined)
-      throw new InvalidArgumentError(
-        `the state cannot be kept: ${JSON.stringify(key)} is ${problem}, which JSON does not bring back; use plain objects, arrays, strings and numbers`,
-      );
-    return value;
-  });
-  return new TextEncoder().encode(text);
+const FORMAT_2 = Buffer.from('lol class state 2\n');
+
+/** The keys of a plain object, and those of the plain objects in it. */
+export interface Keys {
+  readonly [key: string]: Keys;
 }
 
-function problemOf(value: unknown, isInArray: boolean): string | undefined {
-  switch (typeof value) {
-    case 'string':
-    case 'boolean':
-      return undefined;
-    case 'number':
-      return Number.isFinite(value) ? undefined : String(value);
-    case 'undefined':
-      return isInArray ? 'undefined in an array' : undefined;
-    case 'object': {
-      if (value === null || Array.isArray(value)) return undefined;
-      const prototype: unknown = Object.getPrototypeOf(value);
-      if (prototype === null || prototype === Object.prototype) return undefined;
-      return `a ${value.constructor.name}`;
-    }
-    default:
-      return `a ${typeof value}`;
+export interface DecodedState {
+  readonly state: unknown;
+  /** Of the initial state of the code that wrote the snapshot; undefined if an older build wrote it. */
+  readonly initialKeys: Keys | undefined;
+}
+
+interface Stored {
+  readonly state?: unknown;
+  readonly initialKeys?: Keys | undefined;
+  readonly shared?: readonly (readonly [Path, Path])[] | undefined;
+}
+
+export function keysOf(value: unknown): Keys {
+  if (!isPlainObject(value)) return {};
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, keysOf(part)]));
+}
+
+export function cannotBeKept({ path, kind }: Finding): InvalidArgumentError {
+  return new InvalidArgumentError(
+    `the state cannot be kept: ${pathText('state', path)} is ${kind}, which JSON does not bring back; ` +
+      'use plain objects, arrays, strings and numbers',
+  );
+}
+
+/**
+ * A state as bytes, from which it comes back as it is, with its shared references.
+ * @throws {InvalidArgumentError} that names a value which no snapshot can hold.
+ */
+export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
+  const { shared, nonJson, unsupported } = scanState(state);
+  if (unsupported !== undefined) throw cannotBeKept(unsupported);
+  if (nonJson !== undefined) return Buffer.concat([FORMAT_2, serialize({ state, initialKeys } satisfies Stored)]);
+  const stored: Stored = { state, initialKeys, shared: shared.length === 0 ? undefined : shared };
+  return new TextEncoder().encode(JSON.stringify(stored));
+}
+
+/** @throws {InvalidArgumentError} on bytes that are not from `encodeState`. */
+export async function decodeState(pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<DecodedState> {
+  const copies: Buffer[] = [];
+  for await (const piece of pieces) copies.push(Buffer.from(piece));
+  const { state, initialKeys, shared = [] } = parse(Buffer.concat(copies.splice(0)));
+  for (const [path, first] of shared) replaceAt(state, path, valueAt(state, first));
+  return { state, initialKeys };
+}
+
+function parse(bytes: Buffer): Stored {
+  let stored: unknown;
+  try {
+    stored = bytes.subarray(0, FORMAT_2.length).equals(FORMAT_2)
+      ? deserialize(bytes.subarray(FORMAT_2.length))
+      : JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+  } catch (error) {
+    // The message of the parser would quote the data.
+    if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
   }
-}
-
-/** @throws {SyntaxError} on bytes that are none of `encodeState`. */
-export async function decodeState(pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<unknown> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  let text = '';
-  for await (const piece of pieces) text += decoder.decode(piece, { stream: true });
-  const { state } = JSON.parse(text + decoder.decode()) as { readonly state?: unknown };
-  return state;
+  if (isPlainObject(stored) && ('state' in stored || Object.keys(stored).every((key) => key === 'initialKeys')))
+    return stored;
+  throw new InvalidArgumentError('the snapshot is not that of a class with a state: another app has written it');
 }
 
 export function* inSlices(bytes: Uint8Array): Generator<Uint8Array> {

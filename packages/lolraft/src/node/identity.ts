@@ -65,7 +65,9 @@ export class ClusterIdentity {
       if (groups.length === 0) return { cluster: this.#named(this.#network.members), initial: 'new', restore };
       if (!wasRestored(stored))
         throw new InvalidArgumentError(`restore needs a new folder, but ${this.#storageName} is in use by a cluster`);
-      logOf(this.#options)(`${restore} is not read: ${this.#storageName} was restored before. Remove the option restore`);
+      logOf(this.#options)(
+        `${restore} is not read: ${this.#storageName} was restored before. Remove the option restore`,
+      );
     }
     return identity === undefined ? await this.#forNewStorage() : await this.#forUsedStorage(identity.cluster, stored);
   }

@@ -35,7 +35,12 @@ export class NodeClient extends RaftClient {
     super.readThen(payload, this.#withTimeout(options), end);
   }
 
-  override call(service: string, method: string, payload: Uint8Array, options?: ServiceCallOptions): Promise<Uint8Array> {
+  override call(
+    service: string,
+    method: string,
+    payload: Uint8Array,
+    options?: ServiceCallOptions,
+  ): Promise<Uint8Array> {
     return super.call(service, method, payload, this.#withTimeout(options));
   }
 

@@ -43,7 +43,10 @@ export async function openBackup(
   });
   await step(`${file} is no backup of this app`, () => checkState({ index, term, time, read }));
   return () =>
-    changeSnapshot(createReadStream(file), { index: (taken) => taken + RESTORE_GAP, term: (taken) => taken + TERM_GAP });
+    changeSnapshot(createReadStream(file), {
+      index: (taken) => taken + RESTORE_GAP,
+      term: (taken) => taken + TERM_GAP,
+    });
 }
 
 async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {

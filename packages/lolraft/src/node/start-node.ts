@@ -53,7 +53,12 @@ export async function startNode<C, R, Q, A>(
     if (options.http !== undefined) await monitoring.listen(options.http, log);
     started = await startRaft(app, options, { network, stores, monitoring, identity, lifecycle });
   } catch (error) {
-    await Promise.all([network.transport.close(), stores.storage.close(), stores.snapshots.close(), monitoring.close()]);
+    await Promise.all([
+      network.transport.close(),
+      stores.storage.close(),
+      stores.snapshots.close(),
+      monitoring.close(),
+    ]);
     await stores.removeTemporary();
     throw error;
   }

@@ -1,0 +1,95 @@
+import { isContainer, nonJsonKind, type Path } from './values.js';
+
+/** Values between two pauses of a scan. */
+const STEP = 1_024;
+
+export interface Finding {
+  readonly path: Path;
+  /** Such as `a Map` or `NaN`. */
+  readonly kind: string;
+}
+
+/** What a snapshot has to know of a state. */
+export interface Scan {
+  values: number;
+  /** Characters in its strings and keys. */
+  characters: number;
+  /** For each further reference to an object: its path, and the path of the first reference. */
+  readonly shared: (readonly [Path, Path])[];
+  /** The first value that JSON does not bring back, and the structured clone algorithm does. */
+  nonJson?: Finding;
+  /** The first value that no snapshot brings back, such as a function or an instance of the app's own class. */
+  unsupported?: Finding;
+}
+
+interface Visit {
+  readonly value: unknown;
+  readonly key: string | number;
+  readonly parent: Visit | undefined;
+}
+
+const CLONED: readonly unknown[] = [
+  ...[Map, Set, Date, ArrayBuffer, Buffer, Uint8Array, Uint16Array, Uint32Array, Int8Array, Int16Array, Int32Array],
+  ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
+].map((type) => type.prototype);
+
+function isCloned(value: unknown): boolean {
+  if (typeof value === 'object') return CLONED.includes(Object.getPrototypeOf(value));
+  return typeof value !== 'function' && typeof value !== 'symbol';
+}
+
+function pathOf(visit: Visit): Path {
+  const path: (string | number)[] = [];
+  for (let at = visit; at.parent !== undefined; at = at.parent) path.push(at.key);
+  return path.reverse();
+}
+
+function isInside(visit: Visit, outer: Visit): boolean {
+  for (let at = visit.parent; at !== undefined; at = at.parent) if (at === outer) return true;
+  return false;
+}
+
+/** Walks a state depth first. It pauses often, so that a caller can spread the work over time. */
+export function* scanInSteps(state: unknown): Generator<undefined, Scan, undefined> {
+  const scan: Scan = { values: 0, characters: 0, shared: [] };
+  const seen = new Map<unknown, Visit>();
+  const stack: Visit[] = [{ value: state, key: '', parent: undefined }];
+  for (let visit = stack.pop(); visit !== undefined; visit = stack.pop()) {
+    const parts = partsOf(visit, scan, seen);
+    if (parts === undefined) continue;
+    const isArray = Array.isArray(parts);
+    for (const key of isArray ? (parts as unknown[]).keys() : Object.keys(parts)) {
+      const value = parts[key];
+      if (typeof key === 'string') scan.characters += key.length;
+      if (typeof value === 'string') scan.characters += value.length;
+      else if (!Number.isFinite(value)) stack.push({ value, key, parent: visit });
+      if (++scan.values % STEP === 0) yield;
+    }
+  }
+  return scan;
+}
+
+/** Notes what is special about one value, and returns its parts unless they have been walked. */
+function partsOf(visit: Visit, scan: Scan, seen: Map<unknown, Visit>): Record<string | number, unknown> | undefined {
+  const { value } = visit;
+  const kind = nonJsonKind(value, typeof visit.key === 'number');
+  if (kind !== undefined) scan[isCloned(value) ? 'nonJson' : 'unsupported'] ??= { path: pathOf(visit), kind };
+  if (typeof value !== 'object' || value === null) return undefined;
+  const first = seen.get(value);
+  if (first !== undefined) {
+    if (isInside(visit, first)) scan.nonJson ??= { path: pathOf(visit), kind: 'a cycle' };
+    else scan.shared.push([pathOf(visit), pathOf(first)]);
+    return undefined;
+  }
+  seen.set(value, visit);
+  const parts = value instanceof Map || value instanceof Set ? [...(value as Iterable<unknown>)] : value;
+  return isContainer(parts) ? parts : undefined;
+}
+
+export function scanState(state: unknown): Scan {
+  const steps = scanInSteps(state);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}

@@ -1,0 +1,91 @@
+/** Keys from the root of a value to one of its parts. */
+export type Path = readonly (string | number)[];
+
+/** A plain object or an array. */
+export type Container = Record<string | number, unknown>;
+
+/** Commands and responses are checked to this depth, so the check needs little stack. */
+const MAX_DEPTH = 64;
+
+export function isPlainObject(value: unknown): value is Container {
+  if (typeof value !== 'object' || value === null) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || prototype === Object.prototype;
+}
+
+export function isContainer(value: unknown): value is Container {
+  return Array.isArray(value) || isPlainObject(value);
+}
+
+export function valueAt(root: unknown, path: Path): unknown {
+  let value = root;
+  for (const key of path) value = isContainer(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+  return value;
+}
+
+/** Replaces the part at `path` if it exists, and returns the root, which is `part` if the path is empty. */
+export function replaceAt(root: unknown, path: Path, part: unknown): unknown {
+  const key = path.at(-1);
+  if (key === undefined) return part;
+  const parent = valueAt(root, path.slice(0, -1));
+  if (isContainer(parent) && Object.hasOwn(parent, key)) parent[key] = part;
+  return root;
+}
+
+/** Such as `state.orders[3].at`. */
+export function pathText(root: string, path: Path): string {
+  return root + path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key.slice(0, 64)}`)).join('');
+}
+
+/** Names a value that JSON does not bring back, such as `a Map`; undefined for all others. Its parts are not checked. */
+export function nonJsonKind(value: unknown, isInArray: boolean): string | undefined {
+  switch (typeof value) {
+    case 'string':
+    case 'boolean':
+      return undefined;
+    case 'number':
+      return Number.isFinite(value) ? undefined : String(value);
+    case 'undefined':
+      return isInArray ? 'undefined in an array' : undefined;
+    case 'object':
+      return value === null || isContainer(value) ? undefined : `a ${className(value)}`;
+    default:
+      return `a ${typeof value}`;
+  }
+}
+
+function className(value: object): string {
+  return (value as { readonly constructor?: { readonly name?: string } }).constructor?.name ?? 'class instance';
+}
+
+/** A part of a value that JSON changes. */
+export interface JsonChange {
+  readonly path: Path;
+  readonly kind: string;
+  /** Whether its content is gone or garbled, as that of a Map. Otherwise only its type changes, as that of a Date. */
+  readonly isLost: boolean;
+}
+
+/** A part that JSON changes: one whose content is lost, if there is any. */
+export function findJsonChange(value: unknown, isInArray = false, ancestors: unknown[] = []): JsonChange | undefined {
+  const kind = nonJsonKind(value, isInArray);
+  if (kind !== undefined) return { path: [], kind, isLost: isLostInJson(value) };
+  if (!isContainer(value) || ancestors.length >= MAX_DEPTH || ancestors.includes(value)) return undefined;
+  const isArray = Array.isArray(value);
+  let found: JsonChange | undefined;
+  ancestors.push(value);
+  for (const key of isArray ? (value as unknown[]).keys() : Object.keys(value)) {
+    const change = findJsonChange(value[key], isArray, ancestors);
+    if (change !== undefined && (found === undefined || change.isLost))
+      found = { ...change, path: [key, ...change.path] };
+    if (found?.isLost === true) break;
+  }
+  ancestors.pop();
+  return found;
+}
+
+function isLostInJson(value: unknown): boolean {
+  if (typeof value === 'number') return true;
+  if (typeof value !== 'object' || value === null || 'toJSON' in value) return false;
+  return value instanceof Map || value instanceof Set || value instanceof ArrayBuffer || ArrayBuffer.isView(value);
+}
