@@ -25,6 +25,8 @@ export interface ReplicaOptions {
   readonly workers: Workers;
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
+  /** On shards: a runner with more rules. It replaces `guard`. */
+  readonly runner?: Runner | undefined;
   /** On shards: whether this group serves a key. */
   readonly serves?: ((key: string) => boolean) | undefined;
 }
@@ -47,7 +49,7 @@ export class Replica {
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
   constructor(declared: DeclaredApp, options: ReplicaOptions) {
-    const runner = new Runner(options.log, options.guard);
+    const runner = options.runner ?? new Runner(options.log, options.guard);
     this.#options = options;
     this.#clock = options.clock ?? systemAppClock();
     this.machine = new Machine(versionOf(declared), runner);

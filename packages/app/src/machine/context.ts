@@ -48,6 +48,11 @@ export class CommandScope {
     };
   }
 
+  /** By id: the tasks that the command has added, or undefined for a timer that it has cancelled. */
+  get changes(): ReadonlyMap<string, Omit<Task, 'sequence'> | undefined> | undefined {
+    return this.#changes;
+  }
+
   /** Stores the timers and effects. `sequence` gives the number of the next task. */
   commit(sequence: () => number): void {
     if (this.#changes === undefined) return;

@@ -20,7 +20,7 @@ import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { dismiss, retry, schedule, settle } from './task-entries.js';
 import { Tasks } from './tasks.js';
-import { classVersionOf, migrate, rulesFor, wrongCode } from './versions.js';
+import { classVersionOf, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
 const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
@@ -239,7 +239,7 @@ export class Machine implements Contents {
     const isPaused = pausedFor?.version === target.manifest.version;
     if (isPaused && this.#migrated?.from === this.state) return this.#migrated.state;
     const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
-    const state = this.#runner.guard(() => migrate(target, manifest?.version ?? 0, old));
+    const state = this.#runner.migrate(target, manifest?.version ?? 0, old);
     if (isPaused) this.#migrated = { from: this.state, state };
     return state;
   }

@@ -6,6 +6,7 @@ import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Contents } from './snapshot.js';
+import { migrate } from './versions.js';
 
 /** Each command decodes and encodes all fields that are no tables. From this many bytes on, that is slow. */
 const LARGE_FIELDS = 64 * 1024;
@@ -87,6 +88,11 @@ export class Runner {
     } finally {
       transaction.end();
     }
+  }
+
+  /** See the function `migrate`. */
+  migrate(...call: Parameters<typeof migrate>): StoredState {
+    return this.guard(() => migrate(...call));
   }
 
   #logBug(name: string, what: string, error: unknown): void {
