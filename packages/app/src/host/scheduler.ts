@@ -131,7 +131,7 @@ export class Scheduler {
     void work
       .catch((error: unknown) => {
         // The task has moved to another shard, whose leader runs it.
-        if (error instanceof AppError && error.appCode === 'NOT_HERE') return;
+        if (error instanceof AppError && error.appCode === 'SHARD_NOT_HERE') return;
         this.#leader.log(`the ${queue} ${id} has failed, and is listed by failures(): ${errorMessage(error)}`);
       })
       .finally(() => {

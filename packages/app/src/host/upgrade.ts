@@ -83,7 +83,8 @@ export class Upgrader {
       await writeEntry(leader, { type: 'resume', error });
       return false;
     }
-    if (await writeEntry(leader, { type: 'upgrade', target }))
+    // On shards, keys that arrive end the pause, and the entry has no effect.
+    if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
       log(`version ${target.version} of ${target.name} is in force`);
     return true;
   }

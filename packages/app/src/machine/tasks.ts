@@ -48,10 +48,14 @@ export class Tasks {
     return this.byId.get(encodeKey([key, id]));
   }
 
-  /** Adds a task, or replaces the one with its key and id. */
-  put(task: Task): void {
+  /**
+   * Adds a task, or replaces the one with its key and id.
+   * @param isQueued on shards: false for a task of a key that the group does not serve. It is in no queue then.
+   */
+  put(task: Task, isQueued = true): void {
     this.delete(task.key, task.id);
     this.byId.set(encodeKey([task.key, task.id]), task);
+    if (!isQueued) return;
     const name = queueOf(task);
     const queue = this.#queues.get(name) ?? new btree.default<Task, undefined>(undefined, byDueDate);
     this.#queues.set(name, queue);
