@@ -5,14 +5,14 @@ import { callerError, versionPending } from '../errors.js';
 import type { Machine } from '../machine/machine.js';
 import { decodeRequest, encodeMessage, isMessage, type Operation, type Request } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
-import { FAILED, TIMERS } from '../machine/tasks.js';
+import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { storeState } from '../state/transaction.js';
 import type { AppStatus, Failure } from '../status.js';
 
 /** One response lists at most this many failures, and stops after this many bytes of their inputs. */
-const MAX_FAILURES = 100;
+export const MAX_FAILURES = 100;
 const MAX_FAILURE_BYTES = 256 * 1024;
 
 /** Turns the writes of clients into log entries, and answers their queries. */
@@ -63,8 +63,9 @@ export class Requests {
     const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
     const { type, name, key } = request;
     if (type !== 'query') {
-      this.#checkNames(request);
-      return Buffer.from(encode(type === 'status' ? this.status() : this.#failures(), () => `the ${type}`));
+      this.checkNames(request);
+      const result = type === 'status' ? this.status() : listFailures(this.#machine.tasks.inOrder(FAILED));
+      return Buffer.from(encode(result, () => `the ${type}`));
     }
     const app = this.#rules(request);
     if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
@@ -86,18 +87,6 @@ export class Requests {
     };
   }
 
-  #failures(): Failure[] {
-    const failures: Failure[] = [];
-    let bytes = 0;
-    for (const { id, kind, name, input, attempts, error = '', due } of this.#machine.tasks.inOrder(FAILED)) {
-      const value = kind === 'cron' ? new Date(Number(input)) : decode(input);
-      failures.push({ key: id, kind, name, input: value, attempts, error, failedAt: new Date(due) });
-      bytes += input.length;
-      if (failures.length >= MAX_FAILURES || bytes >= MAX_FAILURE_BYTES) break;
-    }
-    return failures;
-  }
-
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
@@ -111,7 +100,8 @@ export class Requests {
     throw new AppError('WRONG_APP', `this cluster runs the declared app ${name}: use connect(${name}, addresses)`);
   }
 
-  #checkNames({ app, cluster }: Request): void {
+  /** @throws {AppError} `WRONG_APP` or `WRONG_CLUSTER` */
+  checkNames({ app, cluster }: Request): void {
     const { name } = this.#machine.latest.app;
     if (app !== name)
       throw new AppError('WRONG_APP', `the client is for the app ${app.slice(0, 63)}, and this cluster runs ${name}`);
@@ -124,12 +114,25 @@ export class Requests {
 
   /** The version that handles a request. */
   #rules(request: Request): DeclaredApp {
-    this.#checkNames(request);
+    this.checkNames(request);
     const { rules, latest, classApp } = this.#machine;
     if (classApp !== undefined)
       throw versionPending(`the class app is in force until all members run the declared app ${latest.app.name}`);
     return (rules ?? latest).app;
   }
+}
+
+/** The first of these failed tasks, as many as one response lists. */
+export function listFailures(tasks: Iterable<Task>): Failure[] {
+  const failures: Failure[] = [];
+  let bytes = 0;
+  for (const { id, kind, name, input, attempts, error = '', due } of tasks) {
+    const value = kind === 'cron' ? new Date(Number(input)) : decode(input);
+    failures.push({ key: id, kind, name, input: value, attempts, error, failedAt: new Date(due) });
+    bytes += input.length;
+    if (failures.length >= MAX_FAILURES || bytes >= MAX_FAILURE_BYTES) break;
+  }
+  return failures;
 }
 
 function unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {

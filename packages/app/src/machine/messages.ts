@@ -15,9 +15,9 @@ export interface Message<H> {
   readonly input: string;
 }
 
-/** What a client sends. `name` is that of the command or query, or the key of a failure. */
+/** What a client sends. `name` is that of the command or query, or the key of a failure. Only shards know `locate`. */
 export interface Request {
-  readonly type: 'call' | 'retry' | 'dismiss' | 'query' | 'status' | 'failures';
+  readonly type: 'call' | 'retry' | 'dismiss' | 'query' | 'status' | 'failures' | 'locate';
   readonly app: string;
   readonly cluster: string;
   /** The version of the client's code. */
