@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm, truncate } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -77,6 +77,19 @@ describe('the process raftctl', function () {
     const gone = await raftctl({ RAFTCTL_ENDPOINTS: address }, 'remove', 'n2');
     expect(gone.code, gone.err).to.equal(0);
     expect((await raftctl({ RAFTCTL_ENDPOINTS: address }, 'status')).code).to.equal(0);
+  });
+
+  it('saves a backup of any app, replaces none by accident, and finds damage', async () => {
+    const env = { RAFTCTL_ENDPOINTS: address };
+    const file = path.join(folder, 'backup');
+    const saved = await raftctl(env, 'snapshot', 'save', file, '--json');
+    expect(saved.code, saved.err).to.equal(0);
+    const { index, size } = JSON.parse(saved.out) as { index: number; size: number };
+    const info = await raftctl({}, 'snapshot', 'info', file, '--json');
+    expect(JSON.parse(info.out)).to.include({ cluster: node.clusterId, index });
+    expect((await raftctl(env, 'snapshot', 'save', file)).err).to.include('--force');
+    await truncate(file, size - 1);
+    expect((await raftctl({}, 'snapshot', 'verify', file)).code).to.equal(1);
   });
 
   it('ends with 1 where it fails, and 2 where it is used wrongly, with one line that says why', async () => {

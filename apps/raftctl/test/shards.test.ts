@@ -36,6 +36,12 @@ describe('raftctl shards', function () {
     expect(await client.get('melon')).to.equal(2);
   });
 
+  it('does not let the snapshot of one group pass for a backup', async () => {
+    const { code, err } = await service.raftctl(['snapshot', 'save', '-']);
+    expect(code).to.not.equal(0);
+    expect(err).to.include('this cluster has shards');
+  });
+
   it('lets everything leave a host', async () => {
     const { out } = await shards(['drain', 'n3']);
     expect(out).to.include('a replica of main goes from n3 to n4 (host leaves)').and.include('of directory');

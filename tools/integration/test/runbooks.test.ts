@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -48,6 +48,8 @@ describe('the runbooks', function () {
     const script = pages()
       .map((name) => `echo '${mark(name)}'\n${commandsOf(name)}`)
       .join('\n');
+    // The page on backups runs a program that imports lolraft.
+    symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(folder, 'node_modules'));
     const { code, out, err } = await runShell(script, folder, 570_000, {
       CLUSTER: path.join(folder, 'practice'),
       PORT: String((await freePortRange(PORTS)) - 1),
@@ -56,7 +58,9 @@ describe('the runbooks', function () {
     const said = new Map(pages().map((name) => [name, out.split(mark(name))[1]?.split('\n== ')[0] ?? '']));
     for (const name of pages().slice(1)) expect(said.get(name), name).to.match(/^hello$/m);
     expect(said.get('rolling-upgrade.md')).to.match(/\bleader\b/);
-    expect(said.get('backup-and-restore.md')).to.match(/^keys +1$/m);
+    expect(said.get('backup-and-restore.md'))
+      .to.match(/^keys +1$/m)
+      .and.to.match(/^the count is 2$/m);
     expect(said.get('replacing-a-dead-node.md'))
       .to.match(/as expected, not all nodes answer/)
       .and.to.match(/^n4 .*voter/m)

@@ -40,8 +40,12 @@ export class ShardService implements AsyncDisposable {
     return this;
   }
 
+  shards(args: readonly string[], answer?: () => string | Promise<string>, timeout?: number) {
+    return this.raftctl(['shards', ...args], answer, timeout);
+  }
+
   /** @param answer of somebody who sits there, and may do something before. */
-  async shards(args: readonly string[], answer?: () => string | Promise<string>, timeout = 10_000) {
+  async raftctl(args: readonly string[], answer?: () => string | Promise<string>, timeout = 10_000) {
     const terminal = testTerminal(answer && []);
     const { asked } = terminal;
     const ask = async (question: string): Promise<string> => {
@@ -51,7 +55,7 @@ export class ShardService implements AsyncDisposable {
     const connect = () => ({
       ...{ transport: this.network.client(), endpoints: ['mem:n1'], group: 'main', timeout },
     });
-    const code = await run(['shards', ...args], { terminal: { ...terminal, ask }, connect });
+    const code = await run(args, { terminal: { ...terminal, ask }, connect });
     return { code, out: terminal.out.join('\n'), err: terminal.err.join('\n'), asked };
   }
 
