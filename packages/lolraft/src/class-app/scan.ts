@@ -31,7 +31,7 @@ interface Visit {
 const CLONED: readonly unknown[] = [
   ...[Map, Set, Date, ArrayBuffer, Buffer, Uint8Array, Uint16Array, Uint32Array, Int8Array, Int16Array, Int32Array],
   ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
-].map((type) => type.prototype);
+].map((type): unknown => type.prototype);
 
 function isCloned(value: unknown): boolean {
   if (typeof value === 'object') return CLONED.includes(Object.getPrototypeOf(value));
