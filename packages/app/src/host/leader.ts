@@ -7,6 +7,8 @@ import type { Requests } from './requests.js';
 export interface AppClock extends Clock {
   /** Milliseconds since 1970. */
   date(): number;
+  /** Milliseconds after which the scheduler reads the date again, in case it has jumped: 10,000. */
+  readonly maxSleep?: number;
 }
 
 /** What the background work of one leader term needs. */

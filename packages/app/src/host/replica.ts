@@ -25,6 +25,8 @@ export interface ReplicaOptions {
   readonly workers: Workers;
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
+  /** The source of the random numbers of commands. By default it is random. */
+  readonly seed?: string | undefined;
   /** On shards: a runner with more rules. It replaces `guard`. */
   readonly runner?: Runner | undefined;
   /** On shards: whether this group serves a key. */
@@ -53,7 +55,7 @@ export class Replica {
     this.#options = options;
     this.#clock = options.clock ?? systemAppClock();
     this.machine = new Machine(versionOf(declared), runner);
-    this.requests = new Requests(this.machine, runner, () => this.#clock.date());
+    this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
     this.app = this.#port();
   }
 

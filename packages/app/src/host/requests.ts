@@ -22,12 +22,13 @@ export class Requests {
   readonly #machine: Machine;
   readonly #runner: Runner;
   readonly #date: () => number;
-  readonly #seed = randomBytes(16).toString('base64url');
+  readonly #seed: string;
   /** Entries that this node has made itself. No client can write one. */
   readonly #ownEntries = new WeakSet<Uint8Array>();
 
   /** @param date returns milliseconds since 1970. */
-  constructor(machine: Machine, runner: Runner, date: () => number) {
+  constructor(machine: Machine, runner: Runner, date: () => number, seed = randomBytes(16).toString('base64url')) {
+    this.#seed = seed;
     this.#machine = machine;
     this.#runner = runner;
     this.#date = date;

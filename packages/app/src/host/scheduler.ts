@@ -73,7 +73,8 @@ export class Scheduler {
     const now = clock.date();
     this.#scheduleCronJobs(now);
     const next = Math.min(...machine.tasks.queues().map((queue) => this.#startQueue(queue, now)));
-    if (next !== Infinity) this.#timer = clock.setTimer(Math.min(next - now, MAX_SLEEP), () => this.wake());
+    const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
+    if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());
   }
 
   #scheduleCronJobs(now: number): void {
