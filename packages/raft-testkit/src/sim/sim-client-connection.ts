@@ -18,8 +18,7 @@ import {
   type StreamRequest,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { copyResponse } from '../memory/copy.js';
-import { MemoryStream } from '../memory/memory-stream.js';
+import { copyResponse, MemoryStream } from '@lolraft/memory-kit/internal';
 import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import type { ServingTransport } from './serving-transport.js';

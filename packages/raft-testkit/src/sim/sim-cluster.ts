@@ -35,7 +35,7 @@ import { QUICK_DISK, SimDisk, type DiskSettings } from './sim-disk.js';
 import { SimNetwork } from './sim-network.js';
 import { SimNode } from './sim-node.js';
 import { QUICK_SNAPSHOTS, SimSnapshotPlace, type SnapshotSettings } from './sim-snapshots.js';
-import { MemorySnapshotPlace } from '../snapshots/index.js';
+import { MemorySnapshotPlace } from '@lolraft/memory-kit';
 
 export interface ClusterSettings {
   readonly seed: number;

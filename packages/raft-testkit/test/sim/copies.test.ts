@@ -1,7 +1,7 @@
 import { EntryBatch, EntryKind, groupId, type PeerEnvelope } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { copyEnvelope as copyInMemory } from '../../src/memory/copy.js';
+import { copyReceivedEnvelope as copyInMemory } from '@lolraft/memory-kit/internal';
 import { copyEnvelope } from '../../src/sim/copy-envelope.js';
 
 describe('the simulated wire', () => {

@@ -6,7 +6,7 @@ import {
   type ServiceResponse,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import { copyEnvelope as copyPlain } from '../sim/copy-envelope.js';
+import { copyEnvelope as copyPlain } from './copy-envelope.js';
 
 /** What a wire would make of an envelope: nothing is shared with the sender. */
 export function copyEnvelope({ group, message }: PeerEnvelope): ReceivedEnvelope {
