@@ -2,3 +2,13 @@
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';
+// For lolraft/testing.
+export { errorMessage } from './errors.js';
+export type { AppClock } from './host/leader.js';
+export type { Machine } from './machine/machine.js';
+export { decodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
+export { type Contents, readSnapshot } from './machine/snapshot.js';
+export { queueOf } from './machine/tasks.js';
+export { isSameVersion } from './manifest.js';
+export { decode } from './state/codec.js';
+export { decodeKey } from './state/keys.js';

@@ -1,0 +1,81 @@
+import timers from 'node:timers';
+import type { AppClock } from '@lolraft/app/internal';
+import type { Clock, Timer } from '@lolraft/raft-core';
+
+/** Read at import, before a test replaces them with fake timers. */
+export const realTimers = {
+  setImmediate: timers.setImmediate,
+  setTimeout: timers.setTimeout,
+  clearTimeout: timers.clearTimeout,
+};
+
+/** The callbacks that a cluster has deferred to the end of a turn of the event loop. */
+export class EventLoop {
+  #pending = 0;
+
+  defer(callback: () => void): void {
+    this.#pending++;
+    realTimers.setImmediate(() => {
+      this.#pending--;
+      callback();
+    });
+  }
+
+  /** Resolves when no callback and no promise reaction is left: only a timer or real I/O can make the cluster go on. */
+  idle(): Promise<void> {
+    return new Promise((resolve) => {
+      const check = (): void => (this.#pending === 0 ? resolve() : void realTimers.setImmediate(check));
+      realTimers.setImmediate(check);
+    });
+  }
+}
+
+/** A clock that moves only if its owner says so. Its timers do not keep the process alive. */
+export class ManualClock implements Clock, AppClock {
+  readonly maxSleep = Infinity;
+  readonly #loop: EventLoop;
+  readonly #timers = new Set<{ readonly due: number; readonly callback: () => void }>();
+  #now: number;
+  #random = 1;
+
+  /** @param now milliseconds. */
+  constructor(loop: EventLoop, now: number) {
+    this.#loop = loop;
+    this.#now = now;
+  }
+
+  now(): number {
+    return this.#now;
+  }
+
+  date(): number {
+    return this.#now;
+  }
+
+  /** The Lehmer generator, so that each run of a test has the same elections. */
+  random(): number {
+    this.#random = (this.#random * 48_271) % 0x7fff_ffff;
+    return this.#random / 0x7fff_ffff;
+  }
+
+  setTimer(delay: number, callback: () => void): Timer {
+    const timer = { due: this.#now + Math.max(0, delay), callback };
+    this.#timers.add(timer);
+    return { cancel: () => void this.#timers.delete(timer) };
+  }
+
+  defer(callback: () => void): void {
+    this.#loop.defer(callback);
+  }
+
+  /** Moves to the earliest timer and fires it. If none is due by `limit`, moves to `limit` and returns false. */
+  step(limit: number): boolean {
+    let next;
+    for (const timer of this.#timers) if (timer.due <= limit && timer.due < (next?.due ?? Infinity)) next = timer;
+    this.#now = Math.max(this.#now, next?.due ?? limit);
+    if (next === undefined) return false;
+    this.#timers.delete(next);
+    next.callback();
+    return true;
+  }
+}

@@ -1,0 +1,66 @@
+import {
+  type Answer,
+  type CommitOptions,
+  type Committed,
+  type NumberedOptions,
+  RaftClient,
+  type ReadOptions,
+  type WriteOptions,
+} from '@lolraft/raft-client';
+import { AppError, readAnswer } from '@lolraft/raft-core';
+import type { Cluster } from './cluster.js';
+
+/** A real client whose calls also drive the test cluster. */
+export class ClusterClient extends RaftClient {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    const { network, addresses, clock } = cluster.nodes;
+    super({ transport: network.client(), endpoints: addresses, clock });
+    this.#cluster = cluster;
+  }
+
+  /** If the command throws, the cause of the `AppError` is the original error, with the stack of the command. */
+  override write(payload: Uint8Array, options: CommitOptions): Promise<Committed>;
+  override write(payload: Uint8Array, options?: WriteOptions | NumberedOptions): Promise<Answer>;
+  override async write(payload: Uint8Array, options?: object): Promise<Answer | Committed> {
+    const answer = await this.#cluster.write<Answer | Committed>(() => super.write(payload, options));
+    try {
+      if (answer.value !== undefined) readAnswer(answer.value);
+    } catch (error) {
+      const thrown = this.#cluster.nodes.leader?.thrown;
+      if (error instanceof AppError && thrown instanceof Error && thrown.message === error.message)
+        error.cause = thrown;
+      throw error;
+    }
+    return answer;
+  }
+
+  override read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
+    return this.#cluster.read(() => super.read(payload, options));
+  }
+
+  /** Serves `watch`. The service of the nodes would wait for real time, and would break at each restart. */
+  override async *stream(
+    _service: string,
+    _method: string,
+    query: Uint8Array,
+    { signal }: { readonly signal?: AbortSignal | undefined } = {},
+  ): AsyncGenerator<Uint8Array, void, undefined> {
+    const { listeners } = this.#cluster;
+    let wake = (): void => undefined;
+    const onChange = (): void => wake();
+    listeners.add(onChange);
+    signal?.addEventListener('abort', onChange);
+    try {
+      while (signal?.aborted !== true) {
+        const changed = new Promise<void>((resolve) => (wake = resolve));
+        yield (await this.read(query)).value;
+        await changed;
+      }
+    } finally {
+      listeners.delete(onChange);
+      signal?.removeEventListener('abort', onChange);
+    }
+  }
+}

@@ -1,0 +1,260 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { DeclaredApp } from '@lolraft/app';
+import { isSameVersion, Workers } from '@lolraft/app/internal';
+import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
+import { EventLoop, ManualClock, realTimers } from './clocks.js';
+import { AppTestError, migrationFailed } from './errors.js';
+import { type Code, describeStep, Instance } from './instance.js';
+import { Nodes } from './nodes.js';
+
+export interface ClusterSettings {
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  readonly seed: string;
+  /** Real milliseconds. */
+  readonly timeout: number;
+  readonly log: (line: string) => void;
+}
+
+/** While the clock advances, the nodes are restarted and compared after this many entries. */
+const CHECK_INTERVAL = 500;
+
+/** Runs the calls of a test: waits for their background work, checks the nodes, moves the clock and deploys. */
+export class Cluster {
+  readonly name: string;
+  readonly nodes: Nodes;
+  /** The clock of the app. */
+  readonly clock: ManualClock;
+  /** Called when the state may have changed, and at the end. */
+  readonly listeners = new Set<() => void>();
+  /** Called at the end. */
+  readonly clients = new Set<{ close(): Promise<void> }>();
+  /** Shared by all nodes. A class app has no use for them. */
+  workers: Workers;
+  readonly #settings: ClusterSettings;
+  readonly #loop = new EventLoop();
+  /** Set inside of handlers, cron jobs and the work of `lead`. */
+  readonly #inBackground = new AsyncLocalStorage<true>();
+  /** The handlers and cron jobs that run. */
+  readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
+  /** The first use of a forbidden function that no call has reported yet. */
+  #violation: AppTestError | undefined;
+  /** The end of the checks, advances and deploys that are queued. They run one at a time. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #hasUncheckedCall = false;
+  #closing: Promise<void> | undefined;
+  #reasonOfEnd: unknown;
+
+  constructor(code: Code, settings: ClusterSettings) {
+    this.#settings = settings;
+    this.clock = new ManualClock(this.#loop, settings.now);
+    this.workers = new Workers(code as DeclaredApp);
+    this.name = typeof code === 'function' ? 'test' : code.name;
+    this.nodes = new Nodes(this.#loop, this.name, this.#factory(code, this.workers), () => this.#notify());
+  }
+
+  get isClosed(): boolean {
+    return this.#closing !== undefined;
+  }
+
+  start(): Promise<void> {
+    return this.#exclusive('testCluster', async () => {
+      await this.nodes.start();
+      await this.#settle();
+    });
+  }
+
+  /** Sends a write, and waits for its background work and for the check of the nodes. */
+  async write<T>(send: () => Promise<T>): Promise<T> {
+    // The call that has started a handler waits for it, and checks the nodes afterwards.
+    if (this.#inBackground.getStore() === true) return this.read(send);
+    this.#checkOpen();
+    const sent = this.nodes.run(send());
+    const ended = Promise.allSettled([sent]).then(() => (this.#hasUncheckedCall = true));
+    await this.#exclusive('a write', async () => {
+      await ended;
+      await this.#settle();
+      if (this.#hasUncheckedCall) await this.#verify();
+    });
+    return sent;
+  }
+
+  async read<T>(send: () => Promise<T>): Promise<T> {
+    this.#checkOpen();
+    return this.nodes.run(send());
+  }
+
+  advance(milliseconds: number): Promise<void> {
+    return this.#exclusive('advance', async () => {
+      const end = this.clock.now() + milliseconds;
+      do {
+        await this.#settle();
+        if (this.nodes.comparison.unchecked >= CHECK_INTERVAL) await this.#verify();
+      } while (this.#violation === undefined && this.clock.step(end));
+      if (this.nodes.comparison.unchecked > 0) await this.#verify();
+    });
+  }
+
+  /** Restarts the nodes with new code, and waits until it is in force. If that fails, goes back to the old code. */
+  async deploy(app: DeclaredApp): Promise<void> {
+    const workers = new Workers(app);
+    const create = this.#factory(app, workers);
+    let failure: AppTestError | undefined;
+    await this.#exclusive('deploy', async () => {
+      await this.#settle();
+      for (const [queue, handler] of this.workers.handlers) workers.handlers.set(queue, handler);
+      workers.leads.push(...this.workers.leads);
+      const old = this.nodes.create;
+      this.nodes.create = create;
+      failure = await this.#upgrade(app);
+      if (failure === undefined) this.workers = workers;
+      else {
+        this.nodes.create = old;
+        await this.nodes.restartAll('after a rollback');
+      }
+      await this.#settle();
+      await this.#verify();
+    });
+    if (failure !== undefined) throw failure;
+  }
+
+  /** Wraps a handler or a cron job, so that calls wait for it. */
+  tracked<P extends unknown[]>(name: string, work: (...parameters: P) => unknown): (...parameters: P) => unknown {
+    const run = this.inBackground(work);
+    // `Workers` refuses what is no function.
+    if (typeof work !== 'function') return work;
+    return (...parameters) => {
+      const result = new Promise((resolve) => resolve(run(...parameters)));
+      const entry = { name, done: Promise.allSettled([result]).then((): boolean => this.#running.delete(entry)) };
+      this.#running.add(entry);
+      return result;
+    };
+  }
+
+  /** Wraps work whose writes must not wait for background work, which may be the work itself. */
+  inBackground<P extends unknown[]>(work: (...parameters: P) => unknown): (...parameters: P) => unknown {
+    if (typeof work !== 'function') return work;
+    return (...parameters) => this.#inBackground.run(true, work, ...parameters);
+  }
+
+  /** @throws {AppTestError} `NONDETERMINISTIC` if background work has caused one since the last call. */
+  async close(): Promise<void> {
+    await this.#end(undefined);
+    this.#throwViolation();
+  }
+
+  #end(reason: unknown): Promise<void> {
+    if (this.#closing !== undefined) return this.#closing;
+    this.#reasonOfEnd = reason;
+    // A client may call `close` again.
+    this.#closing = Promise.resolve().then(async () => {
+      const closed = Promise.all([...this.clients].map((client) => client.close()));
+      this.#notify();
+      await this.nodes.close();
+      await this.nodes.run(closed);
+      this.#inBackground.disable();
+    });
+    return this.#closing;
+  }
+
+  #checkOpen(): void {
+    if (this.isClosed) throw (this.#reasonOfEnd as Error | undefined) ?? new ClosedError('the test cluster');
+  }
+
+  #notify(): void {
+    for (const listener of this.listeners) listener();
+  }
+
+  #factory(code: Code, workers: Workers): () => Instance {
+    const { seed, log } = this.#settings;
+    const report = (error: AppTestError, index?: number): void => {
+      // A node that replays the entry must not fail a later call.
+      if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
+    };
+    return () => new Instance(code, { clock: this.clock, workers, seed, log, report });
+  }
+
+  /** Returns the error if the new code has not come into force. */
+  async #upgrade(app: DeclaredApp): Promise<AppTestError | undefined> {
+    const since = this.nodes.comparison.lastIndex;
+    try {
+      await this.nodes.restartAll(`with version ${app.version}`);
+      await this.nodes.until(() => {
+        const { leader } = this.nodes;
+        if (leader?.replica === undefined) return false;
+        const { meta, latest } = leader.replica.machine;
+        const failure = leader.migrationFailure(since);
+        if (failure !== undefined) throw migrationFailed(app, failure.error);
+        return meta.manifest !== undefined && isSameVersion(meta.manifest, latest.manifest);
+      });
+      return undefined;
+    } catch (error) {
+      if (error instanceof AppTestError) return error;
+      throw error;
+    }
+  }
+
+  /** Waits until no timer, effect or cron run is due or under way at the present date. */
+  async #settle(): Promise<void> {
+    const isIdle = (): boolean => {
+      const { leader } = this.nodes;
+      return leader !== undefined && (leader.replica === undefined || leader.replica.scheduler?.isIdle === true);
+    };
+    for (;;) {
+      await this.nodes.until(() => this.isClosed || this.#running.size > 0 || isIdle());
+      this.#checkOpen();
+      if (this.#running.size === 0) return;
+      await Promise.all([...this.#running].map(({ done }) => done));
+    }
+  }
+
+  async #verify(): Promise<void> {
+    this.#hasUncheckedCall = false;
+    await this.nodes.verify();
+  }
+
+  #throwViolation(): void {
+    const violation = this.#violation;
+    this.#violation = undefined;
+    if (violation !== undefined) throw violation;
+  }
+
+  /** Runs work after the work before it. If it fails or takes too long, the cluster ends: nothing can be trusted then. */
+  #exclusive(call: string, work: () => Promise<void>): Promise<void> {
+    if (this.#inBackground.getStore() === true)
+      return Promise.reject(new InvalidArgumentError(`call ${call} from the test, not from a handler`));
+    const result = this.#queue.then(async () => {
+      this.#checkOpen();
+      let timer: NodeJS.Timeout | undefined;
+      const timeout = new Promise<never>((_, reject) => {
+        timer = realTimers.setTimeout(() => reject(this.#timeoutError(call)), this.#settings.timeout);
+      });
+      try {
+        await Promise.race([work(), timeout]);
+      } catch (error) {
+        await this.#end(error);
+        this.#throwViolation();
+        this.#checkOpen();
+      } finally {
+        realTimers.clearTimeout(timer);
+      }
+      this.#throwViolation();
+    });
+    // The caller gets the error.
+    this.#queue = Promise.allSettled([result]);
+    return result;
+  }
+
+  #timeoutError(call: string): AppTestError {
+    const names = [...new Set([...this.#running].map(({ name }) => name))];
+    const { lastStep } = this.nodes.comparison;
+    const cause =
+      names.length > 0
+        ? `it waits for ${names.join(' and ')}. A handler must end without the help of the test, and of fake timers`
+        : `timers, effects or cron jobs keep running${lastStep ? `, last ${describeStep(lastStep)}` : ''}. Look for a loop`;
+    return new AppTestError(
+      'TIMEOUT',
+      `${call} has not ended within ${this.#settings.timeout} ms, at the date ${new Date(this.clock.now()).toISOString()}: ${cause}. If the work is just slow, raise the option timeout`,
+    );
+  }
+}

@@ -1,0 +1,116 @@
+import type { DeclaredApp } from '@lolraft/app';
+import {
+  decode,
+  decodeMessage,
+  type Entry,
+  isMessage,
+  Replica,
+  type ReplicaOptions,
+  textOf,
+} from '@lolraft/app/internal';
+import type { AppliedCommand, CodedApp, SnapshotSource } from '@lolraft/raft-core';
+import { hosted } from '../class-app/hosted.js';
+import type { App } from '../class-app/types.js';
+import { show } from './difference.js';
+import type { AppTestError } from './errors.js';
+import { guard } from './guard.js';
+
+/** A declared app, or a function that creates a class app. */
+export type Code = DeclaredApp | (() => App);
+
+/** What a log entry does. */
+export interface Step {
+  readonly index: number;
+  /** `other` is an entry that runs no code of the app. */
+  readonly kind: 'command' | 'timer' | 'migration' | 'other';
+  readonly name: string;
+  /** Encoded. */
+  readonly input: string;
+}
+
+export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
+  /** Gets each use of a forbidden function, and the index of the entry that was being applied. */
+  readonly report: (error: AppTestError, index?: number) => void;
+}
+
+export function describeStep({ index, kind, name, input }: Step): string {
+  if (kind === 'migration') return `the migration to ${name}`;
+  if (kind === 'other') return `the entry "${name}" at index ${index}`;
+  return `the command ${name}(${input === '' ? '' : show(decode(input))})${kind === 'timer' ? ' of a timer' : ''}`;
+}
+
+/** One copy of an app. Its commands, its migrations and its initial state run under `guard`. */
+export class Instance {
+  readonly app: CodedApp<unknown, unknown>;
+  /** Undefined for a class app. */
+  readonly replica: Replica | undefined;
+  /** What a command has thrown last. Callers get only its message. */
+  thrown: unknown;
+  readonly #report: InstanceOptions['report'];
+  #step: Step | undefined;
+  /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
+  #refusal: { readonly index: number; readonly error: string } | undefined;
+  /** What `migrate` has thrown when the leader tried it. */
+  #trialError: { readonly error: unknown } | undefined;
+
+  /** @throws {InvalidArgumentError} if the app cannot work. @throws {AppTestError} `NONDETERMINISTIC` */
+  constructor(code: Code, { report, ...options }: InstanceOptions) {
+    this.#report = report;
+    if (typeof code === 'function') {
+      const app = guard('the constructor of the app', report, code);
+      this.app = hosted(app, options.log);
+      const apply = app.apply.bind(app);
+      const value: App['apply'] = (command, context) => this.#guard(() => apply(command, context));
+      Object.defineProperty(app, 'apply', { value, configurable: true });
+    } else {
+      guard('state()', report, code.state);
+      this.replica = new Replica(code, { ...options, guard: (run) => this.#guard(run) });
+      this.app = this.replica.app as CodedApp<unknown, unknown>;
+    }
+  }
+
+  /** Why this copy, as the leader, has not put its code in force. `since` is the index of the log before the deploy. */
+  migrationFailure(since: number): { readonly error: unknown } | undefined {
+    return this.#trialError ?? (this.#refusal !== undefined && this.#refusal.index > since ? this.#refusal : undefined);
+  }
+
+  /** @throws {AppFailedError} if this code cannot apply the entry. */
+  apply(command: AppliedCommand): { readonly step: Step; readonly response: Uint8Array } {
+    const step = this.#stepOf(command);
+    this.#step = step;
+    try {
+      const [response] = this.app.apply([command]) as readonly Uint8Array[];
+      return { step, response: response as Uint8Array };
+    } finally {
+      this.#step = undefined;
+    }
+  }
+
+  /** A view of the present state. Undefined for a class that has only `fold`. */
+  state(): SnapshotSource | undefined {
+    return this.replica === undefined ? this.app.snapshot?.() : this.replica.machine.snapshot();
+  }
+
+  #guard<T>(run: () => T): T {
+    const step = this.#step;
+    const subject = step === undefined || step.kind === 'migration' ? 'migrate' : `the command ${step.name}`;
+    try {
+      return guard(subject, (error) => this.#report(error, step?.index), run);
+    } catch (error) {
+      if (step === undefined) this.#trialError = { error };
+      else this.thrown = error;
+      throw error;
+    }
+  }
+
+  #stepOf({ index, payload }: AppliedCommand): Step {
+    if (!isMessage(payload)) return { index, kind: 'command', name: 'apply', input: textOf(payload) };
+    const { header: entry, input } = decodeMessage<Entry>(payload);
+    if (entry.type === 'resume' && entry.error !== undefined) this.#refusal = { index, error: entry.error };
+    if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
+    if (entry.type === 'upgrade') return { index, kind: 'migration', name: `version ${entry.target.version}`, input };
+    const timer = entry.type === 'fire' ? this.replica?.machine.tasks.get(entry.key ?? '', entry.id) : undefined;
+    if (timer !== undefined) return { index, kind: 'timer', name: timer.name, input: timer.input };
+    return { index, kind: 'other', name: entry.type, input };
+  }
+}

@@ -1,0 +1,150 @@
+import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
+import { isDeclaredApp, queueOf } from '@lolraft/app/internal';
+import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import { AppClient } from '../class-app/client.js';
+import type { App } from '../class-app/types.js';
+import { Cluster, type ClusterSettings } from './cluster.js';
+import { ClusterClient } from './cluster-client.js';
+import type { Code } from './instance.js';
+
+export interface TestClusterOptions {
+  /** The date at the start: 2030-01-01T00:00:00Z. A number is in milliseconds since 1970. */
+  readonly now?: Date | number | undefined;
+  /** Decides what `random()` and `uuid()` of the context return: 0. */
+  readonly seed?: number | string | undefined;
+  /** Real milliseconds that one call may take, with its handlers: 4,000. */
+  readonly timeout?: number | undefined;
+  /** Gets the log lines of the app on all nodes. By default they are dropped. */
+  readonly log?: ((line: string) => void) | undefined;
+}
+
+const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true };
+const DEFAULT_NOW = Date.UTC(2030, 0, 1);
+/** Below the 5 seconds after which Vitest and Jest end a test, so that the user sees the reason. */
+const DEFAULT_TIMEOUT = 4_000;
+const MAX_TIMEOUT = 2 ** 31 - 1;
+
+/**
+ * Starts three nodes in memory, with a clock that only `advance` moves.
+ *
+ * A write resolves when the effects and timers that are due have run. Then one node has restarted from a snapshot,
+ * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ, or
+ * if a command has used a function such as `Date.now()`.
+ * @throws {InvalidArgumentError | AppTestError}
+ */
+export function testCluster<A extends DeclaredApp>(app: A, options?: TestClusterOptions): Promise<TestCluster<A>>;
+/** The same for a class with `state` and `apply`. `create` returns a new instance for each start of a node. */
+export function testCluster<A extends App>(create: () => A, options?: TestClusterOptions): Promise<ClassTestCluster<A>>;
+export async function testCluster(
+  code: Code,
+  options: TestClusterOptions = {},
+): Promise<TestCluster<DeclaredApp> | ClassTestCluster<App>> {
+  if (typeof code === 'function' ? /^class\b/.test(String(code)) : !isDeclaredApp(code))
+    throw new InvalidArgumentError('testCluster needs the result of defineApp, or a function such as () => new Bank()');
+  const cluster = new Cluster(code, settingsOf(options));
+  await cluster.start();
+  return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster);
+}
+
+function settingsOf(options: TestClusterOptions): ClusterSettings {
+  checkOptionNames('testCluster', options, OPTIONS, { only: true });
+  const { now = DEFAULT_NOW, seed = 0, timeout = DEFAULT_TIMEOUT, log = () => undefined } = options;
+  if (typeof now === 'string' || !isDate(Number(now)))
+    throw new InvalidArgumentError(`now must be a Date, or milliseconds since 1970, not ${String(now)}`);
+  if (typeof seed !== 'number' && typeof seed !== 'string')
+    throw new InvalidArgumentError('seed must be a number or a string');
+  if (!Number.isInteger(timeout) || timeout < 1 || timeout > MAX_TIMEOUT)
+    throw new InvalidArgumentError(`timeout must be an integer from 1 to ${MAX_TIMEOUT}, not ${timeout}`);
+  if (typeof log !== 'function') throw new InvalidArgumentError('log must be a function');
+  return { now: Number(now), seed: String(seed), timeout, log };
+}
+
+function isDate(milliseconds: number): boolean {
+  return new Date(milliseconds).getTime() === milliseconds;
+}
+
+async function deploy<B extends DeclaredApp>(cluster: Cluster, app: B): Promise<TestCluster<B>> {
+  if (!isDeclaredApp(app)) throw new InvalidArgumentError('deploy needs the result of defineApp');
+  await cluster.deploy(app);
+  return new TestCluster(app, cluster);
+}
+
+/**
+ * A declared app on three nodes in memory, with the methods of a node. `handle`, `cron` and `lead` count for all nodes.
+ * A second `handle` or `cron` with the same name replaces the first.
+ */
+export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implements Background<A> {
+  readonly #cluster: Cluster;
+
+  readonly handle: Background<A>['handle'] = (name, handler, options) => {
+    const { workers } = this.#cluster;
+    workers.handlers.delete(queueOf({ kind: 'effect', name }));
+    workers.handle(name, this.#cluster.tracked(`the handler of ${name}`, handler as () => unknown), options);
+  };
+
+  readonly cron: Background<A>['cron'] = (name, pattern, job, options) => {
+    const { workers } = this.#cluster;
+    workers.handlers.delete(queueOf({ kind: 'cron', name }));
+    workers.cron(name, pattern, this.#cluster.tracked(`the cron job ${name}`, job), options);
+  };
+
+  readonly lead: Background<A>['lead'] = (work) => this.#cluster.workers.lead(this.#cluster.inBackground(work));
+
+  /** @internal Use `testCluster`. */
+  constructor(app: A, cluster: Cluster) {
+    super(app, new ClusterClient(cluster), { cluster: cluster.name });
+    this.#cluster = cluster;
+    cluster.clients.add({ close: () => super.close() });
+  }
+
+  /** The date that the next command gets. */
+  get now(): Date {
+    return new Date(this.#cluster.clock.date());
+  }
+
+  /**
+   * Moves the clock. The timers, retries and cron runs that fall due run in order, each at its own date. Resolves when
+   * they have ended. `advance(0)` waits for the work that is due now.
+   * @throws {AppTestError}
+   */
+  async advance(milliseconds: number): Promise<void> {
+    if (!Number.isInteger(milliseconds) || milliseconds < 0 || !isDate(this.#cluster.clock.date() + milliseconds))
+      throw new InvalidArgumentError(`advance needs a whole number of milliseconds from 0 on, not ${milliseconds}`);
+    await this.#cluster.advance(milliseconds);
+  }
+
+  /**
+   * Restarts the nodes one by one with new code, and waits until it is in force. Handlers stay registered.
+   * @returns the same cluster with the types of the new code. This object goes on as a client with the old code.
+   * @throws {AppTestError} such as `MIGRATION_FAILED`. After that one, the cluster runs the old code again.
+   */
+  deploy<B extends DeclaredApp>(app: B): Promise<TestCluster<B>> {
+    return deploy(this.#cluster, app);
+  }
+
+  /** Stops the nodes, and ends all watches. A cluster that is not closed does not keep the process alive. */
+  override close(): Promise<void> {
+    return this.#cluster.close();
+  }
+}
+
+/** A class app on three nodes in memory. */
+export class ClassTestCluster<A extends App> extends AppClient<A> {
+  readonly #cluster: Cluster;
+
+  /** @internal Use `testCluster`. */
+  constructor(cluster: Cluster) {
+    super(new ClusterClient(cluster));
+    this.#cluster = cluster;
+    cluster.clients.add(this.client);
+  }
+
+  /** Deploys a declared app whose `previous` is `classApp` of this class: see `TestCluster.deploy`. */
+  deploy<B extends DeclaredApp>(app: B): Promise<TestCluster<B>> {
+    return deploy(this.#cluster, app);
+  }
+
+  override close(): Promise<void> {
+    return this.#cluster.close();
+  }
+}

@@ -1,0 +1,318 @@
+import { getRandomValues, randomBytes, randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect } from 'chai';
+import { AppError, classApp, defineApp, effect, Table } from '../src/index.js';
+import { AppTestError, testCluster } from '../src/testing/index.js';
+import { failure } from './support/failure.js';
+
+const HOUR = 3_600_000;
+const DAY = 24 * HOUR;
+
+const shop = defineApp({
+  name: 'shop',
+  state: () => ({ orders: new Table<string, { item: string; expiredAt?: Date }>(), mailed: 0 }),
+  effects: { mail: effect<string>() },
+  commands: {
+    place(state, item: string, { uuid, after, emit }) {
+      const id = uuid();
+      state.orders.set(id, { item });
+      after(HOUR, 'expire', id);
+      emit('mail', item);
+      return id;
+    },
+    expire(state, id: string, { now }) {
+      state.orders.set(id, { item: '', expiredAt: now });
+    },
+    mailed: (state) => ++state.mailed,
+    loop: (_state, delay: number, { after }): string => after(delay, 'loop', delay),
+    bug(): void {
+      throw new TypeError('a bug');
+    },
+  },
+  queries: { order: (state, id: string) => state.orders.get(id), mails: (state) => state.mailed },
+});
+
+const v2 = { ...shop, version: 2, previous: shop, state: () => ({ ...shop.state(), fee: 0 }) };
+
+/** An app whose command `run` calls a function. */
+function calling(call: () => unknown) {
+  return defineApp({
+    name: 'calls',
+    state: () => ({}),
+    commands: {
+      run(): void {
+        try {
+          call();
+        } catch {
+          // The test cluster must report the call all the same.
+        }
+      },
+      fine: () => new Date(5).constructor === Date,
+    },
+  });
+}
+
+describe('testCluster', () => {
+  it('runs effects before a write resolves, also if they wait for I/O and write themselves', async () => {
+    await using cluster = await testCluster(shop);
+    cluster.handle('mail', async () => {
+      await sleep(5);
+      await cluster.commands.mailed();
+    });
+    const id = await cluster.commands.place('tea');
+    expect(await cluster.queries.order(id)).to.deep.equal({ item: 'tea' });
+    expect(await cluster.queries.mails()).to.equal(1);
+    expect(await cluster.status()).to.include({ timers: 1, effects: 0 });
+  });
+
+  it('takes writes at once, and more than one node replays', async () => {
+    await using cluster = await testCluster(shop);
+    const counts = await Promise.all(Array.from({ length: 50 }, () => cluster.commands.mailed()));
+    for (let i = 0; i < 40; i++) counts.push(await cluster.commands.mailed());
+    expect(counts).to.deep.equal(Array.from({ length: 90 }, (_, i) => i + 1));
+  });
+
+  it('gives the same ids for the same seed', async () => {
+    const id = async (seed: number): Promise<string> => {
+      await using cluster = await testCluster(shop, { seed });
+      return await cluster.commands.place('tea');
+    };
+    expect(await id(1))
+      .to.equal(await id(1))
+      .and.not.equal(await id(2));
+  });
+
+  it('gives the error of a command its original as the cause', async () => {
+    await using cluster = await testCluster(shop);
+    const error = await failure(cluster.commands.bug(), AppError);
+    expect(error.cause).to.be.instanceOf(TypeError);
+  });
+
+  it('runs timers, retries and cron jobs in order, each at its date', async () => {
+    await using cluster = await testCluster(shop, { now: 0 });
+    const runs: string[] = [];
+    cluster.cron('daily', '0 3 * * *', () => runs.push(`cron ${cluster.now.getTime() / HOUR}`));
+    const fail = (): never => {
+      runs.push(`mail ${cluster.now.getTime()}`);
+      throw new Error('down');
+    };
+    cluster.handle('mail', fail, { attempts: 3 });
+    const id = await cluster.commands.place('tea');
+    await cluster.advance(HOUR - 1);
+    expect(await cluster.queries.order(id)).to.deep.equal({ item: 'tea' });
+    await cluster.advance(30 * DAY - HOUR + 1);
+    expect((await cluster.queries.order(id))?.expiredAt).to.deep.equal(new Date(HOUR));
+    const days = Array.from({ length: 30 }, (_, day) => `cron ${24 * day + 3}`);
+    expect(runs).to.deep.equal(['mail 0', 'mail 1000', 'mail 3000', ...days]);
+
+    const [failed] = await cluster.failures();
+    cluster.handle('mail', () => runs.push('sent'));
+    await cluster.retry(failed?.key ?? '');
+    expect(runs.at(-1)).to.equal('sent');
+  });
+
+  it('serves watch and lead, also across a deploy, and ends them at close', async () => {
+    const cluster = await testCluster(shop);
+    const signals: AbortSignal[] = [];
+    cluster.lead(({ signal }) => signals.push(signal));
+    const mails = cluster.watch.mails();
+    expect((await mails.next()).value).to.equal(0);
+    await cluster.commands.mailed();
+    expect((await mails.next()).value).to.equal(1);
+    const next = await cluster.deploy(defineApp({ ...shop, version: 2, previous: shop }));
+    await next.commands.mailed();
+    expect((await mails.next()).value).to.equal(2);
+    expect(signals.map(({ aborted }) => aborted)).to.deep.equal([true, false]);
+    const last = mails.next();
+    await cluster.close();
+    expect((await last).done).to.equal(true);
+    expect((await failure(next.commands.mailed(), Error)).message).to.include('closed');
+  });
+
+  it('names a handler that never ends', async () => {
+    await using cluster = await testCluster(shop, { timeout: 500 });
+    cluster.handle('mail', () => new Promise(() => undefined));
+    const error = await failure(cluster.commands.place('tea'), AppTestError);
+    expect(error.code).to.equal('TIMEOUT');
+    expect(error.message).to.include('the handler of mail');
+  });
+
+  for (const delay of [0, 1])
+    it(`names a loop of timers with a delay of ${delay} ms`, async () => {
+      await using cluster = await testCluster(shop, { timeout: 500 });
+      const error = await failure(
+        cluster.commands.loop(delay).then(() => cluster.advance(DAY)),
+        AppTestError,
+      );
+      expect(error.code).to.equal('TIMEOUT');
+      expect(error.message).to.include(`the command loop(${delay}) of a timer`);
+    });
+
+  it('refuses bad arguments', async () => {
+    await using cluster = await testCluster(shop);
+    const calls = [
+      () => testCluster({ ...shop }),
+      () => testCluster(shop, { now: new Date(NaN) }),
+      () => testCluster(shop, { timeout: 0 }),
+      () => testCluster(shop, { clock: 1 } as object),
+      () => cluster.advance(-1),
+      () => cluster.advance(Infinity),
+      () => cluster.deploy({ ...shop }),
+    ];
+    for (const call of calls) expect(await failure(call(), Error)).to.include({ code: 'INVALID_ARGUMENT' });
+  });
+
+  describe('names the line that used', () => {
+    const calls: Record<string, () => unknown> = {
+      'Date.now()': () => Date.now(),
+      'new Date()': () => new Date(),
+      'Math.random()': () => Math.random(),
+      'crypto.randomUUID() by name': () => randomUUID(),
+      'crypto.randomUUID() as a global': () => crypto.randomUUID(),
+      'crypto.randomBytes()': () => randomBytes(1),
+      'crypto.getRandomValues()': () => getRandomValues(new Uint8Array(1)),
+      'performance.now()': () => performance.now(),
+      'process.hrtime.bigint()': () => process.hrtime.bigint(),
+      'setTimeout()': () => setTimeout(() => undefined),
+      'setTimeout() of timers/promises': () => sleep(1),
+    };
+    for (const [name, call] of Object.entries(calls))
+      it(name, async () => {
+        const globals = (): unknown[] => [Date, Date.now, Math.random, setTimeout, Object.keys(globalThis)];
+        const before = globals();
+        await using cluster = await testCluster(calling(call));
+        const { code, message } = await failure(cluster.commands.run(), AppTestError);
+        expect(code).to.equal('NONDETERMINISTIC');
+        const [, used = '', file = '', line] = /^the command run used (.+) at (.+):(\d+):\d+\. /.exec(message) ?? [];
+        expect(name).to.include(used);
+        expect(readFileSync(file, 'utf8').split('\n')[Number(line) - 1]).to.include(`'${name}'`);
+        expect(globals()).to.deep.equal(before);
+        expect(await cluster.commands.fine()).to.equal(true);
+      });
+
+    it('the clock in state() and in migrate', async () => {
+      const atStart = testCluster(defineApp({ ...shop, state: () => ({ ...shop.state(), mailed: Date.now() }) }));
+      expect((await failure(atStart, AppTestError)).message).to.include('state() used Date.now()');
+      await using cluster = await testCluster(shop);
+      const deployed = cluster.deploy(defineApp({ ...v2, migrate: (old) => ({ ...old, fee: Date.now() }) }));
+      expect((await failure(deployed, AppTestError)).message).to.include('migrate used Date.now()');
+    });
+  });
+
+  describe('compares the nodes', () => {
+    it('and names the timer and the row that differ', async () => {
+      let calls = 0;
+      const app = defineApp({
+        name: 'rows',
+        state: () => ({ rows: new Table<number, { n: number }>() }),
+        commands: {
+          begin: (_state, _input: undefined, { after }) => [1, 2, 3].map((key) => after(key, 'put', key)),
+          put: (state, key: number) => void state.rows.set(key, { n: key === 2 ? calls++ : 0 }),
+        },
+      });
+      await using cluster = await testCluster(app);
+      await cluster.commands.begin();
+      const { code, message } = await failure(cluster.advance(10), AppTestError);
+      expect(code).to.equal('NODES_DIFFER');
+      expect(message).to.include('after the command put(2) of a timer: state.rows.get(2).n is 0 on n');
+    });
+
+    it('and finds a result that differs', async () => {
+      let calls = 0;
+      await using cluster = await testCluster(defineApp({ ...shop, commands: { count: () => calls++ } }));
+      expect((await failure(cluster.commands.count(), AppTestError)).message).to.include('count(): its result is 0');
+    });
+
+    it('and finds a field of a class that a snapshot loses', async () => {
+      class Counter {
+        state = { last: 0 };
+        #count = 0;
+        apply(): void {
+          this.state.last = ++this.#count;
+        }
+      }
+      await using cluster = await testCluster(() => new Counter());
+      await cluster.write(null as never);
+      const { message } = await failure(cluster.write(null as never), AppTestError);
+      expect(message).to.include('state.last is').and.include('restarted from a snapshot');
+    });
+  });
+
+  describe('deploy', () => {
+    it('migrates, and keeps handlers, timers and old clients', async () => {
+      await using cluster = await testCluster(shop);
+      const mails: string[] = [];
+      cluster.handle('mail', (item) => mails.push(item));
+      const id = await cluster.commands.place('tea');
+      const next = await cluster.deploy(
+        defineApp({
+          ...v2,
+          migrate: (old) => ({ ...old, fee: old.orders.size }),
+          queries: { ...shop.queries, fee: (state) => state.fee },
+        }),
+      );
+      expect(await next.queries.fee()).to.equal(1);
+      await cluster.commands.place('jam');
+      await next.advance(HOUR);
+      expect(await next.queries.order(id)).to.include({ item: '' });
+      expect(mails).to.deep.equal(['tea', 'jam']);
+    });
+
+    it('fails with the error of the migration, and goes back', async () => {
+      await using cluster = await testCluster(shop);
+      await cluster.commands.mailed();
+      const thrown = new Error('no fee');
+      const migrate = (): never => {
+        throw thrown;
+      };
+      const error = await failure(cluster.deploy(defineApp({ ...v2, migrate })), AppTestError);
+      expect(error).to.include({ code: 'MIGRATION_FAILED', cause: thrown });
+      expect(await cluster.commands.mailed()).to.equal(2);
+      const next = await cluster.deploy(defineApp({ ...v2, migrate: (old) => ({ ...old, fee: 1 }) }));
+      expect(await next.status()).to.include({ version: 2 });
+    });
+
+    it('fails if a timer waits for a command that the new version lacks', async () => {
+      await using cluster = await testCluster(shop);
+      await cluster.commands.place('tea');
+      const app = defineApp({ ...shop, version: 2, previous: shop, commands: { mailed: shop.commands.mailed } });
+      expect((await failure(cluster.deploy(app), AppTestError)).message).to.include('timers wait for the command');
+    });
+
+    it('fails if the code lacks the rules in force, and goes back', async () => {
+      await using cluster = await testCluster(shop);
+      await cluster.commands.mailed();
+      const error = await failure(cluster.deploy(defineApp({ ...shop, version: 2 })), AppTestError);
+      expect(error.message).to.include('as previous');
+      expect(await cluster.commands.mailed()).to.equal(2);
+    });
+
+    it('fails if a command has changed without a new version', async () => {
+      await using cluster = await testCluster(shop);
+      await cluster.commands.mailed();
+      const app = defineApp({ ...shop, commands: { ...shop.commands, mailed: (state) => (state.mailed += 2) } });
+      expect((await failure(cluster.deploy(app), AppTestError)).message).to.include('after the command mailed()');
+    });
+
+    it('turns a class app into a declared app', async () => {
+      class Bank {
+        state = { balance: 0 };
+        apply(amount: number): number {
+          return (this.state.balance += amount);
+        }
+      }
+      await using cluster = await testCluster(() => new Bank());
+      expect(await cluster.write(5)).to.equal(5);
+      expect(await cluster.read()).to.deep.equal({ balance: 5 });
+      const bank = defineApp({
+        name: 'bank',
+        previous: classApp(() => new Bank()),
+        state: () => ({ cents: 0 }),
+        migrate: (old) => ({ cents: 100 * old.balance }),
+        commands: { add: (state, cents: number) => (state.cents += cents) },
+      });
+      expect(await (await cluster.deploy(bank)).commands.add(1)).to.equal(501);
+    });
+  });
+});
