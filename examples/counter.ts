@@ -1,16 +1,16 @@
 // A counter on three nodes: the program of the README.
 import { setInterval } from 'node:timers/promises';
-import { start } from 'lolraft';
+import { defineApp, start } from 'lolraft';
 
-export class Counter {
-  state = 0;
-  apply = ({ add }: { add: number }) => (this.state += add);
-}
+const counter = defineApp({
+  name: 'counter',
+  state: () => ({ count: 0 }),
+  commands: { add: (state, amount: number) => (state.count += amount) },
+});
 
 const node = await start({
   id: process.argv[2] ?? 'n1',
-  cluster: 'counter',
   members: { n1: 'ws://127.0.0.1:7001', n2: 'ws://127.0.0.1:7002', n3: 'ws://127.0.0.1:7003' },
-  app: new Counter(),
+  app: counter,
 });
-for await (const _ of setInterval(500)) console.log(`the counter is ${await node.write({ add: 1 })}`);
+for await (const _ of setInterval(500)) console.log(`the counter is ${await node.commands.add(1)}`);

@@ -1,24 +1,23 @@
-// lol inside a server that is there already: it counts visits, in one process or in several, and decides itself when it ends.
+// lol inside a server that is there already: it counts visits, and decides itself when it ends.
 //   curl -X POST http://127.0.0.1:8001/visits/home
 import { createServer } from 'node:http';
-import { start } from 'lolraft';
+import { defineApp, start, Table } from 'lolraft';
 
-class Visits {
-  state: Record<string, number> = {};
-
-  apply(page: string): number {
-    return (this.state[page] = (this.state[page] ?? 0) + 1);
-  }
-}
-
-const visits = await start({
-  id: 'n1',
-  cluster: 'visits',
-  // One node to begin with. More are added while it runs: `raftctl add`.
-  members: { n1: 'ws://127.0.0.1:7001' },
-  app: new Visits(),
-  endOnSignals: false,
+const visits = defineApp({
+  name: 'visits',
+  state: () => ({ pages: new Table<string, number>() }),
+  commands: {
+    count({ pages }, page: string) {
+      const count = (pages.get(page) ?? 0) + 1;
+      pages.set(page, count);
+      return count;
+    },
+  },
+  queries: { all: ({ pages }) => [...pages.entries({ limit: 1_000 })] },
 });
+
+// One node to begin with. More are added while it runs, by `raftctl add`.
+const node = await start({ id: 'n1', members: { n1: 'ws://127.0.0.1:7001' }, app: visits });
 
 const server = createServer((request, response) => {
   const [, resource, page = ''] = (request.url ?? '').split('/');
@@ -26,9 +25,8 @@ const server = createServer((request, response) => {
     response.writeHead(404).end();
     return;
   }
-  const answer =
-    request.method === 'POST' ? visits.write(decodeURIComponent(page), { timeout: 30_000 }) : visits.read();
-  answer.then(
+  const result = request.method === 'POST' ? node.commands.count(page) : node.queries.all().then(Object.fromEntries);
+  result.then(
     (value) => response.setHeader('Content-Type', 'application/json').end(`${JSON.stringify(value)}\n`),
     (error: unknown) => response.writeHead(503).end(`${String(error)}\n`),
   );
@@ -37,7 +35,7 @@ server.listen(8001, '127.0.0.1', () => console.log('http://127.0.0.1:8001/visits
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const)
   process.once(signal, () => {
-    // Requests first, the node last: they need it.
-    server.close(() => void visits.close().then(() => console.log('closed')));
+    // The requests that are under way still need the node.
+    server.close(() => void node.close().then(() => console.log('closed')));
     server.closeIdleConnections();
   });

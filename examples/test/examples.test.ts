@@ -101,9 +101,10 @@ describe('the examples', function () {
     const url = (port: number): string => `http://127.0.0.1:${chat.port(port)}`;
     expect(await (await fetch(url(8001))).text()).to.include('<form>');
     expect((await fetch(`${url(8001)}/lines`, { method: 'POST', body: 'hello' })).status).to.equal(204);
-    const heard = async (): Promise<unknown> => (await fetch(`${url(8003)}/lines?from=0`)).json();
-    while (JSON.stringify(await heard()) !== '{"lines":["hello"],"next":1}')
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    let events = '';
+    for await (const piece of (await fetch(`${url(8003)}/lines`)).body!.pipeThrough(new TextDecoderStream()))
+      if ((events += piece).endsWith('\n\n')) break;
+    expect(events).to.equal('data: ["hello"]\n\n');
   });
 
   it('http-server counts, ends by itself, and knows its number afterwards', async () => {

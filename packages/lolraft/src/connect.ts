@@ -24,6 +24,6 @@ export function connect(
 ): DeclaredClient<DeclaredApp> | AppClient<App> {
   if (!isDeclaredApp(given[0])) return connectClassApp(given[0], (given[1] as ConnectOptions | undefined) ?? {});
   const [app, addresses, options = {}] = given as [DeclaredApp, Addresses, ConnectOptions?];
-  const { cluster, timeout } = options as ConnectOptions & { cluster?: string };
+  const { cluster, timeout } = options;
   return new DeclaredClient(app, openClient(addresses, options), { cluster, timeout });
 }

@@ -1,5 +1,6 @@
 import { diskWarning, UsageError } from '@lolraft/tool-process-kit';
 import { etcdVersion } from './etcd/etcd-cluster.js';
+import { appRows } from './modes/app-rows.js';
 import { benchmark } from './modes/benchmark.js';
 import { core } from './modes/core.js';
 import { goClient } from './modes/go-client.js';
@@ -34,6 +35,7 @@ async function main(): Promise<void> {
     const warning = diskWarning(options.data);
     if (warning !== undefined) say(`warning: ${warning}`);
     if (options.groups !== undefined) await groups(options, options.groups);
+    else if (options.appRows !== undefined) await appRows(options, options.appRows);
     else if (options.start !== undefined) await start(options, options.start);
     else if (options.handover !== undefined) await handover(options, options.handover);
     else if (options.watchers !== undefined) await watchers(options, options.watchers);

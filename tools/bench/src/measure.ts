@@ -39,7 +39,7 @@ const WORKER = fileURLToPath(new URL('worker/main.js', import.meta.url));
 const WORKER_END_MS = 5_000;
 
 /** What suits each: kvs sends one frame a turn on a connection; etcd works on its connections in parallel. */
-const CONNECTIONS: Readonly<Record<TargetName, number>> = { kvs: 1, 'kvs-api': 8, etcd: 8 };
+const CONNECTIONS: Readonly<Record<TargetName, number>> = { kvs: 1, app: 1, 'kvs-api': 8, etcd: 8 };
 
 /** Puts the load on the leader, from a process of its own, which leaves a CPU profile as `profile` where that is given. */
 export async function measure(

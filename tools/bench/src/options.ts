@@ -2,8 +2,8 @@ import { numberIn, parseOptionsOnly, type Range, UsageError } from '@lolraft/too
 
 export type StorageName = 'rocksdb' | 'wal' | 'memory';
 
-/** `kvs-api` is kvs, asked by the same client as etcd: over etcd's API. */
-export type TargetName = 'kvs' | 'kvs-api' | 'etcd';
+/** `kvs-api` is kvs, asked by the same client as etcd: over etcd's API. `app` is a declared app under `start`. */
+export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
 export interface BenchOptions {
@@ -40,6 +40,8 @@ export interface BenchOptions {
   readonly start: number | undefined;
   /** Keys of the state of kvs that is measured alone, within this process; undefined: a benchmark instead. */
   readonly state: number | undefined;
+  /** Rows of a declared app that is measured within this process; undefined: a benchmark instead. */
+  readonly appRows: number | undefined;
   /** Watchers of kvs whose cost is measured; undefined: a benchmark instead. */
   readonly watchers: number | undefined;
   /** Groups of a cluster that is measured beside one with a single group; undefined: a benchmark instead. */
@@ -55,6 +57,8 @@ export interface BenchOptions {
 export const USAGE = `npm run bench -- [options]
 
   --target kvs|etcd|both     what to measure (both); api: both over etcd's API, with the same client
+  --app                      a declared app under start() instead of kvs, with 64 and 256 calls outstanding
+  --app-rows ROWS            a declared app in this process: a command and a snapshot, with 1,000 rows and with so many
   --concurrency LIST         calls outstanding, one measurement each (1,16,64,256)
   --value-size BYTES         size of a value (256)
   --reads SHARE              share of reads, 0 to 1 (0)
@@ -83,6 +87,8 @@ export const USAGE = `npm run bench -- [options]
 
 const OPTIONS = {
   target: { type: 'string' },
+  app: { type: 'boolean' },
+  'app-rows': { type: 'string' },
   concurrency: { type: 'string' },
   'value-size': { type: 'string' },
   reads: { type: 'string' },
@@ -128,8 +134,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const number = (name: string, text: string | undefined, fallback: number, range: Range): number =>
     text === undefined ? fallback : numberIn(`--${name}`, text, range);
   return {
-    targets: targetsOf(values.target ?? 'both'),
-    concurrency: (values.concurrency ?? '1,16,64,256')
+    targets: targetsOf(values.target ?? 'both').map((name) => (values.app === true && name === 'kvs' ? 'app' : name)),
+    concurrency: (values.concurrency ?? (values.app === true ? '64,256' : '1,16,64,256'))
       .split(',')
       .map((text) => numberIn('--concurrency', text, { min: 1, max: 100_000, whole: true })),
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
@@ -161,6 +167,10 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.state === undefined
         ? undefined
         : numberIn('--state', values.state, { min: 100, max: 100_000_000, whole: true }),
+    appRows:
+      values['app-rows'] === undefined
+        ? undefined
+        : numberIn('--app-rows', values['app-rows'], { min: 1_000, max: 100_000_000, whole: true }),
     watchers:
       values.watchers === undefined
         ? undefined

@@ -1,3 +1,4 @@
+import { startApp } from './app/app-cluster.js';
 import type { Cluster } from './cluster/cluster.js';
 import { startEtcd } from './etcd/etcd-cluster.js';
 import { startKvs, startKvsApi } from './kvs/kvs-cluster.js';
@@ -7,6 +8,7 @@ import type { BenchOptions, TargetName } from './options.js';
 
 export function startTarget(target: TargetName, options: BenchOptions): Promise<Cluster> {
   if (target === 'etcd') return startEtcd(options.data);
+  if (target === 'app') return startApp(options.data);
   const kvs = { ...options, profile: undefined };
   return target === 'kvs' ? startKvs(kvs) : startKvsApi(kvs);
 }

@@ -25,6 +25,11 @@ describe('options', () => {
     for (const text of ['(both)', '(1,16,64,256)', '(256)', '(10)', '(2)', '(10000)']) expect(USAGE).to.include(text);
   });
 
+  it('put a declared app in the place of kvs', () => {
+    expect(parse('--app')).to.deep.include({ targets: ['app', 'etcd'], concurrency: [64, 256] });
+    expect(parse('--app-rows', '5000').appRows).to.equal(5_000);
+  });
+
   it('say how often leadership is handed over', () => {
     expect(parse().handover).to.equal(undefined);
     expect(parse('--handover', '20').handover).to.equal(20);

@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { startApp } from '../src/app/app-cluster.js';
 import { agreedLeader, type Cluster } from '../src/cluster/cluster.js';
 import { etcdVersion, startEtcd } from '../src/etcd/etcd-cluster.js';
 import { handOver } from '../src/handover/hand-over.js';
@@ -56,6 +57,8 @@ describe('a short run', function () {
     });
     expect(pids.some(isAlive)).to.equal(false);
   });
+
+  it('measures a declared app', () => withCluster(startApp(undefined), smoke));
 
   it('measures a leader that hands over, one that is ended or killed, and a restart of all', async () => {
     const cluster = await startKvs({ data: undefined, profile: undefined, storage: 'rocksdb' });

@@ -1,5 +1,7 @@
+import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
-import type { RaftNode } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type RaftNode } from '@lolraft/raft-core';
+import type { NodeHealth } from '../node/monitoring.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 
@@ -21,7 +23,7 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
 
   /** @internal Use `start`. */
   constructor(node: RunningNode<Uint8Array, Uint8Array>, background: Background<A>, options: DeclaredStartOptions<A>) {
-    super(options.app, node.client, { cluster: options.cluster });
+    super(options.app, node.client, { cluster: options.cluster, timeout: options.timeout });
     this.raft = node.raft;
     this.handle = background.handle.bind(background);
     this.cron = background.cron.bind(background);
@@ -33,7 +35,22 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
     return this.raft.id;
   }
 
-  /** Hands leadership to another node if this one leads, then stops this node. */
+  /** The URL of health and metrics, such as `http://127.0.0.1:9464`; undefined without the option `http`. */
+  get httpUrl(): string | undefined {
+    return this.#node.httpUrl;
+  }
+
+  /** What `/livez` and `/readyz` say now. */
+  health(): NodeHealth {
+    return this.#node.health();
+  }
+
+  /** The metrics of this node, in the text format of Prometheus. */
+  metrics(): string {
+    return this.#node.metrics();
+  }
+
+  /** Hands leadership to another node if this one leads, takes a snapshot, and stops this node. */
   override async close(): Promise<void> {
     await this.#node.close();
     await super.close();
@@ -45,5 +62,33 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   options: DeclaredStartOptions<A> & NodeOptions,
 ): Promise<DeclaredNode<A>> {
   const app = hostApp(options.app, { log: logOf(options) });
-  return new DeclaredNode(await startNode(app, options), app, options);
+  const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
+    wantsSnapshotOnClose: () => node.raft.status().appliedIndex > 0,
+  });
+  try {
+    await loaded(node.raft);
+  } catch (error) {
+    await node.close();
+    throw error;
+  }
+  return new DeclaredNode(node, app, options);
+}
+
+/** Milliseconds between two looks at a node that loads its data. */
+const LOAD_POLL_INTERVAL = 5;
+
+/**
+ * Resolves once the node has applied what it had stored as committed, or waits for a snapshot of a peer.
+ * @throws {RaftError} if the node has stopped, such as for code that is too old for its data.
+ */
+async function loaded(raft: RaftNode<Uint8Array, Uint8Array>): Promise<void> {
+  const group = raft.host.group(DEFAULT_GROUP);
+  const { commitIndex } = group.status();
+  for (;;) {
+    if (group.failure !== undefined) throw group.failure;
+    const { appliedIndex, snapshot } = group.status();
+    if (snapshot.activity === 'unreadable' || (snapshot.activity !== 'installing' && appliedIndex >= commitIndex))
+      return;
+    await setTimeout(LOAD_POLL_INTERVAL);
+  }
 }

@@ -60,9 +60,15 @@ async function startServers(
   return Servers.start({ members: reached, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
 }
 
+/** Nodes of lol: of kvs, or of a declared app. */
 export class KvsCluster extends ServerCluster<ClientConnection> {
-  readonly target = 'kvs';
+  readonly target: 'kvs' | 'app';
   readonly #transport = new WsClientTransport();
+
+  constructor(servers: Servers, target: 'kvs' | 'app' = 'kvs') {
+    super(servers);
+    this.target = target;
+  }
 
   protected connect(address: string): Promise<ClientConnection> {
     return this.#transport.connect(address);

@@ -1,3 +1,4 @@
+import { AppBenchClient } from '../app/app-client.js';
 import { EtcdClient } from '../etcd/etcd-client.js';
 import { KvsBenchClient } from '../kvs/kvs-client.js';
 import type { TargetName } from '../options.js';
@@ -14,5 +15,6 @@ export async function openClient(
   retry?: number,
 ): Promise<BenchClient> {
   if (target === 'kvs') return new KvsBenchClient(addresses, connections, retry);
+  if (target === 'app') return new AppBenchClient(addresses);
   return EtcdClient.open(addresses[0] as string, connections);
 }

@@ -95,7 +95,7 @@ function summaryRow(s: Summary): string[] {
 function ratioRow(r: Ratio): string[] {
   return [
     String(r.concurrency),
-    'kvs/etcd',
+    `${r.target}/etcd`,
     `${significant(r.throughput)}x`,
     `${significant(r.p50)}x`,
     `${significant(r.p99)}x`,

@@ -21,6 +21,7 @@ export interface Summary {
 
 /** How kvs stands to etcd, as the median of the ratios of windows that were measured next to each other. */
 export interface Ratio {
+  readonly target: 'kvs' | 'app';
   readonly concurrency: number;
   /** Above 1: kvs does more. */
   readonly throughput: number;
@@ -112,6 +113,7 @@ export function ratios(measurements: readonly Measurement[]): Ratio[] {
     if (pairs.length === 0) continue;
     const of = (value: (m: Measurement) => number): number => median(pairs.map(([a, b]) => value(a) / value(b)));
     result.push({
+      target: kvs[0]?.target === 'app' ? 'app' : 'kvs',
       concurrency,
       throughput: of((m) => m.throughput),
       p50: of((m) => m.latency.p50),

@@ -1,0 +1,197 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { nodeId } from '@lolraft/raft-core';
+import { ServerProcess, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { classApp, connect, defineApp, start } from '../../src/index.js';
+import { freeMembers } from '../support/cluster.js';
+import { afterClass, Bank, FEES, v1, v2 } from './support/bank.js';
+import { rejection, Service } from './support/service.js';
+
+const NODE = fileURLToPath(new URL('support/bank-node.js', import.meta.url));
+const LONG = { timeout: 120_000 };
+
+describe('the second deploy', () => {
+  it('goes node by node under load, with kills, forwards, back and forwards again', async () => {
+    await using service = new Service<typeof v2>();
+    const members = await freeMembers(['n1', 'n2', 'n3']);
+    await using bank = connect(v2, Object.values(members), LONG);
+    const processes = new Map<string, ServerProcess>();
+    await using _stop = {
+      [Symbol.asyncDispose]: async () =>
+        void (await Promise.all([...processes.values()].map((each) => each.stop('SIGKILL')))),
+    };
+    const logOf = (id: string) => path.join(service.folder, `${id}.log`);
+    const launch = async (id: string, version: number, signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL') => {
+      await processes.get(id)?.stop(signal);
+      const args = [NODE, id, path.join(service.folder, id), JSON.stringify(members), String(version)];
+      processes.set(id, await ServerProcess.start(id, process.execPath, args, logOf(id)));
+    };
+    const acknowledged = new Map<string, { version: number; balance: number }>();
+    const deploy = async (id: string, version: number, signal?: 'SIGTERM') => {
+      await launch(id, version, signal);
+      const { commitIndex } = await bank.client.status();
+      const applied = () =>
+        bank.client.status(members[id]).then(
+          ({ appliedIndex }) => appliedIndex,
+          () => 0,
+        );
+      await until(async () => (await applied()) > commitIndex, `${id} catches up`);
+    };
+    await Promise.all(Object.keys(members).map((id) => launch(id, 1)));
+    acknowledged.set('first', await bank.commands.pay('first'));
+    let isOver = false;
+    const load = Promise.all(
+      [...'abcd'].map(async (caller) => {
+        for (let i = 0; !isOver; i++) acknowledged.set(caller + i, await bank.commands.pay(caller + i));
+      }),
+    );
+    const deploys = (async () => {
+      await deploy('n1', 2);
+      await deploy('n2', 2, 'SIGTERM');
+      expect((await rejection(bank.commands.migrated(undefined, { timeout: 1_000 }))).outcome).to.be.a('string');
+      await deploy('n2', 1);
+      await deploy('n1', 1, 'SIGTERM');
+      await deploy('n3', 2);
+      await deploy('n1', 2);
+      expect((await bank.status()).version).to.equal(1);
+      await deploy('n2', 2);
+      await until(() => [...acknowledged.values()].at(-1)?.version === 2, 'a payment under version 2');
+      await deploy((await bank.client.status()).id, 2);
+    })().finally(() => (isOver = true));
+    await Promise.all([deploys, load]);
+
+    const inOrder = [...acknowledged.values()].sort((a, b) => a.balance - b.balance);
+    const migrated = inOrder.findIndex(({ version }) => version === 2);
+    let balance = 0;
+    const expected = inOrder.map((_, i) => {
+      const version = i < migrated ? 1 : 2;
+      return { version, balance: (balance += 100 + FEES[version]!) };
+    });
+    expect(inOrder).to.deep.equal(expected);
+    const payments = new Map([...acknowledged].map(([id, { version }]) => [id, version]));
+    const { commitIndex: minIndex } = await bank.client.status();
+    for (const [id, address] of Object.entries(members)) {
+      await using one = connect(v2, address, LONG);
+      const state = await one.queries.all(undefined, { level: { type: 'local', minIndex } });
+      expect(state).to.deep.equal({ balance, payments, migrated });
+      expect(readFileSync(logOf(id), 'utf8')).to.not.match(/differ|stopped/);
+    }
+
+    await launch('n1', 1);
+    const tooOld = 'the cluster runs version 2 of bank, and this code is version 1';
+    await until(() => readFileSync(logOf('n1'), 'utf8').includes(tooOld), 'the error of old code');
+    expect((await bank.commands.pay('last')).balance).to.equal(balance + 120);
+  });
+
+  it('says for whom it waits, and tells the caller of a new command why it cannot run', async () => {
+    await using service = await Service.of(v1, 2);
+    await service.node.commands.pay('a');
+    await service.deploy(v2, ['n1']);
+    await using bank = connect(v2, service.addresses, LONG);
+    await until(
+      () =>
+        bank.client.transferLeadership(nodeId('n1')).then(
+          () => true,
+          () => false,
+        ),
+      'n1 leads',
+    );
+    await service.logged('version 2 of bank waits for n2 (runs other code, of version 1)');
+    const error = await rejection(bank.commands.migrated(undefined, { timeout: 3_000 }));
+    expect(error).to.include({ appCode: 'VERSION_PENDING', outcome: 'not_applied' });
+    const waiting = bank.commands.migrated();
+    await service.deploy(v2, ['n2']);
+    expect(await waiting).to.equal(1);
+  });
+
+  it('keeps the old version if the migration throws, and can go back or on with a corrected one', async () => {
+    await using service = await Service.of(v1, 1);
+    await service.node.commands.pay('a');
+    const migrate = (old: ReturnType<typeof v1.state>): never => {
+      old.payments.clear();
+      throw new Error('no such column');
+    };
+    await service.deploy(defineApp({ ...v2, previous: v1, migrate }));
+    await until(async () => (await service.node.status()).upgradeError === 'no such column', 'the error');
+    expect(await service.node.commands.pay('b')).to.deep.equal({ version: 1, balance: 202 });
+    await service.deploy(v1);
+    await service.node.commands.pay('c');
+    await service.deploy(v2);
+    await using bank = connect(v2, service.addresses, LONG);
+    expect(await bank.commands.migrated()).to.equal(3);
+    expect(await bank.status()).to.include({ version: 2, upgradeError: undefined });
+  });
+
+  it('does not remove a command for which timers wait', async () => {
+    const remind = defineApp({
+      ...v1,
+      commands: { ...v1.commands, remind: (_state, _input, { after }) => after(2 ** 40, 'remind') },
+    });
+    await using service = await Service.of(remind, 1);
+    await service.node.commands.remind();
+    await service.deploy(defineApp({ ...v1, version: 2, previous: remind }));
+    await service.logged('timers wait for the command remind');
+  });
+
+  it('reports code that has changed without a new version', async () => {
+    await using service = await Service.of(v1, 1);
+    await service.node.commands.pay('a');
+    await service.node.raft.takeSnapshot();
+    await service.deploy(defineApp({ ...v1, commands: { pay: (state) => (state.balance += 7) } }));
+    await service.logged('the code of the commands of bank has changed, and its version is still 1');
+  });
+});
+
+describe('a class app becomes a declared app', () => {
+  async function startClass(service: Service<typeof afterClass>, id: string) {
+    await service.stop(id);
+    const { members } = service;
+    const folder = path.join(service.folder, id);
+    const log = (line: string) => void service.lines.push(line);
+    const node = await start({ id, cluster: 'bank', members, folder, log, app: new Bank(), endOnSignals: false });
+    service.nodes.set(id, node as never);
+  }
+
+  it('node by node, with a way back until the last node', async () => {
+    await using service = new Service<typeof afterClass>();
+    service.members = await freeMembers(['n1', 'n2', 'n3']);
+    for (const id of service.ids) await startClass(service, id);
+    await using old = connect<Bank>(service.addresses, LONG);
+    await old.write({ id: 'a' });
+    await service.deploy(afterClass, ['n1', 'n2']);
+    await until(
+      () =>
+        old.client.transferLeadership(nodeId('n1')).then(
+          () => true,
+          () => false,
+        ),
+      'n1 leads',
+    );
+    expect(await old.write({ id: 'b' })).to.equal(200);
+    await service.nodes.get('n1')!.raft.takeSnapshot();
+    await startClass(service, 'n1');
+    expect(await old.write({ id: 'c' })).to.equal(300);
+    await service.deploy(afterClass, ['n3', 'n1']);
+
+    await using bank = connect(afterClass, service.addresses, LONG);
+    expect(await bank.commands.pay('d')).to.deep.equal({ version: 1, balance: 401 });
+    expect((await rejection(old.write({ id: 'e' }))).appCode).to.equal('WRONG_APP');
+    await service.deploy(afterClass);
+    expect([...(await bank.queries.all()).payments.keys()]).to.deep.equal([...'abcd']);
+    expect(service.lines.join('\n')).to.not.match(/differ|stopped/);
+  });
+
+  it('and can go back to the class if the migration throws', async () => {
+    await using service = new Service<typeof afterClass>();
+    service.members = await freeMembers(['n1']);
+    await startClass(service, 'n1');
+    await using old = connect<Bank>(service.addresses, LONG);
+    await old.write({ id: 'a' });
+    await service.deploy(defineApp({ ...v1, previous: classApp(() => new Bank()), migrate: (old) => old as never }));
+    await service.logged('returned a state without payments');
+    await startClass(service, 'n1');
+    expect(await old.write({ id: 'b' })).to.equal(200);
+  });
+});

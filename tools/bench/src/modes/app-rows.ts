@@ -1,0 +1,82 @@
+import path from 'node:path';
+import { freePort, makeDataFolder } from '@lolraft/tool-process-kit';
+import { defineApp, start } from 'lolraft';
+import { store } from '../app/store.js';
+import { keyName } from '../load/workload.js';
+import type { BenchOptions } from '../options.js';
+import { median } from '../report/summary.js';
+import { significant, table } from '../report/table.js';
+import { print } from './say.js';
+
+const FEW_ROWS = 1_000;
+const FILL_BATCH = 1_000;
+const OPEN_CALLS = 256;
+const CALLS_IN_A_ROUND = 100;
+const ROUNDS = 7;
+
+/** Milliseconds of CPU that this process has used, with the threads of its garbage collector. */
+function cpuTime(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
+}
+
+/** One node of a declared app in this process: what a command and a snapshot cost with few rows and with many. */
+export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows: number): Promise<void> {
+  const value = 'x'.repeat(valueBytes);
+  const app = defineApp({
+    ...store,
+    commands: {
+      ...store.commands,
+      fill(state, [from, to]: [number, number]) {
+        for (let i = from; i < to; i++) state.rows.set(keyName(i), value);
+      },
+    },
+  });
+  const folder = makeDataFolder(data, 'app');
+  const members = { n1: `ws://127.0.0.1:${await freePort()}` };
+  const node = await start({ id: 'n1', members, app, folder: path.join(folder.path, 'n1'), endOnSignals: false });
+  const results: { rows: number; command: number; longestTurn: number }[] = [];
+  try {
+    let filled = 0;
+    for (const rows of [FEW_ROWS, manyRows]) {
+      for (; filled < rows; filled += FILL_BATCH)
+        await node.commands.fill([filled, Math.min(rows, filled + FILL_BATCH)]);
+      const longestTurn = await longestTurnDuring(() => node.raft.takeSnapshot());
+      const rounds: number[] = [];
+      for (let round = 0; round < ROUNDS; round++) {
+        const before = cpuTime();
+        const caller = async (): Promise<void> => {
+          for (let i = 0; i < CALLS_IN_A_ROUND; i++)
+            await node.commands.put({ key: keyName(Math.floor(Math.random() * rows)), value });
+        };
+        await Promise.all(Array.from({ length: OPEN_CALLS }, caller));
+        rounds.push((1_000 * (cpuTime() - before)) / (OPEN_CALLS * CALLS_IN_A_ROUND));
+      }
+      results.push({ rows, command: median(rounds), longestTurn });
+    }
+  } finally {
+    await node.close();
+    folder.remove();
+  }
+  const lines = results.map(({ rows, command, longestTurn }) => [rows, command, longestTurn].map(significant));
+  print(
+    json
+      ? JSON.stringify(results, undefined, 2)
+      : table(['rows', 'us of CPU for a command', 'longest turn of a snapshot, ms of CPU'], lines, 0),
+  );
+}
+
+/** The milliseconds of CPU between two turns of the event loop, at most. */
+async function longestTurnDuring(work: () => Promise<unknown>): Promise<number> {
+  let last = cpuTime();
+  let longest = 0;
+  const look = (): void => {
+    const now = cpuTime();
+    longest = Math.max(longest, now - last);
+    last = now;
+  };
+  const timer = setInterval(look, 1);
+  await work().finally(() => clearInterval(timer));
+  look();
+  return longest;
+}
