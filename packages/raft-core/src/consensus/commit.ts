@@ -24,7 +24,7 @@ export function advanceCommit(s: ConsensusState, l: Leadership): void {
 export function followCommit(s: ConsensusState, leaderCommit: number): void {
   const index = Math.min(leaderCommit, s.verifiedIndex);
   if (index > s.commitIndex) setCommit(s, index);
-  if (s.fetching !== undefined && s.fetching.record.index <= s.commitIndex && !s.unreadable) {
+  if (s.fetching !== undefined && s.fetching.record.index <= s.commitIndex && !s.needsSnapshot) {
     // The log has brought it meanwhile.
     s.fetching = undefined;
     s.emit({ type: 'cancelFetch' });

@@ -6,6 +6,7 @@ import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
 import { advanceCommit } from './commit.js';
 import { leaveCompanion } from './companions.js';
+import { onDiverged, onRepair } from './divergence.js';
 import type { Effect, Input } from './effects.js';
 import {
   becomeFollower,
@@ -248,6 +249,15 @@ export class Consensus {
         s.unreadable = true;
         s.loading = false;
         s.installing = undefined;
+        return;
+      case 'diverged':
+        onDiverged(s, input.index, input.isDurable);
+        return;
+      case 'repair':
+        onRepair(s);
+        return;
+      case 'divergenceAccepted':
+        s.endDivergence();
         return;
       case 'peerUp':
         this.#peerUp(input);

@@ -109,6 +109,12 @@ export type Input =
   | { readonly type: 'snapshotInstalled'; readonly now: number }
   /** The recorded snapshot could not be read, at the start or when it was to be installed. */
   | { readonly type: 'snapshotUnreadable'; readonly now: number }
+  /** The app's state differs from the majority's, from `index` at the earliest. With `isDurable` a restart remembers it. */
+  | { readonly type: 'diverged'; readonly now: number; readonly index: number; readonly isDurable: boolean }
+  /** The diverged state may be replaced now. */
+  | { readonly type: 'repair'; readonly now: number }
+  /** The diverged state is to be served as it is. */
+  | { readonly type: 'divergenceAccepted'; readonly now: number }
   /** Answers a `readLog` effect. */
   | { readonly type: 'logRead'; readonly now: number; readonly peer: NodeId; readonly batch: EntryBatch };
 

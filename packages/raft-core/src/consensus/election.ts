@@ -278,7 +278,7 @@ export function onLeaderNotVouched(s: ConsensusState): void {
 
 /** The leader of this term wants this node to take over. A node without a state, or without room, leads nobody. */
 export function onTimeoutNow(s: ConsensusState, from: NodeId, m: TimeoutNow): void {
-  if (m.term < s.term || s.leadership !== undefined || s.unreadable || s.diskFull || !s.isElectable()) return;
+  if (m.term < s.term || s.leadership !== undefined || s.needsSnapshot || s.diskFull || !s.isElectable()) return;
   if (s.leader !== undefined && s.leader !== from) {
     s.emit({ type: 'peerFault', peer: from, why: `hands over term ${m.term}, which ${s.leader} leads` });
     return;

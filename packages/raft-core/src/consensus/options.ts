@@ -38,6 +38,10 @@ export interface ConsensusOptions {
   readonly appendDelay?: number;
   /** Whether the group may rest if there is nothing to do: then its hosts see to it that each of them hears if another one fails. */
   readonly rest: boolean;
+  /** How soon after a write the replicas are compared. With `Infinity` this node takes no part in the comparison. */
+  readonly checkInterval?: number;
+  /** With false, a replica that differs goes on serving its own state, even if its app has `comparison.repair`. */
+  readonly repair?: boolean;
 }
 
 export const DEFAULT_CONSENSUS_OPTIONS: ConsensusOptions = {
@@ -55,6 +59,8 @@ export const DEFAULT_CONSENSUS_OPTIONS: ConsensusOptions = {
   commitNoticeDelay: 10,
   appendDelay: 5,
   rest: false,
+  checkInterval: 1_000,
+  repair: true,
 };
 
 export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
@@ -72,6 +78,8 @@ export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
   commitNoticeDelay: { kind: 'number', unit: 'ms', min: 0, max: FINITE },
   appendDelay: { kind: 'number', unit: 'ms', min: 0, max: 1_000 },
   rest: { kind: 'switch' },
+  checkInterval: { kind: 'number', unit: 'ms', min: 1, max: Infinity },
+  repair: { kind: 'switch' },
 };
 
 /** Fills in what is not given from `base`, and refuses what could not work. @throws {InvalidArgumentError} */

@@ -36,6 +36,6 @@ export function considerRemoval(s: ConsensusState): void {
 
 /** Where a snapshot is to take the place of the app's state there is nothing that would apply what is committed before the end. */
 export function onMemberRemoved(s: ConsensusState): void {
-  const replacing = s.unreadable || s.fetching !== undefined || s.installing !== undefined;
+  const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
   s.stop(new RemovedError(s.identity.node), replacing ? s.appliedIndex : s.commitIndex);
 }

@@ -12,7 +12,7 @@ const MAX_BACKOFF = 6;
 
 /** Offers what the follower is fetching already, as long as it gets on with it; otherwise the newest. */
 export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
-  if (l.round < p.offerRound) return;
+  if (l.round < p.offerRound || s.divergence !== undefined) return;
   p.offer = currentOffer(s, p.offer);
   sendOffer(s, to, p, p.offer.record);
 }
@@ -47,6 +47,8 @@ export function onSnapshotReply(s: ConsensusState, l: Leadership, from: NodeId, 
       p.offerRound = l.round + (1 << Math.min(p.failedOffers++, MAX_BACKOFF));
       return;
     case 'needed': {
+      p.rouse(s.now);
+      if (s.divergence !== undefined) return;
       const record = tagged(s.snapshot);
       if (record !== undefined && record.index >= m.index) sendOffer(s, from, p, record);
       else s.emit({ type: 'snapshotWanted' });

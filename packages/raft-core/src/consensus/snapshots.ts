@@ -78,7 +78,13 @@ function goesOn(s: ConsensusState, fetching: Fetching, from: NodeId, offered: Ta
 
 /** An older snapshot never replaces newer state (rule 14). Where there is no state at all, one as old as the record will do. */
 function isWanted(s: ConsensusState, record: SnapshotRecord): boolean {
+  if (s.divergence !== undefined) return record.index >= neededIndex(s);
   return s.unreadable ? record.index >= s.snapshot.index : record.index > s.commitIndex;
+}
+
+/** The oldest snapshot that can replace a state which is unreadable or has diverged. */
+function neededIndex({ snapshot, divergence }: ConsensusState): number {
+  return Math.max(snapshot.index, divergence?.needed ?? 0);
 }
 
 function reply(s: ConsensusState, to: NodeId, { index }: SnapshotRecord, received: number): void {
@@ -107,6 +113,7 @@ export function onSnapshotFetched(s: ConsensusState, record: TaggedRecord): void
   const write = s.replaceBySnapshot(record);
   s.installing = { record, write, begun: false };
   s.failedFetches = 0;
+  if (s.divergence !== undefined) s.divergence.isReplaced = true;
   s.verifiedIndex = Math.max(s.verifiedIndex, record.index);
   if (record.index > s.commitIndex) setCommit(s, record.index);
 }
@@ -122,6 +129,7 @@ export function onSnapshotWritten(s: ConsensusState): void {
 }
 
 export function onSnapshotInstalled(s: ConsensusState): void {
+  if (s.divergence?.isReplaced === true) s.endDivergence();
   s.unreadable = false;
   s.loading = false;
   s.installing = undefined;
@@ -138,7 +146,7 @@ export function onSnapshotInstalled(s: ConsensusState): void {
  * where what comes of it cannot be had either.
  */
 export function askForSnapshot(s: ConsensusState, leader: NodeId): void {
-  if (!s.unreadable || s.installing !== undefined || s.fetching !== undefined || s.now < s.askAt) return;
-  const { index } = s.snapshot;
-  s.send(leader, { type: 'snapshotReply', term: s.term, index, status: 'needed', received: 0 });
+  const isNeeded = s.unreadable || s.divergence?.isAsking === true;
+  if (!isNeeded || s.installing !== undefined || s.fetching !== undefined || s.now < s.askAt) return;
+  s.send(leader, { type: 'snapshotReply', term: s.term, index: neededIndex(s), status: 'needed', received: 0 });
 }

@@ -83,6 +83,19 @@ export interface Installing {
   begun: boolean;
 }
 
+/** @internal The app's state differs from the majority's: see `divergence.ts`. */
+export interface Divergence {
+  /** The first index at which it may differ. */
+  readonly index: number;
+  /** A snapshot for the repair has at least this index, so its maker has applied the report that showed the difference. */
+  needed: number;
+  /** Whether the notes have it. */
+  isDurable: boolean;
+  isAsking: boolean;
+  /** The recorded snapshot is a leader's by now. */
+  isReplaced: boolean;
+}
+
 /** How far somebody is on the way to a vote. A round brings it to where the log ended when the round began. */
 export interface CatchUp {
   round: number;
@@ -269,6 +282,8 @@ export class ConsensusState {
   readonly #recoveredCommit: number;
   /** It cannot be read: the app has no state, and nothing is applied, until another one is installed. */
   unreadable = false;
+  /** @internal */
+  divergence: Divergence | undefined;
   fetching: Fetching | undefined;
   /** Fetches in a row that came to nothing, and when one may be asked for again. */
   failedFetches = 0;
@@ -323,7 +338,8 @@ export class ConsensusState {
     this.#recoveredCommit = this.commitIndex;
     this.appliedIndex = snapshot.index;
     this.verifiedIndex = this.commitIndex;
-    const { seated, late, starts, outdated = false } = recovered.notes ?? NO_NOTES;
+    const { seated, late, starts, outdated = false, diverged } = recovered.notes ?? NO_NOTES;
+    this.divergence = diverged && { ...diverged, isDurable: true, isAsking: false, isReplaced: false };
     this.isOldCopy = outdated;
     this.seated = seated;
     // Who joins never founds.
@@ -352,7 +368,19 @@ export class ConsensusState {
 
   /** The app has no state: it can answer nobody, until it has loaded one. */
   get lacksState(): boolean {
-    return this.loading || this.unreadable || this.installing !== undefined;
+    return this.loading || this.needsSnapshot || this.installing !== undefined;
+  }
+
+  /** @internal The app has no usable state, and applies nothing, until the snapshot of another node is installed. */
+  get needsSnapshot(): boolean {
+    return this.unreadable || this.divergence !== undefined;
+  }
+
+  /** @internal */
+  endDivergence(): void {
+    const isNoted = this.divergence?.isDurable === true;
+    this.divergence = undefined;
+    if (isNoted) this.writeNotes();
   }
 
   /** The app is still busy with what was committed before this node started. */
@@ -465,7 +493,8 @@ export class ConsensusState {
   #takeNotes(): Uint8Array {
     this.#owesNotes = false;
     const { seated, late } = this;
-    return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy });
+    const diverged = this.divergence?.isDurable === true ? this.divergence : undefined;
+    return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy, diverged });
   }
 
   /** Writes what waits for the first promise, if that takes longer than an election. */

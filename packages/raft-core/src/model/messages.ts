@@ -257,6 +257,8 @@ export const PeerTopic = {
   Description: 1,
   /** The digests of a replica at a check entry: see `docs/comparison.md`. */
   Digests: 2,
+  /** Asks the leader to compare the state soon. It has no response. */
+  StateCheck: 3,
 } as const;
 
 /** Largest payload of a `PeerRequest` or `PeerResponse`, in bytes. */

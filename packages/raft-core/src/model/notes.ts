@@ -13,6 +13,8 @@ export interface Notes {
   readonly outdated?: boolean;
   /** The group is being removed from this store: it never runs here again, and what is left of it goes. */
   readonly removing?: boolean;
+  /** The recorded snapshot may differ from the majority's state from `index` on. A repair needs one of at least `needed`. */
+  readonly diverged?: { readonly index: number; readonly needed: number } | undefined;
 }
 
 export const NO_NOTES: Notes = { seated: false, late: false, starts: new Map() };
@@ -28,13 +30,14 @@ const FORMAT = 1;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** A format byte, then JSON in UTF-8: at most `MAX_NOTES_BYTES`. */
-export function encodeNotes({ seated, late, starts, outdated, removing }: Notes): Uint8Array {
+export function encodeNotes({ seated, late, starts, outdated, removing, diverged }: Notes): Uint8Array {
   const newest = [...starts].slice(-MAX_STARTS);
   const text = new TextEncoder().encode(
     JSON.stringify({
       ...{ seated, late, starts: newest },
       ...(outdated === true && { outdated }),
       ...(removing === true && { removing }),
+      ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed] }),
     }),
   );
   const bytes = new Uint8Array(text.length + 1);
@@ -59,21 +62,25 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes[0] !== FORMAT)
     throw new UnknownEntryError(`the notes of a store have format ${String(bytes[0])}: run a newer build`);
   try {
-    const { seated, late, starts, outdated, removing } = JSON.parse(UTF8.decode(bytes.subarray(1))) as {
+    const { seated, late, starts, outdated, removing, diverged } = JSON.parse(UTF8.decode(bytes.subarray(1))) as {
       seated: unknown;
       late: unknown;
       starts: [string, number][];
       outdated?: unknown;
       removing?: unknown;
+      diverged?: [number, number];
     };
     if (typeof seated !== 'boolean' || typeof late !== 'boolean' || !starts.every(([, at]) => Number.isSafeInteger(at)))
       throw new TypeError('a part is of the wrong type');
+    if (diverged !== undefined && !(Number.isSafeInteger(diverged[0]) && Number.isSafeInteger(diverged[1])))
+      throw new TypeError('an index is no integer');
     return {
       seated,
       late,
       starts: new Map(starts.map(([store, at]) => [storeId(store), at])),
       outdated: outdated === true,
       ...(removing === true && { removing }),
+      ...(diverged !== undefined && { diverged: { index: diverged[0], needed: diverged[1] } }),
     };
   } catch (error) {
     throw new CorruptionError('the notes of a store cannot be read', error);

@@ -479,6 +479,18 @@ export interface NodeStatus {
   readonly disk: DiskStatus | undefined;
   /** Settings that are not what they are by default. */
   readonly settings: readonly ChangedSetting[];
+  /** Absent unless the replica on this node differs from others, or from its own log. */
+  readonly divergence?: DivergenceStatus;
+}
+
+/** See `docs/comparison.md`. */
+export interface DivergenceStatus {
+  /** The first index at which the replicas may differ. */
+  readonly index: number;
+  /** Whether the node has stopped serving and waits for the snapshot of a peer. */
+  readonly repairing: boolean;
+  /** For people: what differs, and what to do. */
+  readonly message: string;
 }
 
 export type ChangedSetting = Pick<Setting, 'name' | 'value'>;

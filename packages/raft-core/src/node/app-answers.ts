@@ -24,9 +24,20 @@ export function encodeError({ appCode, message, outcome }: AppError): Uint8Array
   return bytes;
 }
 
+/** How many bytes of a response replicas compare. The message of an error is left out, because it may quote the engine. */
+export function comparedLength(response: Uint8Array): number {
+  if (!isError(response)) return response.length;
+  const codeEnd = response.indexOf(0x0a, MARK.length);
+  return codeEnd < 0 ? response.length : codeEnd;
+}
+
+function isError(bytes: Uint8Array): boolean {
+  return bytes[0] === MARK[0] && MARK.every((byte, i) => bytes[i] === byte);
+}
+
 /** The answer to a command as it is. @throws {AppError} where it is one. */
 export function readAnswer(bytes: Uint8Array): Uint8Array {
-  if (bytes[0] !== MARK[0] || MARK.some((byte, i) => bytes[i] !== byte)) return bytes;
+  if (!isError(bytes)) return bytes;
   const [code = '', ...message] = decoder.decode(bytes.subarray(MARK.length)).split('\n');
   const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
   throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), { outcome });

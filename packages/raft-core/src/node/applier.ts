@@ -7,10 +7,21 @@ import type { Applied, SessionTable } from '../sessions/session-table.js';
 import { judgeBatch, type JudgedBatch } from './judge-batch.js';
 import { SLICE_MS, stepUntil } from './steps.js';
 
+/** What the comparison of replicas sees of applying, and how it limits it. */
+export interface ApplyObserver {
+  /** While true, no batch is begun. The observer wakes the group when that ends. */
+  readonly blocksApply: boolean;
+  /** The part of a batch to apply at once. */
+  limit(batch: EntryBatch): EntryBatch;
+  /** Called while the app is idle, before any caller has its response. */
+  applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void;
+}
+
 export interface ApplierSource {
   readonly app: RaftApp;
   readonly clock: Clock;
   readonly maxApplyBytes: number;
+  readonly comparison?: ApplyObserver;
   /** Committed entries from `from` to at most `to`: at once where they are cached, otherwise from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   /** The entries from `firstIndex` on were applied; one of `ends` is undefined where nobody can have asked for its entry. */
@@ -84,6 +95,11 @@ export class Applier {
   /** Applies nothing more until `release`; resolves when the app is at rest, or its group has stopped. */
   hold(): Promise<void> {
     this.#held = true;
+    return this.idle();
+  }
+
+  /** Resolves when the batch that is under way has ended, or the group has stopped. */
+  idle(): Promise<void> {
     return this.#busy && !this.#stopped
       ? new Promise((resolve) => {
           this.#atRest.push(resolve);
@@ -142,6 +158,7 @@ export class Applier {
     const end = source.clock.now() + SLICE_MS;
     this.#goOn(end);
     while (!this.#stopped && !this.busy && !this.#held && this.#applied < this.#committed) {
+      if (source.comparison?.blocksApply === true) return;
       const from = this.#applied + 1;
       const batch = source.entries(from, this.#committed, source.maxApplyBytes);
       if (batch instanceof Promise) {
@@ -217,9 +234,10 @@ export class Applier {
     );
   }
 
-  #apply(batch: EntryBatch, end: number): void {
+  #apply(entries: EntryBatch, end: number): void {
     const begun = this.#source.clock.now();
     try {
+      const batch = this.#source.comparison?.limit(entries) ?? entries;
       // Paired with the check at receive and load: what reaches the app is what was proposed (rule 16).
       batch.verify();
       const judged = judgeBatch(this.#sessions, batch);
@@ -290,6 +308,7 @@ export class Applier {
       ends.push(this.#sessions.settle(entry, verdict, response));
       entry.index++;
     }
+    this.#source.comparison?.applied(batch, commands, responses);
     this.#source.onApplied(batch.firstIndex, ends);
     this.#source.onBatch(batch, commands.length, milliseconds);
   }

@@ -34,7 +34,7 @@ export class Attachment {
   readonly #deps: AttachmentDeps;
   readonly #stop = new AbortController();
   readonly #work: LeaderWork[] = [];
-  /** The newest term in which the leader's work was started. */
+  /** The last start of the leader's work. */
   #leadership: { readonly term: number; readonly end: AbortController } | undefined;
 
   constructor(deps: AttachmentDeps) {
@@ -64,7 +64,8 @@ export class Attachment {
     const { term, leadership, lacksState } = consensus.state;
     const leads = failure === undefined && leadership !== undefined && !lacksState;
     if (!leads || this.#leadership?.term !== term) this.#leadership?.end.abort();
-    if (!leads || this.#leadership?.term === term || applier.busy || applier.applied < leadership.termStart) return;
+    const isStarted = this.#leadership?.end.signal.aborted === false;
+    if (!leads || isStarted || applier.busy || applier.applied < leadership.termStart) return;
     const end = new AbortController();
     this.#leadership = { term, end };
     for (const work of [...this.#work]) if (!end.signal.aborted) this.#callApp(() => work(term, end.signal));

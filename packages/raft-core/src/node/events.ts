@@ -75,6 +75,8 @@ export interface HostEvents {
   };
   /** The replica on this node agrees with the majority again, as of `index`. */
   repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
+  /** `AppComparison.state` has failed, so only the results are compared. Not repeated before it has worked again. */
+  digestFailed: { readonly group: GroupId; readonly index: number; readonly error: unknown };
   /** The reserve of disk space is reached (`true`), or there is room again. */
   diskFull: { readonly full: boolean };
 

@@ -5,11 +5,18 @@ import { goesFirst } from '../consensus/restart.js';
 import { isHandingOver } from '../consensus/transfer.js';
 import { settingsOf } from '../model/configuration.js';
 import type { EntryBatch } from '../model/entry-batch.js';
-import { AppFailedError, ClosedError, invariant, NotLeaderError, RaftError } from '../model/errors.js';
+import {
+  AppFailedError,
+  ClosedError,
+  invariant,
+  NotLeaderError,
+  RaftError,
+  UnavailableError,
+} from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import { isTransfer, PeerTopic, type PeerRequest, type ReceivedGroupMessage } from '../model/messages.js';
 import type { PeerBuild } from '../model/versions.js';
-import type { RaftApp } from '../ports/app.js';
+import type { MaybePromise, RaftApp } from '../ports/app.js';
 import type { Clock } from '../ports/clock.js';
 import type { PeerIdentity } from '../ports/transport.js';
 import { SessionTable, type Applied } from '../sessions/session-table.js';
@@ -17,6 +24,8 @@ import { Administration } from './administration.js';
 import { Applier, type ApplierSource } from './applier.js';
 import { Attachment, describeApp } from './attachment.js';
 import { asRaftError, noSnapshots, notApplied } from './call-errors.js';
+import type { StoredChecks } from './comparison/check-entry.js';
+import { Comparison } from './comparison/comparison.js';
 import { GroupReads, type ReadSite } from './group-reads.js';
 import { GroupWrites, type WriteSite } from './group-writes.js';
 import type { Candidate } from './elections.js';
@@ -48,6 +57,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
+  readonly comparison: Comparison;
   readonly snapshots: GroupSnapshots | undefined;
   // Of thousands of groups, most have no calls: what serves them is made for the first one.
   #writes: GroupWrites | undefined;
@@ -64,7 +74,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** The group ends once the app has got everything up to `after`. */
   #ending: { readonly error: RaftError; readonly after: number } | undefined;
 
-  constructor(id: GroupId, host: HostServices, options: GroupOptions, consensus: Consensus) {
+  constructor(id: GroupId, host: HostServices, options: GroupOptions, consensus: Consensus, checks: StoredChecks) {
     const { app } = options;
     this.id = id;
     this.host = host;
@@ -73,6 +83,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     const { appliedIndex, snapshot } = consensus.state;
     // The sessions of a snapshot come with it.
     this.applier = new Applier(this, appliedIndex, snapshot.time, new SessionTable(settingsOf(snapshot.configuration)));
+    this.comparison = new Comparison(this, checks);
     this.snapshots = this.#makeSnapshots(options);
     host.logMemory.changed(this);
   }
@@ -173,6 +184,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         clock: host.clock,
         consensus: this.consensus,
         applier: this.applier,
+        comparison: this.comparison,
         reads: this.logReads,
         events: host.events,
         get maxReadBytes() {
@@ -236,6 +248,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           this.host.elections.isWaiting(this) ? Infinity : this.consensus.deadline,
           this.#reads?.deadline ?? Infinity,
           this.snapshots?.deadline ?? Infinity,
+          this.comparison.deadline,
         );
   }
 
@@ -244,6 +257,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#perform(this.consensus.start());
     this.fitMessages();
     this.snapshots?.begin();
+    this.comparison.start();
     if (this.app.attach === undefined || this.#failure !== undefined) return;
     this.#attachment = new Attachment(this);
     this.#attachment.start();
@@ -256,6 +270,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     // They may have waited for a transfer that is over.
     if (this.#writes?.hasQueued === true) this.host.wake(this);
     if (now >= (this.snapshots?.deadline ?? Infinity)) this.snapshots?.tick(now);
+    if (now >= this.comparison.deadline) this.comparison.update();
   }
 
   /** Applies nothing more, and waits until the app is at rest; not for one that does not come to rest. */
@@ -285,8 +300,17 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   /** Undefined if there is no response to this request. */
-  respond(_from: NodeId, { topic }: PeerRequest): Uint8Array | undefined {
-    return topic === PeerTopic.Description ? this.describe() : undefined;
+  respond({ topic, payload }: PeerRequest): MaybePromise<Uint8Array | undefined> {
+    if (topic === PeerTopic.Description) return this.describe();
+    if (topic === PeerTopic.Digests) return this.comparison.digestsRequested(payload);
+    if (topic === PeerTopic.StateCheck) this.comparison.stateCheckRequested();
+    return undefined;
+  }
+
+  /** The replica has diverged: its open calls must not get responses from its state. */
+  failCalls(message: string): void {
+    this.#writes?.failOpen((outcome) => new UnavailableError(message, outcome));
+    this.#reads?.failAll(() => new UnavailableError(message, 'not_applied'));
   }
 
   /** The app's description of its code. If the app fails to give it, the group stops. */
@@ -312,6 +336,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   peerDown(peer: NodeId): void {
     this.step({ type: 'peerDown', now: this.host.now(), peer });
+    if (this.comparison.isFlushing) this.wake();
   }
 
   notVouched(peer: NodeId, silentSince: number | undefined): void {
@@ -367,6 +392,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   runApp(): void {
     this.applier.run();
     this.#reads?.answer();
+    this.comparison.update();
     this.#attachment?.update();
   }
 
@@ -376,6 +402,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
    */
   async handOver(): Promise<void> {
     const { state } = this.consensus;
+    const flushed = this.comparison.flush();
+    if (flushed !== undefined) await flushed;
     const end = this.host.now() + state.options.electionTimeoutMin;
     for (let others = state.configuration.voters.length - 1; others > 0; others--) {
       const timeout = end - this.host.now();
@@ -395,6 +423,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     if (this.#failure !== undefined) return;
     this.#failure = error;
     this.applier.stop();
+    this.comparison.stop();
     this.snapshots?.stop(notApplied(error));
     this.host.dropWrites(this.id);
     this.host.logMemory.delete(this);

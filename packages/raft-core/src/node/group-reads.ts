@@ -9,6 +9,7 @@ import { bounded } from './bounded-call.js';
 import { notApplied, queryFailed } from './call-errors.js';
 import { CallMeter } from './call-meter.js';
 import type { ReadOptions } from './call-options.js';
+import type { Comparison } from './comparison/comparison.js';
 import type { HostServices } from './host-services.js';
 import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from './steps.js';
@@ -20,6 +21,7 @@ export interface ReadSite {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
+  readonly comparison: Pick<Comparison, 'refusal' | 'isVerifying'>;
   /** Something waits for the turn to end, or has a deadline. */
   wake(): void;
 }
@@ -76,7 +78,7 @@ export class GroupReads {
     if (level.type !== 'local') {
       this.#queue.queue(read, level.type);
       this.#site.wake();
-    } else if (level.minIndex <= applier.applied && !applier.busy) {
+    } else if (level.minIndex <= applier.applied && this.#mayAsk) {
       meter.flushSoon();
       this.#askIfRoom(read);
     } else {
@@ -121,6 +123,8 @@ export class GroupReads {
   #refuse(level: ReadLevel, options: ReadOptions, failure: RaftError | undefined): RaftError | undefined {
     const { host, consensus } = this.#site;
     if (failure !== undefined) return notApplied(failure);
+    const { refusal } = this.#site.comparison;
+    if (refusal !== undefined) return refusal;
     if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
     if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');
     // Any other node asks the leader for the index, and answers itself.
@@ -161,12 +165,16 @@ export class GroupReads {
 
   /** Asks for those that have waited for what is applied by now, for a slice; the rest has the next turns. */
   answer(): void {
-    const { host, applier } = this.#site;
+    const { host } = this.#site;
     if (this.#queue.count === 0) return;
-    if (!applier.busy) this.#askReady(host.now() + SLICE_MS);
+    if (this.#mayAsk) this.#askReady(host.now() + SLICE_MS);
     this.#goOn(host.now() + SLICE_MS);
-    if (this.#begun.length > 0 || (this.#ready.length > 0 && !applier.busy)) this.#site.wake();
+    if (this.#begun.length > 0 || (this.#ready.length > 0 && this.#mayAsk)) this.#site.wake();
     this.#flush();
+  }
+
+  get #mayAsk(): boolean {
+    return !this.#site.applier.busy && !this.#site.comparison.isVerifying;
   }
 
   #askReady(end: number): void {

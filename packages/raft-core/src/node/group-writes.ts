@@ -14,6 +14,7 @@ import {
   type LeaderHint,
   LeadershipLostError,
   NotLeaderError,
+  type Outcome,
   OverloadedError,
   RaftError,
   StorageFullError,
@@ -30,6 +31,7 @@ import { commandRefused, notApplied, refusalError, unknownOutcome } from './call
 import { CallMeter } from './call-meter.js';
 import type { CallerOptions, SessionOptions, SessionTerms, WriteOptions } from './call-options.js';
 import { largestCommand } from './carried.js';
+import type { Comparison } from './comparison/comparison.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from './limits.js';
 import { Proposals, type PendingProposal, type WriteCaller, type WriteResult } from './proposals.js';
@@ -44,6 +46,7 @@ export interface WriteSite {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
+  readonly comparison: Pick<Comparison, 'refusal' | 'isVerifying'>;
   /** Something waits for the turn to end. */
   wake(): void;
 }
@@ -215,8 +218,10 @@ export class GroupWrites {
 
   /** What a command that was applied before was answered, where that is known without the log. While a batch is with the app, nothing is. */
   #answered(session: number, sequence: number): WriteResult | RaftError | undefined {
-    const { applier } = this.#site;
-    return applier.busy ? undefined : applier.sessions.answered(session, sequence, applier.applied);
+    const { applier, comparison } = this.#site;
+    return applier.busy || comparison.isVerifying
+      ? undefined
+      : applier.sessions.answered(session, sequence, applier.applied);
   }
 
   get #isLeader(): boolean {
@@ -250,6 +255,8 @@ export class GroupWrites {
     const { host, consensus } = this.#site;
     const { limits } = host;
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
+    const { refusal } = this.#site.comparison;
+    if (refusal !== undefined) return refusal;
     if (host.diskFull()) return new StorageFullError(NO_ROOM);
     if (
       this.#proposals.count >= limits.maxPendingWrites ||
@@ -374,9 +381,14 @@ export class GroupWrites {
 
   /** The group stops. */
   failAll(error: RaftError): void {
-    this.#proposals.failQueued(() => notApplied(error));
-    this.sessionRoom.failAll(() => notApplied(error));
-    this.#proposals.failAppendedAbove(0, () => unknownOutcome(error));
+    this.failOpen((outcome) => (outcome === 'unknown' ? unknownOutcome(error) : notApplied(error)));
+  }
+
+  /** Fails every write that is not settled. */
+  failOpen(error: (outcome: Outcome) => RaftError): void {
+    this.#proposals.failQueued(() => error('not_applied'));
+    this.sessionRoom.failAll(() => error('not_applied'));
+    this.#proposals.failAppendedAbove(0, () => error('unknown'));
   }
 }
 

@@ -259,6 +259,7 @@ export class RaftGroup {
       diskFull: this.#driver.host.diskFull(),
       settings: changedSettings(this.#settings),
       failure: this.#driver.failure,
+      divergence: this.#driver.comparison.status,
       beatsOf: (peer) => this.#driver.host.beatsOf(peer),
       now: this.#driver.host.now(),
     });

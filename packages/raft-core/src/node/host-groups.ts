@@ -14,6 +14,7 @@ import type { PeerBuild, VersionRange } from '../model/versions.js';
 import type { SnapshotOwner } from '../ports/snapshots.js';
 import type { StoredGroup, StoredState } from '../ports/storage.js';
 import type { PeerIdentity } from '../ports/transport.js';
+import { StoredChecks } from './comparison/check-entry.js';
 import type { DiskWriter } from './disk-writer.js';
 import { foundingConfiguration } from './founding.js';
 import { RaftGroup } from './group.js';
@@ -23,6 +24,7 @@ import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-o
 import type { HostServices } from './host-services.js';
 import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from './recovery.js';
+import { divergedOwnerOf } from './snapshots/diverged-state.js';
 
 /** A group that the storage of a host holds. */
 export interface HostedGroup {
@@ -301,6 +303,7 @@ export class HostGroups {
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
     // One by one: each object that is made of another one's parts would have a shape of its own.
     const { node, store } = this.#identity;
+    const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
       stored,
@@ -312,9 +315,10 @@ export class HostGroups {
       () => {
         this.#checkWanted(call);
       },
+      (batch) => checks.add(batch),
     );
     this.#checkWanted(call);
-    return new GroupDriver(id, this.#site.services, options, consensus);
+    return new GroupDriver(id, this.#site.services, options, consensus, checks);
   }
 
   #add(driver: GroupDriver): RaftGroup {
@@ -367,11 +371,11 @@ export class HostGroups {
   async #finishRemoval(id: GroupId, call: GroupCallOptions): Promise<void> {
     const { snapshots, storage } = this.#site.options;
     if (snapshots !== undefined) {
-      const owner = this.#ownerOf(id);
-      for await (const { tag } of snapshots.list(owner)) {
-        this.#checkWanted(call);
-        await snapshots.delete(owner, tag);
-      }
+      for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id))])
+        for await (const { tag } of snapshots.list(owner)) {
+          this.#checkWanted(call);
+          await snapshots.delete(owner, tag);
+        }
     } else if (this.#removing.get(id)?.snapshot.tag !== undefined)
       throw new InvalidArgumentError(
         `group ${id} has snapshots that go with it: start the host with its snapshot store, and remove the group again`,

@@ -111,8 +111,8 @@ export class RaftHost {
       this.#outbox.flush();
       this.#disk.kick();
     });
-    this.#requests = new PeerRequests(options.clock, (to, group, request) => {
-      this.#outbox.add(to, group, request);
+    this.#requests = new PeerRequests(options.clock, (to, group, message) => {
+      this.#outbox.add(to, group, message);
       this.#turns.ask();
     });
     this.#liveness = new HostLiveness(
@@ -339,12 +339,9 @@ export class RaftHost {
       case 'hostBeat':
         this.#liveness.received(from, message);
         return;
-      case 'peerRequest': {
-        const payload = driver?.respond(from.node, message);
-        this.#outbox.add(from.node, group, { type: 'peerResponse', term: 0, id: message.id, payload });
-        this.#turns.ask();
+      case 'peerRequest':
+        void this.#requests.respond(from.node, group, message, driver?.respond(message));
         return;
-      }
       case 'peerResponse':
         this.#requests.received(from.node, message);
         return;
@@ -489,8 +486,8 @@ export class RaftHost {
   }
 
   /**
-   * Hands over what this node leads, so that others go on at once, and closes. Waits for each transfer no longer than its group's
-   * electionTimeoutMin.
+   * Hands over what this node leads, so that others go on at once, and closes. A leader first has its last writes
+   * compared. Each of the two steps takes no longer than its group's electionTimeoutMin.
    */
   shutdown(): Promise<void> {
     // Closed already, or about to be: whoever asks again waits for the same end.

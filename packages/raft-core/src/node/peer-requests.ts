@@ -1,5 +1,6 @@
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { PeerRequest, PeerResponse } from '../model/messages.js';
+import type { MaybePromise } from '../ports/app.js';
 import type { Clock, Timer } from '../ports/clock.js';
 import type { PeerIdentity } from '../ports/transport.js';
 
@@ -12,13 +13,13 @@ interface OpenRequest {
 /** Requests of a host to its peers, over their connections. Consensus does not depend on them. */
 export class PeerRequests {
   readonly #clock: Clock;
-  readonly #send: (to: NodeId, group: GroupId, request: PeerRequest) => void;
+  readonly #send: (to: NodeId, group: GroupId, message: PeerRequest | PeerResponse) => void;
   /** Connected peers that know requests. An older build would close the connection if it received one. */
-  readonly #responders = new Set<NodeId>();
+  readonly #responders = new Map<NodeId, PeerIdentity>();
   readonly #open = new Map<number, OpenRequest>();
   #lastId = 0;
 
-  constructor(clock: Clock, send: (to: NodeId, group: GroupId, request: PeerRequest) => void) {
+  constructor(clock: Clock, send: (to: NodeId, group: GroupId, message: PeerRequest | PeerResponse) => void) {
     this.#clock = clock;
     this.#send = send;
   }
@@ -42,12 +43,25 @@ export class PeerRequests {
     });
   }
 
+  /** Sends a response when it is ready, but only on the connection of its request: the peer may have restarted. */
+  async respond(
+    to: NodeId,
+    group: GroupId,
+    { id }: PeerRequest,
+    response: MaybePromise<Uint8Array | undefined>,
+  ): Promise<void> {
+    const peer = this.#responders.get(to);
+    const payload = await response;
+    if (peer !== undefined && this.#responders.get(to) === peer)
+      this.#send(to, group, { type: 'peerResponse', term: 0, id, payload });
+  }
+
   received(from: NodeId, { id, payload }: PeerResponse): void {
     if (this.#open.get(id)?.to === from) this.#settle(id, payload);
   }
 
-  peerUp({ node, responds }: PeerIdentity): void {
-    if (responds === true) this.#responders.add(node);
+  peerUp(peer: PeerIdentity): void {
+    if (peer.responds === true) this.#responders.set(peer.node, peer);
   }
 
   peerDown(peer: NodeId): void {
@@ -56,7 +70,7 @@ export class PeerRequests {
   }
 
   close(): void {
-    for (const peer of this.#responders) this.peerDown(peer);
+    for (const peer of this.#responders.keys()) this.peerDown(peer);
   }
 
   #settle(id: number, payload: Uint8Array | undefined): void {

@@ -2,6 +2,7 @@ import { Consensus } from '../consensus/consensus.js';
 import type { LogBase } from '../consensus/log.js';
 import type { ConsensusOptions } from '../consensus/options.js';
 import type { Identity } from '../consensus/state.js';
+import type { EntryBatch } from '../model/entry-batch.js';
 import { CorruptionError } from '../model/errors.js';
 import { decodeNotes } from '../model/notes.js';
 import type { RaftStorage, StoredGroup } from '../ports/storage.js';
@@ -10,6 +11,7 @@ import type { RaftStorage, StoredGroup } from '../ports/storage.js';
  * Rebuilds a group's consensus from its store: hard state, base, and every entry of the log in pages of `pageBytes`, each
  * verified. Memory does not grow with the log.
  * @param goOn Called before each read; throws where nobody wants the group any more.
+ * @param onBatch Sees the entries in log order.
  * @throws {CorruptionError} where the log has a gap or contradicts itself.
  */
 export async function recoverConsensus(
@@ -21,6 +23,7 @@ export async function recoverConsensus(
   seed: number,
   now: () => number,
   goOn: () => void = () => undefined,
+  onBatch: (batch: EntryBatch) => void = () => undefined,
 ): Promise<Consensus> {
   const { group, snapshot, firstIndex, lastIndex } = stored;
   if (firstIndex > snapshot.index + 1)
@@ -39,6 +42,7 @@ export async function recoverConsensus(
     if (batch.firstIndex !== next || batch.count === 0)
       throw new CorruptionError(`group ${group}: entry ${next} is missing`);
     consensus.recover(batch);
+    onBatch(batch);
     next = batch.lastIndex + 1;
   }
   const { log } = consensus.state;

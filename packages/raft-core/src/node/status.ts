@@ -6,6 +6,7 @@ import type { ClusterId, GroupId, NodeId } from '../model/ids.js';
 import type {
   ChangedSetting,
   DiskStatus,
+  DivergenceStatus,
   MemberRole,
   MembershipStatus,
   NodeStatus,
@@ -88,6 +89,7 @@ export interface StatusSources {
   readonly diskFull: boolean;
   readonly settings: readonly ChangedSetting[];
   readonly failure: RaftError | undefined;
+  readonly divergence?: DivergenceStatus | undefined;
   /** What stands in for heartbeats while the group rests. */
   readonly beatsOf: (peer: NodeId) => Beats | undefined;
   readonly now: number;
@@ -151,5 +153,6 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     pending: { ...pending, uncommittedBytes: state.uncommitted.bytes },
     disk: diskOf(state, diskFull, now),
     settings: settings.map(({ name, value }) => ({ name, value })),
+    ...(sources.divergence !== undefined && { divergence: sources.divergence }),
   };
 }

@@ -13,7 +13,8 @@ export interface AppHost {
 
   /**
    * Calls `work` once for each term in which this node leads, after the app has applied all entries of earlier terms.
-   * `signal` fires when that leadership ends, also if the group stops or the app loses its state.
+   * `signal` fires when that leadership ends, also if the group stops or the app loses its state. If the app gets a
+   * state again while the node still leads, `work` is called again with the same term.
    */
   onLeadership(work: (term: number, signal: AbortSignal) => void): void;
 

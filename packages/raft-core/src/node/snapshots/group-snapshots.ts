@@ -5,8 +5,11 @@ import type { TransferMessage } from '../../model/messages.js';
 import type { SnapshotPart, SnapshotStatus } from '../../model/service.js';
 import { tagged } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
+import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
+import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
 import { Installing } from './installing.js';
+import type { Job } from './job.js';
 import { Keeping } from './keeping.js';
 import { Receiving } from './receiving.js';
 import { Recorded } from './recorded.js';
@@ -33,6 +36,7 @@ export class GroupSnapshots {
   readonly #serving: Serving;
   readonly #recorded: Recorded;
   #options: CompactionOptions;
+  #keepingDiverged: Job | undefined;
   #stopped = false;
 
   constructor(site: SnapshotSite, slots: Slots, given: Partial<CompactionOptions>) {
@@ -99,12 +103,18 @@ export class GroupSnapshots {
     this.#receiving.stop();
     this.#serving.stop();
     this.#recorded.stop();
+    this.#keepingDiverged?.stop.abort();
     void this.#keeping.quiet();
   }
 
   /** Resolves when nothing of it writes to the store any more. Only after `stop`. */
   async ended(): Promise<void> {
-    await Promise.all([this.#taking.ended(), this.#receiving.ended(), this.#keeping.quiet()]);
+    await Promise.all([
+      this.#taking.ended(),
+      this.#receiving.ended(),
+      this.#keeping.quiet(),
+      this.#keepingDiverged?.done,
+    ]);
   }
 
   get deadline(): number {
@@ -128,6 +138,28 @@ export class GroupSnapshots {
   /** Takes a snapshot of everything that is applied by now, or finds that there is one. */
   take(): Promise<TakenSnapshot> {
     return this.#taking.take();
+  }
+
+  /** The replica has diverged. Resolves when no snapshot of its state is about to be recorded. */
+  async stopTaking(): Promise<void> {
+    const { refusal } = this.#site.comparison;
+    if (refusal !== undefined) this.#taking.fail(refusal);
+    await this.#taking.giveUp();
+  }
+
+  get divergedOwner(): SnapshotOwner {
+    return divergedOwnerOf(this.#site.owner);
+  }
+
+  /** Stores the diverged state for inspection. Never rejects. */
+  async keepDivergedState(): Promise<void> {
+    const { applier, consensus } = this.#site;
+    await this.#keepingDiverged?.done;
+    await applier.idle();
+    if (this.#stopped || applier.busy || consensus.state.divergence?.isReplaced !== false) return;
+    const stop = new AbortController();
+    this.#keepingDiverged = { stop, done: keepDivergedState(this.#site, stop.signal) };
+    await this.#keepingDiverged.done;
   }
 
   /** More of the log may be durable. */

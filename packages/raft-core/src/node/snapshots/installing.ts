@@ -79,6 +79,7 @@ export class Installing {
     this.#site.installed(index);
     this.#site.step({ type: 'snapshotInstalled', now: clock.now() });
     if (this.#stopped) return;
+    this.#site.comparison.installed(index);
     this.#hooks.installed(record);
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }

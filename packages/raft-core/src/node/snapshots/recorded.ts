@@ -34,6 +34,7 @@ export class Recorded {
 
   /** Its bytes, for a caller. @throws {CorruptionError} at the end, where they are not what was stored. */
   async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
+    this.#refuseIfDiverged();
     const recorded = tagged(this.#site.consensus.state.snapshot);
     if (recorded === undefined)
       throw new UnavailableError('this node has no snapshot yet: take one first', 'not_applied');
@@ -44,6 +45,7 @@ export class Recorded {
       checksum = crc32c(piece, 0, piece.length, checksum);
       for (let at = 0; at < piece.length; at += MAX_CHUNK_BYTES) {
         const bytes = piece.subarray(at, at + MAX_CHUNK_BYTES);
+        this.#refuseIfDiverged();
         this.#keeping.pin(tag);
         yield { type: 'snapshotPart', index, size, offset, bytes };
         offset += bytes.length;
@@ -55,6 +57,11 @@ export class Recorded {
       this.judge(tag, error);
       throw error;
     }
+  }
+
+  #refuseIfDiverged(): void {
+    const { refusal } = this.#site.comparison;
+    if (refusal !== undefined) throw refusal;
   }
 
   async *#open(tag: SnapshotTag, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {

@@ -60,7 +60,7 @@ export class Serving {
   }
 
   async #answer(to: NodeId, { tag, offset, length }: SnapshotPull): Promise<void> {
-    if (!this.#keeping.holds(tag)) {
+    if (!this.#keeping.holds(tag) || this.#site.comparison.refusal !== undefined) {
       this.#site.send(to, { type: 'snapshotGone', tag });
       return;
     }

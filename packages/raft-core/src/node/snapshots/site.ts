@@ -12,6 +12,15 @@ import type { Applier } from '../applier.js';
 import type { Events, HostEvents } from '../events.js';
 import type { LogReads } from '../log-reads.js';
 
+/** What snapshots and the comparison of replicas must know of each other: see `Comparison`. */
+export interface SnapshotComparison {
+  /** Defined while the replica has diverged: then no snapshot of it is given out. */
+  readonly refusal: RaftError | undefined;
+  blocksSnapshot(isAsked: boolean): boolean;
+  snapshotAt(index: number): void;
+  installed(index: number): void;
+}
+
 /** What a group gives to those who look after its snapshots. */
 export interface SnapshotSite {
   readonly group: GroupId;
@@ -21,6 +30,7 @@ export interface SnapshotSite {
   readonly clock: Clock;
   readonly consensus: Consensus;
   readonly applier: Applier;
+  readonly comparison: SnapshotComparison;
   readonly reads: LogReads;
   readonly events: Events<HostEvents>;
   readonly maxReadBytes: number;

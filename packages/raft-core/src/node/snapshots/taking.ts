@@ -102,7 +102,8 @@ export class Taking {
       this.#hooks.isFree() &&
       state.installing === undefined &&
       !state.unreadable &&
-      this.#knowsMembers
+      this.#knowsMembers &&
+      !this.#site.comparison.blocksSnapshot(this.#isAsked)
     );
   }
 
@@ -159,6 +160,8 @@ export class Taking {
     const { applied } = this.#site.applier;
     const { index, size, tag } = state.snapshot;
     if (this.#stopped) return Promise.reject(new ClosedError('the group'));
+    const { refusal } = this.#site.comparison;
+    if (refusal !== undefined) return Promise.reject(refusal);
     if (state.unreadable)
       return Promise.reject(new UnavailableError('the app has no state: its snapshot cannot be read', 'not_applied'));
     if (tag !== undefined && this.#isCovered(applied)) return Promise.resolve({ index, size });
@@ -187,6 +190,7 @@ export class Taking {
     const { signal } = stop;
     this.#wanted = false;
     const method = this.#isBaseLost ? 'copy' : this.#options().method;
+    this.#site.comparison.snapshotAt(this.#site.applier.applied);
     const made = makeSnapshot(this.#site, method, signal, this.#keeping.quiet(), () => this.#isAsked);
     const done = made.then(
       (record) => {

@@ -1,0 +1,27 @@
+import { armElection } from './patience.js';
+import { askForSnapshot } from './snapshots.js';
+import type { ConsensusState } from './state.js';
+
+/**
+ * A replica whose state differs from the majority's (rule 23). Its log is right, so it goes on voting and logging. But
+ * its app counts as having no state, and it offers no snapshot, until the snapshot of a leader has replaced that state.
+ */
+export function onDiverged(s: ConsensusState, index: number, isDurable: boolean): void {
+  s.divergence ??= { index, needed: s.commitIndex, isDurable: false, isAsking: false, isReplaced: false };
+  if (isDurable && !s.divergence.isDurable) {
+    s.divergence.isDurable = true;
+    s.writeNotes();
+  }
+  if (s.leadership !== undefined) s.leadership.priorityAt = s.now;
+}
+
+/** From now on the node asks its leader for a snapshot. */
+export function onRepair(s: ConsensusState): void {
+  const { divergence } = s;
+  if (divergence === undefined) return;
+  divergence.isAsking = true;
+  divergence.needed = Math.max(divergence.needed, s.commitIndex);
+  // It asks again at each heartbeat, and a quiescent follower gets none.
+  if (s.atRest) armElection(s);
+  if (s.leader !== undefined && s.leadership === undefined) askForSnapshot(s, s.leader);
+}

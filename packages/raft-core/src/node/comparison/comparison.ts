@@ -1,0 +1,240 @@
+import type { EntryBatch } from '../../model/entry-batch.js';
+import { UnavailableError } from '../../model/errors.js';
+import { PeerTopic } from '../../model/messages.js';
+import type { DivergenceStatus } from '../../model/service.js';
+import type { AppliedCommand, MaybePromise } from '../../ports/app.js';
+import { areComparable, decodeCheck, type Digest, encodeCheck, type Report, type StoredChecks } from './check-entry.js';
+import { CheckWriter } from './check-writer.js';
+import type { ComparisonDeps } from './deps.js';
+import { Divergence } from './divergence.js';
+import { type DigestListener, ReplicaDigests } from './replica-digests.js';
+import type { Round } from './round.js';
+
+const NO_PAYLOAD = new Uint8Array(0);
+
+/** A leader's request for the digests at a mark that this replica has not applied yet. */
+interface WaitingRequest {
+  readonly mark: number;
+  readonly resolve: () => void;
+}
+
+/**
+ * Compares the replica of one group on this node with the others, and with its own past (`docs/comparison.md`).
+ *
+ * All decisions come from the log: the leader appends a mark, collects the digests that the voters have at that mark,
+ * and appends a report of them. Each replica, the leader included, compares its own digests with the report when it
+ * applies it. A replay does the same.
+ */
+export class Comparison implements DigestListener {
+  readonly #deps: ComparisonDeps;
+  readonly #stored: StoredChecks;
+  readonly #digests: ReplicaDigests;
+  readonly #writer: CheckWriter;
+  /** Made at the first difference. */
+  #divergence: Divergence | undefined;
+  #waiting: WaitingRequest | undefined;
+  /** The last mark at which the state was that of the majority. */
+  #stateAgreedAt = 0;
+  /** The state was loaded or replayed, and is to be compared once. */
+  #wantsStateCheck: boolean;
+  /** The last term whose leader was asked for that. */
+  #askedInTerm = 0;
+
+  constructor(deps: ComparisonDeps, stored: StoredChecks) {
+    this.#deps = deps;
+    this.#stored = stored;
+    this.#digests = new ReplicaDigests(deps, stored, this);
+    this.#writer = new CheckWriter(deps, this.#digests);
+    this.#wantsStateCheck = deps.consensus.state.log.lastIndex > 0;
+  }
+
+  // ---- what the group may do ----
+
+  get status(): DivergenceStatus | undefined {
+    return this.#divergence?.status;
+  }
+
+  /** Why this node serves no calls; undefined if it does. */
+  get refusal(): UnavailableError | undefined {
+    if (this.#deps.consensus.state.divergence === undefined) return undefined;
+    return new UnavailableError(this.status?.message ?? 'this replica differs from the majority', 'not_applied');
+  }
+
+  get blocksApply(): boolean {
+    if (this.#deps.consensus.state.divergence !== undefined) return true;
+    // A replay waits for its digest, so that it serves nothing before it has compared the state.
+    return this.#digests.digesting?.mark === this.#stored.lastStateMark && this.#mayRepair;
+  }
+
+  /** Whether the replay has yet to reach a committed report. Until then its results may be wrong, and are not served. */
+  get isVerifying(): boolean {
+    const { applier, consensus } = this.#deps;
+    return applier.applied < Math.min(this.#stored.lastReport, consensus.state.commitIndex) && this.#mayRepair;
+  }
+
+  /**
+   * Whether no snapshot may be taken now. A snapshot after a report tells a peer that this replica agreed with it. And
+   * a snapshot of a wrong replay would end the way back to the previous code.
+   * @param isAsked whether a caller waits. It does not wait for reports that may never be committed.
+   */
+  blocksSnapshot(isAsked: boolean): boolean {
+    const { applier, consensus } = this.#deps;
+    if (consensus.state.divergence !== undefined || this.isVerifying) return true;
+    if (!this.#mayRepair) return false;
+    if (this.#digests.digesting?.isReported === true) return true;
+    return !isAsked && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
+  }
+
+  get #isOn(): boolean {
+    return (this.#deps.consensus.state.options.checkInterval ?? Infinity) !== Infinity;
+  }
+
+  get #mayRepair(): boolean {
+    const { app, consensus } = this.#deps;
+    return app.comparison?.repair === true && consensus.state.options.repair !== false && this.#isOn;
+  }
+
+  // ---- what the group tells ----
+
+  start(): void {
+    const { divergence } = this.#deps.consensus.state;
+    if (divergence === undefined) return;
+    if (this.#mayRepair) this.#diverged.resume(divergence.index);
+    else this.#deps.step({ type: 'divergenceAccepted', now: this.#deps.host.now() });
+  }
+
+  limit(batch: EntryBatch): EntryBatch {
+    return this.#isOn ? this.#digests.limit(batch) : batch;
+  }
+
+  applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
+    if (this.#isOn) {
+      this.#digests.applied(batch, commands, responses);
+      this.#writer.applied(batch.byteLength);
+    } else this.#digests.restartAt(batch.lastIndex);
+    if (batch.lastIndex >= (this.#waiting?.mark ?? Infinity)) this.#wakeRequest();
+  }
+
+  snapshotAt(index: number): void {
+    this.#digests.snapshotAt(index);
+  }
+
+  installed(index: number): void {
+    this.#digests.restartAt(index);
+    this.#wantsStateCheck = true;
+    this.#askedInTerm = 0;
+    this.#wakeRequest();
+    this.#divergence?.installed(index);
+  }
+
+  get deadline(): number {
+    return Math.min(this.#writer.deadline, this.#divergence?.deadline ?? Infinity);
+  }
+
+  /** The group calls it between its steps. */
+  update(): void {
+    this.#divergence?.update(this.#mayRepair);
+    if (this.#wantsStateCheck) this.#askForStateCheck();
+    this.#writer.update();
+  }
+
+  /** See `CheckWriter.flush`. */
+  flush(): Promise<void> | undefined {
+    return this.#writer.flush();
+  }
+
+  get isFlushing(): boolean {
+    return this.#writer.isFlushing;
+  }
+
+  stop(): void {
+    this.#digests.cancelState();
+    this.#wakeRequest();
+    this.#writer.update();
+  }
+
+  // ---- requests of peers ----
+
+  /** Asks when the replica has caught up, because a replica that is far behind skips the digest. */
+  #askForStateCheck(): void {
+    const { group, host, app, applier, consensus } = this.#deps;
+    const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;
+    if (app.comparison?.state === undefined || !this.#isOn) this.#wantsStateCheck = false;
+    if (!this.#wantsStateCheck || leader === undefined || this.#askedInTerm === term || lacksState) return;
+    if (applier.applied < commitIndex || log.termAt(commitIndex) !== term) return;
+    this.#askedInTerm = term;
+    const request = { topic: PeerTopic.StateCheck, payload: NO_PAYLOAD };
+    if (leader === identity.node) this.#writer.wantState();
+    else void host.requests.request(leader, group, request, options.electionTimeoutMin);
+  }
+
+  /** A member has loaded its state, and wants it compared. */
+  stateCheckRequested(): void {
+    if (this.#deps.app.comparison?.state === undefined) return;
+    this.#writer.wantState();
+    this.#deps.wake();
+  }
+
+  /** The digests of this replica at the mark that the leader names, as soon as it has them. */
+  digestsRequested(payload: Uint8Array): MaybePromise<Uint8Array | undefined> {
+    const request = decodeCheck(payload);
+    return request?.type === 'mark' ? this.#digestsAt(request.mark, request.withState) : undefined;
+  }
+
+  async #digestsAt(mark: number, withState: boolean): Promise<Uint8Array | undefined> {
+    const { applier, consensus } = this.#deps;
+    const { state } = consensus;
+    if (applier.applied < mark && !state.lacksState && this.#deps.failure === undefined) {
+      this.#wakeRequest();
+      await new Promise<void>((resolve) => {
+        this.#waiting = { mark, resolve };
+      });
+    }
+    const { round } = this.#digests;
+    if (round?.mark !== mark) return undefined;
+    if (withState) await round.stateDigest;
+    return state.divergence === undefined ? encodeCheck({ type: 'report', mark, digests: round.digests }) : undefined;
+  }
+
+  #wakeRequest(): void {
+    this.#waiting?.resolve();
+    this.#waiting = undefined;
+  }
+
+  // ---- what the digests tell ----
+
+  get isUrgent(): boolean {
+    return this.#writer.isFlushing || this.blocksApply;
+  }
+
+  marked(mark: number, withState: boolean): void {
+    if (this.#digests.digesting?.mark === mark && mark > this.#stored.lastReport) this.#wantsStateCheck = false;
+    this.#writer.marked(withState);
+  }
+
+  reported(round: Round, { digests }: Report, index: number): void {
+    if (round === this.#digests.round) this.#writer.reported();
+    for (const own of round.digests) {
+      const reported = digests.find((digest) => areComparable(digest, own));
+      if (reported !== undefined) this.#compare(round, own, reported, index <= this.#stored.lastReport);
+    }
+  }
+
+  #compare({ mark, firstCommand }: Round, own: Digest, { kind, value, support }: Digest, isReplay: boolean): void {
+    if (support === 'majority' && value === own.value && kind === 'state') {
+      this.#stateAgreedAt = mark;
+      this.#divergence?.stateAgrees(mark);
+    }
+    // An old dispute may be over. If it is not, the check after the start finds it again.
+    if (support === 'disputed' ? isReplay : value === own.value) return;
+    const index = kind === 'state' ? this.#stateAgreedAt + 1 : Math.min(Math.max(firstCommand, own.after + 1), mark);
+    const reproducibleFrom = kind === 'state' ? mark - 1 : own.after;
+    const finding = { kind, index, mark, reproducibleFrom, isOutvoted: support === 'majority', isReplay };
+    this.#diverged.found(finding, this.#mayRepair);
+  }
+
+  get #diverged(): Divergence {
+    this.#divergence ??= new Divergence(this.#deps);
+    return this.#divergence;
+  }
+}

@@ -1,0 +1,165 @@
+import type { DivergenceStatus } from '../../model/service.js';
+import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
+import type { Digest } from './check-entry.js';
+import type { ComparisonDeps } from './deps.js';
+
+/** What a comparison has found. */
+export interface Finding {
+  readonly kind: Digest['kind'];
+  /** The first index at which the replicas may differ. */
+  readonly index: number;
+  /** The digests were taken at this mark. */
+  readonly mark: number;
+  /** A replay finds the same again if it begins with a snapshot of at most this index. */
+  readonly reproducibleFrom: number;
+  /** Whether a majority of the voters has another digest than this node. Otherwise no majority agrees. */
+  readonly isOutvoted: boolean;
+  /** Whether the report was in the log when this node started. */
+  readonly isReplay: boolean;
+}
+
+const ADVICE =
+  'Check that all nodes run the same code, and that apply uses no clock, random numbers or outside state. ' +
+  'See docs/comparison.md.';
+const REPLAY_ADVICE =
+  'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
+  'See docs/comparison.md.';
+const ACCEPT = 'To serve the state of this node as it is, set consensus.repair to false.';
+
+/** Reports that this replica differs, and has it repaired if its app wants that (rule 23). */
+export class Divergence {
+  readonly #deps: ComparisonDeps;
+  #status: DivergenceStatus | undefined;
+  #finding: Finding | undefined;
+  /** When the node asks for a snapshot; Infinity if it does not wait for that. */
+  #repairAt = Infinity;
+  /** Repairs in a row, each soon after the previous one, and when the last one ended. */
+  #repairs = 0;
+  #repairedAt = -Infinity;
+
+  constructor(deps: ComparisonDeps) {
+    this.#deps = deps;
+  }
+
+  get status(): DivergenceStatus | undefined {
+    return this.#status;
+  }
+
+  get deadline(): number {
+    return this.#repairAt;
+  }
+
+  /** Goes on with a repair that a restart has interrupted. */
+  resume(index: number): void {
+    const what = `its replica differed from the majority before the restart, from index ${index} at the earliest`;
+    this.#announce(index, true, `${what}. It serves no calls until it has the snapshot of a peer. ${ACCEPT}`);
+    this.#repairAt = this.#deps.host.now();
+  }
+
+  /** @param mayRepair whether the app and the settings want a repair. */
+  found(finding: Finding, mayRepair: boolean): void {
+    const { consensus, host, snapshots } = this.#deps;
+    const repairing = mayRepair && finding.isOutvoted;
+    const isKnown =
+      this.#status !== undefined && !repairing && (this.#finding?.isOutvoted !== false || !finding.isOutvoted);
+    if (isKnown || consensus.state.divergence !== undefined) return;
+    this.#finding = finding;
+    const index = Math.min(finding.index, this.#status?.index ?? Infinity);
+    const advice = finding.isReplay ? REPLAY_ADVICE : ADVICE;
+    if (!repairing) {
+      this.#announce(index, false, `${describe(finding)}. Nothing is overwritten, and it goes on serving. ${advice}`);
+      return;
+    }
+    this.#deps.step({ type: 'diverged', now: host.now(), index, isDurable: this.#needsNote(finding) });
+    const repair =
+      snapshots === undefined
+        ? 'It serves no calls, and cannot be repaired without a snapshot store: restart it.'
+        : 'It serves no calls until it has the snapshot of a peer, and keeps its own state in the snapshot store ' +
+          `under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
+    this.#announce(index, true, `${describe(finding)}. ${repair} ${advice} ${ACCEPT}`);
+    this.#deps.failCalls(this.#status?.message ?? '');
+    void this.#prepareRepair(finding);
+  }
+
+  /** If a replay finds the difference again, a restart needs no note: then a restart with the right code is the cure. */
+  #needsNote({ reproducibleFrom }: Finding): boolean {
+    return this.#deps.consensus.state.snapshot.index > reproducibleFrom;
+  }
+
+  async #prepareRepair(finding: Finding): Promise<void> {
+    const { consensus, host, snapshots } = this.#deps;
+    const { divergence } = consensus.state;
+    if (snapshots === undefined || divergence === undefined) return;
+    await snapshots.stopTaking();
+    if (consensus.state.divergence !== divergence) return;
+    // A snapshot may have been recorded meanwhile.
+    this.#deps.step({
+      type: 'diverged',
+      now: host.now(),
+      index: divergence.index,
+      isDurable: this.#needsNote(finding),
+    });
+    await snapshots.keepDivergedState();
+    if (consensus.state.divergence !== divergence) return;
+    // Code that differs for good diverges after each repair.
+    const { retryMin, retryMax } = snapshots.options;
+    if (host.now() - this.#repairedAt > 2 * retryMax) this.#repairs = 0;
+    this.#repairAt = host.now() + (this.#repairs === 0 ? 0 : Math.min(retryMin * 2 ** (this.#repairs - 1), retryMax));
+    this.#deps.wake();
+  }
+
+  /** The group calls it between its steps. */
+  update(mayRepair: boolean): void {
+    const { consensus, host } = this.#deps;
+    const status = this.#status;
+    if (status?.repairing !== true || consensus.state.divergence === undefined) return;
+    if (!mayRepair) {
+      this.#repairAt = Infinity;
+      this.#deps.step({ type: 'divergenceAccepted', now: host.now() });
+      const what = `its replica may differ from index ${status.index} on, and repair is switched off`;
+      this.#announce(status.index, false, `${what}. It serves its own state.`);
+    } else if (host.now() >= this.#repairAt) {
+      this.#repairAt = Infinity;
+      this.#deps.step({ type: 'repair', now: host.now() });
+    }
+  }
+
+  /** The state of this replica is that of the majority at `mark`. That ends a dispute, but not a known difference. */
+  stateAgrees(mark: number): void {
+    if (this.#finding?.isOutvoted === false && !this.#finding.isReplay) this.#end(mark, 'agrees with the majority');
+  }
+
+  /** The app has the state of a snapshot. */
+  installed(index: number): void {
+    // After a restart in the middle of a repair, the first snapshot is the node's own.
+    if (this.#status === undefined || this.#deps.consensus.state.divergence !== undefined) return;
+    this.#repairs++;
+    this.#repairedAt = this.#deps.host.now();
+    this.#repairAt = Infinity;
+    this.#end(index, 'is repaired from the snapshot of a peer');
+  }
+
+  #end(index: number, what: string): void {
+    this.#status = undefined;
+    this.#finding = undefined;
+    const { group, host } = this.#deps;
+    host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
+  }
+
+  #announce(index: number, repairing: boolean, text: string): void {
+    this.#status = { index, repairing, message: `${this.#subject}: ${text}` };
+    this.#deps.host.events.emit('diverged', { group: this.#deps.group, ...this.#status });
+  }
+
+  get #subject(): string {
+    return `node ${this.#deps.consensus.state.identity.node}, group ${this.#deps.group}`;
+  }
+}
+
+function describe({ kind, index, mark, isOutvoted, isReplay }: Finding): string {
+  const what = kind === 'state' ? 'another state' : 'other results';
+  const range = `between index ${index} and ${mark}`;
+  if (isReplay) return `the replay of its log gives ${what} than the log records, ${range}`;
+  if (isOutvoted) return `its replica has ${what} than the majority, ${range}`;
+  return `the replicas differ in their ${kind} ${range}, and no majority agrees`;
+}

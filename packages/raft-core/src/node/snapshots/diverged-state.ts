@@ -1,0 +1,24 @@
+import type { StoreId } from '../../model/ids.js';
+import { sameTag } from '../../model/snapshot-record.js';
+import type { SnapshotOwner } from '../../ports/snapshots.js';
+import { makeSnapshot } from './making.js';
+import type { SnapshotSite } from './site.js';
+
+const NO_STORE = '0'.repeat(32) as StoreId;
+
+/** The owner of the state that a diverged replica keeps. It is another owner, so the state is never offered or collected. */
+export function divergedOwnerOf(owner: SnapshotOwner): SnapshotOwner {
+  return { ...owner, store: NO_STORE };
+}
+
+/** Stores the app's state for inspection, in place of the one that was kept before. The app must be idle. Never rejects. */
+export async function keepDivergedState(site: SnapshotSite, signal: AbortSignal): Promise<void> {
+  const { store, events, group } = site;
+  const owner = divergedOwnerOf(site.owner);
+  try {
+    const kept = await makeSnapshot({ ...site, owner }, 'copy', signal, undefined, () => true);
+    for await (const { tag } of store.list(owner)) if (!sameTag(tag, kept.tag)) await store.delete(owner, tag);
+  } catch (error) {
+    if (!signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
+  }
+}
