@@ -8,6 +8,7 @@ import {
 } from '@lolraft/kvs-client';
 import {
   type AccessRole,
+  type AppComparison,
   type AppHost,
   type AppliedCommand,
   ClosedError,
@@ -75,6 +76,16 @@ export interface KvsAppNode {
 
 /** The key-value store as the app of a Raft group. */
 export class KvsApp implements RaftApp {
+  /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
+  readonly comparison: AppComparison = {
+    format: 'kvs 1',
+    repair: true,
+    state: () => {
+      const view = this.snapshot();
+      // The digest needs no checksum at the end, which would take a second pass over the bytes.
+      return { read: () => view.read({ checksum: 0 }), release: () => view.release?.() };
+    },
+  };
   readonly #maxValueBytes: number;
   readonly #quota: Quota;
   readonly #othersBytes: () => number;

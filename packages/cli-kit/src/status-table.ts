@@ -42,19 +42,23 @@ function row(answer: NodeAnswer, membership: MembershipStatus | undefined, refus
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
     answer.status;
+  const { divergence } = answer.status;
   return [
     id,
     answer.endpoint,
     memberRole(membership, id),
     storeId.slice(0, STORE_DIGITS),
-    failure === undefined ? role : 'stopped',
+    failure === undefined ? (divergence?.repairing === true ? `${role}, in repair` : role) : 'stopped',
     String(term),
     leader ?? '-',
     String(commitIndex),
     String(appliedIndex),
     String(lastIndex),
     snapshot.activity === 'idle' ? String(snapshotIndex) : `${snapshotIndex}, ${snapshot.activity}`,
-    failure ?? snapshot.failure ?? [diskNote(answer.status), filesNote(answer.status)].filter(Boolean).join('; '),
+    failure ??
+      divergence?.message ??
+      snapshot.failure ??
+      [diskNote(answer.status), filesNote(answer.status)].filter(Boolean).join('; '),
   ];
 }
 
@@ -75,10 +79,11 @@ export function plainAnswer(answer: NodeAnswer): object {
   return { endpoint, id, error: { code: error.code, message: error.message } };
 }
 
-/** Whether there is a leader, and every node answers and runs. */
+/** Whether there is a leader, and every node responds, runs and reports no divergence. */
 export function isHealthy(answers: readonly NodeAnswer[]): boolean {
   return (
-    answers.every((answer) => 'status' in answer && answer.status.failure === undefined) &&
-    answers.some((answer) => 'status' in answer && answer.status.role === 'leader')
+    answers.every(
+      (answer) => 'status' in answer && (answer.status.failure ?? answer.status.divergence) === undefined,
+    ) && answers.some((answer) => 'status' in answer && answer.status.role === 'leader')
   );
 }

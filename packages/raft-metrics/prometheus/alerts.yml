@@ -18,6 +18,13 @@ groups:
         annotations:
           summary: Group {{ $labels.group }} has stopped on {{ $labels.instance }}
           description: Its status and log say why. It does not go on by itself; the node has to be looked at and started again.
+      - alert: LolRaftReplicaDiverged
+        expr: lol_raft_replica_diverged == 1 or increase(lol_raft_divergences_total[15m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The replica of group {{ $labels.group }} on {{ $labels.instance }} differs or has differed
+          description: Its log says from which index on, and whether it is repaired. Clients may have got wrong results. See docs/comparison.md.
       - alert: LolRaftStorageFull
         expr: lol_raft_storage_full == 1
         for: 1m

@@ -22,6 +22,7 @@ function readConsensus(samples: Samples, status: NodeStatus): void {
   samples.add(METRICS.hasLeader, at, status.leader !== undefined);
   if (status.phi !== undefined) samples.add(METRICS.leaderSuspicion, at, status.phi);
   samples.add(METRICS.failed, at, status.failure !== undefined);
+  samples.add(METRICS.diverged, at, status.divergence !== undefined);
   samples.add(METRICS.commitIndex, at, status.commitIndex);
   samples.add(METRICS.appliedIndex, at, status.appliedIndex);
   samples.add(METRICS.applyLag, at, Math.max(0, status.commitIndex - status.appliedIndex));

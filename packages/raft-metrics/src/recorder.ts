@@ -72,6 +72,9 @@ export class Recorder<D extends Distribution> {
       this.#led.set(group, term);
       this.#count(METRICS.leaderChanges, [group]);
     });
+    this.#on(events, 'diverged', ({ group }) => {
+      this.#count(METRICS.divergences, [group]);
+    });
     this.#on(events, 'batchApplied', ({ group, entries, milliseconds }) => {
       this.#observe(METRICS.applyDuration, [group], milliseconds / 1000);
       this.#observe(METRICS.applyEntries, [group], entries);
@@ -150,6 +153,7 @@ export class Recorder<D extends Distribution> {
     for (const group of groups) {
       for (const metric of [METRICS.leaderChanges, METRICS.preElections, METRICS.elections, METRICS.proposals])
         this.#tallies(metric).at(group);
+      this.#tallies(METRICS.divergences).at(group);
       for (const what of SNAPSHOT_OPERATIONS) this.#tallies(METRICS.snapshotsFailed).at(group, what);
     }
     for (const peer of peers)

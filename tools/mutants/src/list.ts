@@ -32,6 +32,7 @@ import { SESSIONS } from './list-sessions.js';
 import { SNAPSHOTS } from './list-snapshots.js';
 import { SHARDING } from './list-sharding.js';
 import { SIZE } from './list-size.js';
+import { COMPARISON } from './list-comparison.js';
 import { TURNS } from './list-turns.js';
 import { WAL } from './list-wal.js';
 import { WATCH } from './list-watch.js';
@@ -82,6 +83,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...FOUNDING,
   ...SIZE,
   ...TURNS,
+  ...COMPARISON,
   ...DIRECTORIES,
   ...WATCH,
 ];

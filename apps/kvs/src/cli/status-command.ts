@@ -26,7 +26,14 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
     const now = JSON.stringify(
       answers.map((a) =>
         'status' in a
-          ? [a.endpoint, a.status.role, a.status.term, a.status.leader, a.status.failure, a.status.membership.index]
+          ? [
+              a.endpoint,
+              a.status.role,
+              a.status.term,
+              a.status.leader,
+              a.status.failure ?? a.status.divergence,
+              a.status.membership.index,
+            ]
           : [a.endpoint, a.error.code],
       ),
     );
@@ -44,7 +51,7 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
 export function statusCommand(): Command {
   return addClientOptions(new Command('status').description('show every node of the cluster'))
     .option('--watch', 'show it again after each change of a role, term, leader or member, until Ctrl-C')
-    .addHelpText('after', '\nExit codes: 0 if there is a leader and every node answers, else 1.\n')
+    .addHelpText('after', '\nExit codes: 0 if there is a leader and every node answers and is well, else 1.\n')
     .action(async (options: ClientOptions & { readonly watch?: true }) => {
       await withQuietClient(options, async (client, endpoints) => {
         if (options.watch === true) return watch(client, endpoints, options.json === true);

@@ -1,5 +1,6 @@
 import { Slices } from '@lolraft/app-kit';
 import {
+  type AppComparison,
   type AppliedCommand,
   ClosedError,
   type CommandTerms,
@@ -36,6 +37,8 @@ export interface LockAppOptions {
 
 /** The lock service's state machine as the app of a Raft group. */
 export class LockApp implements RaftApp {
+  /** Change `format` if a result, or the encoding of a state, changes by a single byte. */
+  readonly comparison: AppComparison = { format: 'lock 1', repair: true, state: () => this.snapshot() };
   readonly #onEvents: LockListener;
   readonly #slices: () => Pick<Slices, 'areDue' | 'pause'>;
   #store = Store.empty();

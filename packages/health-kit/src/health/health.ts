@@ -107,7 +107,7 @@ function results(checks: readonly Check[] = []): CheckResult[] {
 }
 
 function groupResults(id: GroupId, { group, catchUp, lag }: Watched): CheckResult[] {
-  const { leader, appliedIndex, commitIndex, membership, failure } = group.status();
+  const { leader, appliedIndex, commitIndex, membership, failure, divergence } = group.status();
   const of = (what: string, problem: string | undefined): CheckResult => ({ name: `group/${id}/${what}`, problem });
   const lead =
     leader !== undefined
@@ -117,5 +117,8 @@ function groupResults(id: GroupId, { group, catchUp, lag }: Watched): CheckResul
         : 'no leader is known';
   const late = lag.problem(performance.now(), appliedIndex, commitIndex);
   const behind = catchUp.isDone ? late : 'the node is not known to have what the leader had committed';
-  return [of('running', failure), of('leader', lead), of('applied', behind)];
+  const checks = [of('running', failure), of('leader', lead), of('applied', behind)];
+  // A replica that goes on serving stays ready: all nodes may report the same dispute.
+  if (divergence !== undefined) checks.push({ ...of('replica', divergence.message), isNote: !divergence.repairing });
+  return checks;
 }

@@ -319,7 +319,8 @@ describe('shutdown', () => {
     const under = watch(leader.group.write(payload));
     await cluster.clock.settle();
     const done = watch(leader.host?.handOver() ?? Promise.reject(new Error('no host')));
-    await cluster.clock.settle();
+    // The write is compared first, and followers learn of a commit with a delay.
+    await cluster.clock.advance(50);
     expect(done.ending).to.equal(undefined);
     expect(under.ending).to.have.property('index');
     expect(leader.group.failure).to.equal(undefined);

@@ -4,7 +4,7 @@ import { InvalidArgumentError, SnapshotStoreError } from '../../src/model/errors
 import { groupId, nodeId, storeId } from '../../src/model/ids.js';
 import type { NewGroupOptions } from '../../src/node/host-options.js';
 import type { RaftGroup } from '../../src/node/group.js';
-import { ListApp, SnapshotCluster, type SnapshotNode, watch } from '../support/snapshot-cluster.js';
+import { ListApp, type NodeSettings, SnapshotCluster, type SnapshotNode, watch } from '../support/snapshot-cluster.js';
 import { TestStorage } from '../support/test-storage.js';
 
 const X = groupId('x');
@@ -82,8 +82,8 @@ class Hosts extends SnapshotCluster {
   }
 }
 
-async function hosts(ids: string): Promise<Hosts> {
-  const cluster = new Hosts(Array.from(ids));
+async function hosts(ids: string, settings: NodeSettings = {}): Promise<Hosts> {
+  const cluster = new Hosts(Array.from(ids), settings);
   await cluster.up();
   return cluster;
 }
@@ -182,7 +182,8 @@ describe('groups that come and go on a host', () => {
   });
 
   it('that are removed leave nothing but their names, which are never used again', async () => {
-    const cluster = await hosts('abc');
+    // Without check entries, only the node that was away has a message for a removed group.
+    const cluster = await hosts('abc', { checkInterval: Infinity });
     await cluster.create('abc');
     await cluster.say('abc', 'secret');
     for (const id of 'abc') await cluster.end(cluster.host(id).group(X).takeSnapshot());

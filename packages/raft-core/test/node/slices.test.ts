@@ -56,6 +56,7 @@ describe('reads go in slices', () => {
       app,
       consensus: { state: { leader: undefined } },
       applier,
+      comparison: { refusal: undefined, isVerifying: false },
       wake: () => (awake = true),
     };
     return new GroupReads(site as unknown as ReadSite);

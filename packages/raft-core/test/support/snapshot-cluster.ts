@@ -143,6 +143,7 @@ export interface NodeSettings {
   readonly logCacheBytes?: number;
   /** Whether its groups may rest; by default they may. */
   readonly rest?: boolean;
+  readonly checkInterval?: number;
   /** By default `new`. */
   readonly initial?: 'new' | 'existing';
   readonly cluster?: ClusterOption;
@@ -219,6 +220,7 @@ export class SnapshotCluster {
       limits,
       logCacheBytes,
       rest = true,
+      checkInterval = 1000,
       snapshotPatience,
       initial = 'new',
       cluster = NAME,
@@ -249,6 +251,7 @@ export class SnapshotCluster {
           electionTimeoutMin: 500,
           electionTimeoutMax: 2000,
           rest,
+          checkInterval,
           ...(logCacheBytes === undefined ? undefined : { logCacheBytes }),
           ...(snapshotPatience === undefined ? undefined : { snapshotPatience }),
         },

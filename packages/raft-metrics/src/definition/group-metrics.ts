@@ -61,6 +61,16 @@ export const GROUP_METRICS = {
     help: '1 if the group has stopped on this node and needs an operator, else 0.',
     labels,
   }),
+  diverged: gauge({
+    name: 'lol_raft_replica_diverged',
+    help: '1 while the replica on this node differs from others or from its own log, else 0.',
+    labels,
+  }),
+  divergences: counter({
+    name: 'lol_raft_divergences_total',
+    help: 'Differences that the node has reported, including those that are repaired.',
+    labels,
+  }),
   leaderChanges: counter({
     name: 'lol_raft_leader_changes_total',
     help: 'Leaders that the node has seen, one for each term that had one.',

@@ -36,6 +36,9 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
   }
   const whole = (): boolean => isComplete() && cluster.ledgers.every((_, group) => isWhole(cluster, group));
   if (!(await cluster.kernel.run(whole, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
+  const repaired = (): boolean => cluster.ledgers.every((_, group) => isRepairedOrDisputed(cluster, group));
+  if (!repaired() && !(await cluster.kernel.run(() => repaired() && whole(), deadline)))
+    fail(`a corrupt replica is not repaired: ${describe(cluster)}`);
   for (const [group] of cluster.ledgers.entries()) checkSessions(cluster, group);
   // Reads that wait at a node settle by their own time limit.
   const settled = (): boolean => cluster.calls.pending === 0;
@@ -100,6 +103,15 @@ function isWhole(cluster: SimCluster, group: number): boolean {
     if (!isLikeIt) return false;
   }
   return true;
+}
+
+/** Rule 23: all replicas have one state, unless they report that no majority agrees. */
+function isRepairedOrDisputed(cluster: SimCluster, group: number): boolean {
+  if (cluster.ledger(group).corrupted.size === 0) return true;
+  const { nodes } = cluster;
+  if (nodes.some((node) => node.isInRepair(group))) return false;
+  if (new Set(nodes.map((node) => node.app(group)?.isCorrupt)).size === 1) return true;
+  return nodes.some((node) => node.group(group)?.status().divergence !== undefined);
 }
 
 /** Rule 15: all that have applied the same know the same of sessions, and keep the same responses. */

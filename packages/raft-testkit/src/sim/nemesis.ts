@@ -129,6 +129,11 @@ export class Nemesis {
     node.restartGroup(this.#random.int(this.#cluster.ledgers.length));
   }
 
+  corrupt(node: SimNode): void {
+    const group = this.#random.int(this.#cluster.ledgers.length);
+    if (this.#cluster.ledger(group).corrupted.size === 0) node.corrupt(group);
+  }
+
   /** Before, between or after the parts of one of its next writes. */
   crashAtWrite(node: SimNode): void {
     const point = this.#random.pick<CrashPoint>(['before', 'hardState', 'after']);

@@ -30,6 +30,8 @@ export interface FaultWeights {
   readonly place: number;
   /** Absent: 0, as in runs that were written down before. */
   readonly restartGroup?: number;
+  /** Changes the state of one replica of a group, once. Absent: 0. */
+  readonly corrupt?: number;
 }
 
 /** Administrators at work. */
@@ -362,7 +364,17 @@ function withHardships(random: SimRandom, scenario: Scenario): Scenario {
   };
   // As above, after all others.
   const restarted = random.chance(0.1) ? { ...hard, faults: { ...hard.faults, restartGroup: 6 } } : hard;
-  return withRest(random, restarted);
+  return withComparison(random, withRest(random, restarted));
+}
+
+/** Replicas are compared in most runs. One is corrupted only if the others stay a majority that can repair it. */
+function withComparison(random: SimRandom, scenario: Scenario): Scenario {
+  const { nodes, membership, upgrades, losses, compaction, restless, faults } = scenario;
+  const checkInterval = scenario.consensus.electionTimeoutMin * random.pick([0.2, 1, 3, Infinity]);
+  const isStable = (membership ?? upgrades ?? losses ?? restless) === undefined;
+  const isRepairable = isStable && nodes >= 3 && compaction !== undefined && checkInterval !== Infinity;
+  const consensus = { ...scenario.consensus, checkInterval };
+  return { ...scenario, consensus, faults: isRepairable && random.chance(0.7) ? { ...faults, corrupt: 6 } : faults };
 }
 
 /** Groups rest when their clients leave them alone: in some runs they mostly do. In others nodes do not let them. */

@@ -1,4 +1,11 @@
-import type { AppliedCommand, MaybePromise, RaftApp, SnapshotSource, StoredSnapshot } from '@lolraft/raft-core';
+import type {
+  AppComparison,
+  AppliedCommand,
+  MaybePromise,
+  RaftApp,
+  SnapshotSource,
+  StoredSnapshot,
+} from '@lolraft/raft-core';
 import { encodeResponse, encodeValue, type SimCommand, type SimResponse } from './command.js';
 import { SimState } from './sim-state.js';
 
@@ -7,6 +14,7 @@ export interface AppWatcher {
   onApply(at: AppliedCommand, command: SimCommand, response: SimResponse, digest: number): void;
   /** The state of a snapshot at `index` takes the place of whatever was there. */
   onInstall(index: number, state: SimState): void;
+  onQuery?(): void;
   onBroken(what: string): void;
   /** Undefined: apply at once. Otherwise calls back after a while, in the meantime of which the app is busy. */
   readonly later: ((run: () => void) => void) | undefined;
@@ -14,6 +22,13 @@ export interface AppWatcher {
 
 /** A map of registers with compare-and-set, that watches whether the node keeps the app's rules. */
 export class SimApp implements RaftApp {
+  readonly comparison: AppComparison = {
+    repair: true,
+    state: () => {
+      if (this.#busy) this.#watcher.onBroken('a digest during apply');
+      return this.#state.source(0);
+    },
+  };
   readonly #watcher: AppWatcher;
   /** Bytes that each snapshot is larger than its state. */
   readonly #padding: number;
@@ -33,6 +48,15 @@ export class SimApp implements RaftApp {
 
   get digest(): number {
     return this.#state.digest;
+  }
+
+  get isCorrupt(): boolean {
+    return this.#state.isCorrupt;
+  }
+
+  /** Changes the state outside of the log. */
+  corrupt(): void {
+    this.#state.corrupt();
   }
 
   /** All or nothing: the new state takes its place once it is read whole. */
@@ -87,6 +111,7 @@ export class SimApp implements RaftApp {
 
   query(request: Uint8Array): Uint8Array {
     if (this.#busy) this.#watcher.onBroken('a query during apply');
+    this.#watcher.onQuery?.();
     return encodeValue(this.#state.valueOf(request[0] ?? 0));
   }
 }

@@ -25,6 +25,7 @@ import { SimCalls, type CallEnd, type SimCall, type SessionWrite } from './calls
 import { checkStored, checkTruncation } from './checks/disk-checks.js';
 import { Ledger } from './checks/ledger.js';
 import { RestWatch } from './checks/rest-watch.js';
+import { RepairWatch } from './checks/repair-watch.js';
 import { checkSent } from './checks/wire-checks.js';
 import type { SimCommand } from './command.js';
 import { Kernel, type Violation } from './kernel.js';
@@ -172,6 +173,7 @@ export class SimCluster {
   #watchWire(): void {
     const byGroup = new Map(this.ledgers.map((ledger, i) => [ledger.group, { ledger, i }]));
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
+    const repairs = new RepairWatch();
     this.network.onSend = (station, to, { group, message }) => {
       // It says nothing of any group's term or log.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
@@ -182,6 +184,7 @@ export class SimCluster {
         return;
       }
       node.lookAtCommit(found.i);
+      repairs.sent(found.ledger, node.group(found.i)?.consensusState, message, this.now);
       // Whatever it says, nobody who remembers its later start listens.
       if (node.hasOldCopy) return;
       const sender = {

@@ -196,7 +196,8 @@ export class SimNode {
         transport,
         storage: new SimStorage(kernel, this.disk, process),
         clock,
-        consensus: settings.consensus,
+        // A build without quiescence is older than the comparison too.
+        consensus: this.knowsRest ? settings.consensus : { ...settings.consensus, checkInterval: Infinity },
         settings: settings.groups,
         limits: settings.limits,
         services: (host) => settings.services?.(this, host) ?? [],
@@ -232,6 +233,10 @@ export class SimNode {
       for (const watch of life.watches) watch.checkRemoved();
     };
     this.#tellSnapshots(host);
+    host.events.on('diverged', ({ group, repairing, message }) => {
+      this.#note(Happening.Fault, message);
+      ledgers.find((ledger) => ledger.group === group)?.diverges(this.id, repairing, message);
+    });
     host.events.on('stopped', ({ group, error }) => {
       // Whether it was removed indeed is for the watch to say, once it has seen this step.
       if (error.code === 'REMOVED') this.#note(Happening.Stopped, `was removed from ${group}`);
@@ -322,6 +327,7 @@ export class SimNode {
       onApply: ({ index }, command, response, digest) => {
         if (command.group !== group)
           ledger.violate('groups apart', `${this.id} applies a command of group ${command.group}`);
+        if (this.isInRepair(group) && applyMax === 0) ledger.violate('diverged replica', `${this.id} applies ${index}`);
         this.lookAtCommit(group);
         ledger.applies(this.id, index, command, response, digest);
         calls.refusedIsApplied(ledger, command.id);
@@ -330,7 +336,11 @@ export class SimNode {
       },
       onInstall: (index, state) => {
         ledger.installs(this.id, index, state);
+        if (state.isCorrupt) ledger.corrupted.add(this.id);
         kernel.trace.add(kernel.now, Happening.Apply, this.index, group, index, state.digest);
+      },
+      onQuery: () => {
+        if (this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} serves a query`);
       },
       onBroken: (what) => {
         ledger.violate('app', `${this.id}: ${what}`);
@@ -378,6 +388,20 @@ export class SimNode {
     this.lost = true;
     this.hasOldCopy = true;
     this.#note(Happening.Fault, 'has an old copy of its disk');
+  }
+
+  /** Changes the state of one replica outside of the log. */
+  corrupt(group: number): void {
+    const app = this.app(group);
+    if (app === undefined) return;
+    app.corrupt();
+    this.#around.ledgers[group]?.corrupted.add(this.id);
+    this.#note(Happening.Fault, `has a corrupt state in g${group + 1}`);
+  }
+
+  /** Whether a replica knows that it differs from the majority, and waits for a snapshot. */
+  isInRepair(group: number): boolean {
+    return this.group(group)?.consensusState.divergence !== undefined;
   }
 
   /** Faults were injected that may stop groups of this life. */

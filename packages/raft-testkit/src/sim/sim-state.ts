@@ -4,6 +4,8 @@ import { decodeCommand, SIM_KEYS, type SimCommand, type SimResponse } from './co
 const HEADER_BYTES = 8;
 const STATE_BYTES = HEADER_BYTES + 4 * SIM_KEYS;
 const PIECE_BYTES = 50_000;
+/** A register that no client uses. Only the comparison of replicas can notice what it holds. */
+const DAMAGE_KEY = SIM_KEYS - 1;
 
 /** What the simulated app knows: registers, the last command that took effect, and a digest of all of them. */
 export class SimState {
@@ -39,6 +41,14 @@ export class SimState {
     this.#applied = index;
     this.#digest = Math.imul(this.#digest ^ index, 0x01000193) ^ Math.imul(id, 0x85ebca6b) ^ (done ? value : ~before);
     return { command, response: { id, done, before } };
+  }
+
+  get isCorrupt(): boolean {
+    return this.valueOf(DAMAGE_KEY) !== 0;
+  }
+
+  corrupt(): void {
+    this.#values[DAMAGE_KEY] = 1;
   }
 
   copy(): SimState {

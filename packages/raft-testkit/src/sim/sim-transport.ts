@@ -11,7 +11,11 @@ import {
 import type { SimProcess } from './process.js';
 import type { SimNetwork, Station } from './sim-network.js';
 
-function withoutRest<T extends PeerIdentity>({ rests: _, ...identity }: T): Omit<T, 'rests'> {
+function withoutRest<T extends PeerIdentity>({
+  rests: _,
+  responds: __,
+  ...identity
+}: T): Omit<T, 'rests' | 'responds'> {
   return identity;
 }
 

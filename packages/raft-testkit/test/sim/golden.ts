@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
-  [5, '07c6c14072e09687'],
-  [3, 'faf9b7fee520cb92'],
-  [11, '48671be73d217aa4'],
+  [5, '33a927df29e652f4'],
+  [3, '34c45d92cb3ed36e'],
+  [11, '5fac2b42e498af0a'],
 ]);

@@ -6901,6 +6901,9 @@ export namespace lol {
             /** Those that are not what they are by default, name and value alone; at most 256. */
             settings: lol.v1.Setting.$Properties[];
 
+            /** Absent unless the replica on this node differs from others, or from its own log. */
+            divergence?: (lol.v1.DivergenceStatus.$Properties|null);
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7003,6 +7006,9 @@ export namespace lol {
                 /** Those that are not what they are by default, name and value alone; at most 256. */
                 settings?: (lol.v1.Setting.$Properties[]|null);
 
+                /** Absent unless the replica on this node differs from others, or from its own log. */
+                divergence?: (lol.v1.DivergenceStatus.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7035,8 +7041,78 @@ export namespace lol {
               pending?: lol.v1.PendingStatus.$Shape|null;
               disk?: lol.v1.DiskStatus.$Shape|null;
               settings?: lol.v1.Setting.$Shape[]|null;
+              divergence?: lol.v1.DivergenceStatus.$Shape|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of a DivergenceStatus.
+         * @deprecated Use lol.v1.DivergenceStatus.$Properties instead.
+         */
+        interface IDivergenceStatus extends lol.v1.DivergenceStatus.$Properties {
+        }
+
+        /** Represents a DivergenceStatus. */
+        class DivergenceStatus {
+
+            /**
+             * Constructs a new DivergenceStatus.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.DivergenceStatus.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** The first index at which the replicas may differ. */
+            index: number;
+
+            /** The node has stopped serving, and waits for the snapshot of a peer. */
+            repairing: boolean;
+
+            /** For people, at most 4,096 bytes of UTF-8. */
+            message: string;
+
+            /**
+             * Encodes the specified DivergenceStatus message. Does not implicitly {@link lol.v1.DivergenceStatus.verify|verify} messages.
+             * @param message DivergenceStatus message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.DivergenceStatus.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DivergenceStatus message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.DivergenceStatus & lol.v1.DivergenceStatus.$Shape} DivergenceStatus
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.DivergenceStatus & lol.v1.DivergenceStatus.$Shape;
+        }
+
+        namespace DivergenceStatus {
+
+            /** Properties of a DivergenceStatus. */
+            interface $Properties {
+
+                /** The first index at which the replicas may differ. */
+                index?: (number|null);
+
+                /** The node has stopped serving, and waits for the snapshot of a peer. */
+                repairing?: (boolean|null);
+
+                /** For people, at most 4,096 bytes of UTF-8. */
+                message?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DivergenceStatus. */
+            type $Shape = lol.v1.DivergenceStatus.$Properties;
         }
 
         /**

@@ -3046,6 +3046,7 @@ class lol_v1_NodeStatus {
     this.pending = null;
     this.disk = null;
     this.settings = [];
+    this.divergence = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3077,6 +3078,7 @@ class lol_v1_NodeStatus {
     if ((v = m.pending) != null) lol_v1_PendingStatus.encode(v, w.uint32(194).fork(), depth + 1).ldelim();
     if ((v = m.disk) != null) lol_v1_DiskStatus.encode(v, w.uint32(202).fork(), depth + 1).ldelim();
     if ((v = m.settings) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_Setting.encode(v[i], w.uint32(210).fork(), depth + 1).ldelim();
+    if ((v = m.divergence) != null) lol_v1_DivergenceStatus.encode(v, w.uint32(218).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3111,6 +3113,39 @@ class lol_v1_NodeStatus {
         case 194: m.pending = lol_v1_PendingStatus.decode(r, r.size(), depth + 1, m.pending); break;
         case 202: m.disk = lol_v1_DiskStatus.decode(r, r.size(), depth + 1, m.disk); break;
         case 210: m.settings.push(lol_v1_Setting.decode(r, r.size(), depth + 1)); break;
+        case 218: m.divergence = lol_v1_DivergenceStatus.decode(r, r.size(), depth + 1, m.divergence); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_DivergenceStatus {
+  constructor(properties) {
+    this.index = 0;
+    this.repairing = false;
+    this.message = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.index) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.repairing) != null && v !== false) w.uint32(16).bool(v);
+    if ((v = m.message) != null && v !== "") w.uint32(26).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_DivergenceStatus();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.index = r.uint64(); break;
+        case 16: m.repairing = r.bool(); break;
+        case 26: m.message = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3587,6 +3622,7 @@ const lol_v1 = {
   SnapshotStatus: lol_v1_SnapshotStatus,
   NodeRole: lol_v1_NodeRole,
   NodeStatus: lol_v1_NodeStatus,
+  DivergenceStatus: lol_v1_DivergenceStatus,
   VersionRange: lol_v1_VersionRange,
   BuildStatus: lol_v1_BuildStatus,
   PendingStatus: lol_v1_PendingStatus,

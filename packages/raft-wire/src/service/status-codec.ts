@@ -1,6 +1,7 @@
 import { scalars } from '@lolraft/proto-kit';
 import {
   clusterId,
+  type DivergenceStatus,
   groupId,
   nodeId,
   type NodeStatus,
@@ -47,7 +48,7 @@ const ACTIVITIES = new Names<SnapshotStatus['activity'], proto.SnapshotActivity>
 const NOTHING: SnapshotStatus = { size: 0, activity: 'idle', received: 0, total: 0, failure: undefined };
 
 export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties {
-  const { leader, leaderAddress, phi, failure } = status;
+  const { leader, leaderAddress, phi, failure, divergence } = status;
   return {
     group: status.group,
     id: status.id,
@@ -71,6 +72,7 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
     snapshot: snapshotToProto(status.snapshot),
     membership: membershipToProto(status.membership),
     ...reportToProto(status),
+    divergence: divergence ? { ...divergence, message: cutText(divergence.message, MAX_FAILURE_BYTES) } : null,
   };
 }
 
@@ -139,7 +141,13 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     snapshot: snapshotFromProto(m.snapshot),
     membership: membershipFromProto(m.membership),
     ...reportFromProto(m),
+    ...(m.divergence ? { divergence: divergenceFromProto(m.divergence) } : undefined),
   };
+}
+
+function divergenceFromProto(m: proto.DivergenceStatus.$Properties): DivergenceStatus {
+  const { index, repairing, message } = scalars(m);
+  return { index, repairing, message: bounded('a divergence', message, MAX_FAILURE_BYTES) };
 }
 
 function peerFromProto(m: proto.PeerStatus.$Properties): PeerStatus {

@@ -85,6 +85,25 @@ export const HOST_LINES = [
     ['group', 'what', 'err'],
     ({ group, what, error }) => ({ group, what, err: error }),
   ),
+  line('diverged', 'error', 'replicas differ', ['group', 'index', 'repairing', 'why'], ({ message, ...event }) => ({
+    ...event,
+    why: message,
+  })),
+  line('repaired', 'info', 'the replica agrees with the majority again', ['group', 'index'], ({ group, index }) => ({
+    group,
+    index,
+  })),
+  line(
+    'digestFailed',
+    'warn',
+    'the state cannot be compared',
+    ['group', 'index', 'err'],
+    ({ group, index, error }) => ({
+      group,
+      index,
+      err: error,
+    }),
+  ),
   line('groupChanged', 'info', 'group', ['group', 'change'], (event) => ({ ...event })),
   line(
     'groupMissing',

@@ -1,6 +1,7 @@
 import {
   type AccessRole,
   AppError,
+  type AppComparison,
   type AppHost,
   type AppliedCommand,
   type CommandTerms,
@@ -16,6 +17,7 @@ import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.
 import { Holdings, type StoredHoldings } from './holdings.js';
 import { decodeOrder, decodeQuestion, type Question } from './orders.js';
 import type { PartedApp } from './parted-app.js';
+import { shardComparison } from './shard-comparison.js';
 import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
 
@@ -44,6 +46,7 @@ export class ShardApp implements RaftApp {
   readonly prepare?: (payload: Uint8Array) => Uint8Array;
   readonly attach?: (host: AppHost) => void;
   readonly describe?: () => Uint8Array;
+  readonly comparison?: AppComparison;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
   constructor(app: PartedApp, { begins }: ShardAppOptions) {
@@ -68,6 +71,7 @@ export class ShardApp implements RaftApp {
     if (prepare !== undefined) this.prepare = (payload) => (beginsFrame(payload) ? payload : prepare(payload));
     if (app.attach !== undefined) this.attach = app.attach.bind(app);
     if (app.describe !== undefined) this.describe = app.describe.bind(app);
+    if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
   }
 
   /** What it serves, as of the last batch: to be looked at. */

@@ -208,13 +208,15 @@ export class Comparison implements DigestListener {
   }
 
   marked(mark: number, withState: boolean): void {
-    if (this.#digests.digesting?.mark === mark && mark > this.#stored.lastReport) this.#wantsStateCheck = false;
+    // An earlier mark may have got its report without this replica.
+    if (this.#digests.digesting?.mark === mark && this.#askedInTerm > 0) this.#wantsStateCheck = false;
     this.#writer.marked(withState);
   }
 
   reported(round: Round, { digests }: Report, index: number): void {
     if (round === this.#digests.round) this.#writer.reported();
-    for (const own of round.digests) {
+    // Digests of the results after a snapshot are for a replica that begins with that snapshot.
+    for (const own of round.digests.filter(({ kind }, i) => i === 0 || kind === 'state')) {
       const reported = digests.find((digest) => areComparable(digest, own));
       if (reported !== undefined) this.#compare(round, own, reported, index <= this.#stored.lastReport);
     }
@@ -223,6 +225,7 @@ export class Comparison implements DigestListener {
   #compare({ mark, firstCommand }: Round, own: Digest, { kind, value, support }: Digest, isReplay: boolean): void {
     if (support === 'majority' && value === own.value && kind === 'state') {
       this.#stateAgreedAt = mark;
+      if (!isReplay) this.#wantsStateCheck = false;
       this.#divergence?.stateAgrees(mark);
     }
     // An old dispute may be over. If it is not, the check after the start finds it again.

@@ -60,15 +60,15 @@ export class Serving {
   }
 
   async #answer(to: NodeId, { tag, offset, length }: SnapshotPull): Promise<void> {
-    if (!this.#keeping.holds(tag) || this.#site.comparison.refusal !== undefined) {
+    if (!this.#keeping.holds(tag)) {
       this.#site.send(to, { type: 'snapshotGone', tag });
       return;
     }
     try {
       const bytes = await this.#read(tag, offset, Math.min(length, MAX_CHUNK_BYTES));
       if (this.#stop.signal.aborted) return;
-      if (bytes.length === 0) {
-        // Behind the end there is nothing: who asks was told of a larger resource, and there is none such.
+      // Behind the end there is nothing: the peer was told of a larger resource. A diverged replica gives nothing out.
+      if (bytes.length === 0 || this.#site.comparison.refusal !== undefined) {
         this.#site.send(to, { type: 'snapshotGone', tag });
         return;
       }

@@ -70,7 +70,7 @@ describe('snapshots from elsewhere', () => {
       });
 
       it('that are damaged at their source are found out there, and replaced though nothing be new', async () => {
-        const story = await behind({}, { isShared });
+        const story = await behind({}, { isShared, checkInterval: Infinity });
         const { all, leader, shared } = story;
         const { snapshotIndex, lastIndex } = leader.group.status();
         damage(leader, shared);

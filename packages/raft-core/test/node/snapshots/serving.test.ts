@@ -25,7 +25,14 @@ function setUp() {
   const send = (to: NodeId, message: TransferMessage): void => {
     sent.push({ to, message });
   };
-  const site = { group: groupId('main'), store: place.open(), clock, events, send } as unknown as SnapshotSite;
+  const site = {
+    group: groupId('main'),
+    store: place.open(),
+    clock,
+    events,
+    send,
+    comparison: {},
+  } as unknown as SnapshotSite;
   const serving = new Serving(
     site,
     { holds: (tag) => pathOf(tag).startsWith('own'), pin: () => undefined },

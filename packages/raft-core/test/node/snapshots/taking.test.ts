@@ -151,7 +151,8 @@ describe('taking snapshots', () => {
   });
 
   it('removes nothing from the log that is still read', async () => {
-    const all = cluster(['a', 'b', 'c'], { compaction: NEVER, logCacheBytes: 1 });
+    // Reads of the log hang here, so a check entry could not be applied.
+    const all = cluster(['a', 'b', 'c'], { compaction: NEVER, logCacheBytes: 1, checkInterval: Infinity });
     const leader = await all.up();
     const late = [...all.nodes.values()].find((node) => node !== leader)?.id ?? '';
     all.cut(late);

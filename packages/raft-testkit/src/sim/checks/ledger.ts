@@ -47,6 +47,9 @@ export class Ledger {
   /** The largest index that somebody was told to be applied: later reads see it. */
   acknowledged = 0;
 
+  /** The nodes that have ever had a corrupt state. */
+  readonly corrupted = new Set<string>();
+
   constructor(group: string, kernel: Kernel) {
     this.group = group;
     this.#kernel = kernel;
@@ -172,6 +175,13 @@ export class Ledger {
     const digest = this.#effects[last]?.digest ?? 0;
     if (state.applied !== last || state.digest !== digest)
       this.violate('snapshot', `${node} installs another state at ${index} than others have`);
+  }
+
+  /** Rule 23: no alarm without a corrupt replica, and a single one never makes a correct replica lose its state. */
+  diverges(node: string, repairing: boolean, message: string): void {
+    if (this.corrupted.size === 0) this.violate('false alarm', message);
+    else if (repairing && this.corrupted.size === 1 && !this.corrupted.has(node))
+      this.violate('false alarm', `a correct replica is overwritten: ${message}`);
   }
 
   effectAt(index: number): { readonly id: number; readonly response: SimResponse } | undefined {

@@ -1,0 +1,69 @@
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { describe, it } from 'mocha';
+import { AppError } from '../../../src/model/errors.js';
+import { nodeId } from '../../../src/model/ids.js';
+import { encodeError } from '../../../src/node/app-answers.js';
+import { decodeCheck, type Digest, encodeCheck } from '../../../src/node/comparison/check-entry.js';
+import { hashBytes, StreamHash } from '../../../src/node/comparison/hashes.js';
+import { ResultDigest } from '../../../src/node/comparison/result-digest.js';
+import { tally } from '../../../src/node/comparison/tally.js';
+import { foundingConfiguration } from '../../../src/node/founding.js';
+import { bytes } from '../../support/sum-app.js';
+
+function streamHash(...pieces: Uint8Array[]): number {
+  const hash = new StreamHash();
+  for (const piece of pieces) hash.add(piece);
+  return hash.value;
+}
+
+function resultsOf(...responses: Uint8Array[]): number | undefined {
+  const digest = new ResultDigest(0);
+  for (const [i, response] of responses.entries()) digest.add(i + 1, response);
+  return digest.digests(0)[0]?.value;
+}
+
+const state = (value: number): Digest => ({ kind: 'state', format: 7, after: 0, value, support: 'unconfirmed' });
+
+describe('digests', () => {
+  it('have the published values of their hashes, which logs keep for ever', () => {
+    expect(hashBytes(bytes('foobar'))).to.equal(0xbf9cf968);
+    expect(streamHash(bytes('The quick brown fox jumps over the lazy dog'))).to.equal(0x2e4ff723);
+    expect(resultsOf(bytes('a'), bytes('b'))).to.equal(0x1e3234db);
+  });
+
+  it('of a state do not depend on the borders of its pieces', () => {
+    fc.assert(
+      fc.property(fc.array(fc.uint8Array({ maxLength: 11 })), (pieces) => {
+        expect(streamHash(...pieces)).to.equal(streamHash(Buffer.concat(pieces)));
+      }),
+    );
+  });
+
+  it('of results depend on their order, and on the code of an error but not on its message', () => {
+    expect(resultsOf(bytes('a'), bytes('b'))).to.not.equal(resultsOf(bytes('b'), bytes('a')));
+    const error = (code: string, message: string): unknown => resultsOf(encodeError(new AppError(code, message)));
+    expect(error('SOLD_OUT', 'one engine')).to.equal(error('SOLD_OUT', 'another\nengine'));
+    expect(error('SOLD_OUT', '')).to.not.equal(error('CLOSED', ''));
+  });
+
+  it('have a fixed encoding, and a payload of a newer build is ignored', () => {
+    const report = { type: 'report', mark: 258, digests: [{ ...state(0xaabbccdd), support: 'majority' }] } as const;
+    const encoded = encodeCheck(report);
+    expect(Buffer.from(encoded).toString('hex')).to.equal('030201000000000000010107000000ddccbbaa0000000000000000');
+    expect(decodeCheck(encoded)).to.deep.equal(report);
+    for (const unknown of [new Uint8Array(0), new Uint8Array(9).fill(9), encoded.subarray(0, 20)])
+      expect(decodeCheck(unknown)).to.equal(undefined);
+  });
+
+  it('rule 23: have a majority only if more than half of the voters have the same value', () => {
+    const configuration = foundingConfiguration(['a', 'b', 'c', 'd'].map((id) => ({ id, address: `mem:${id}` })));
+    const support = (votes: Record<string, number>): unknown =>
+      tally(configuration, new Map(Object.entries(votes).map(([id, value]) => [nodeId(id), [state(value)]]))).map(
+        ({ support, value }) => `${support} ${value}`,
+      );
+    expect(support({ a: 1, b: 2, c: 2, d: 2 })).to.deep.equal(['majority 2']);
+    expect(support({ a: 1, b: 1, c: 2, d: 2 })).to.deep.equal(['disputed 1']);
+    expect(support({ a: 1, b: 1, learner: 1 })).to.deep.equal(['unconfirmed 1']);
+  });
+});

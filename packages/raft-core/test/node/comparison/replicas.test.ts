@@ -1,0 +1,295 @@
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+import type { HostEvents } from '../../../src/node/events.js';
+import { SnapshotCluster, type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
+import { bytes, SumApp, type SumAppOptions } from '../../support/sum-app.js';
+
+let cluster: SnapshotCluster;
+let alarms: ({ readonly node: string } & HostEvents['diverged'])[];
+let repairs: string[];
+
+const appOf = ({ app }: SnapshotNode): SumApp => app as SumApp;
+const sums = (): number[] => [...cluster.nodes.values()].map((node) => appOf(node).sum);
+const told = (): string[] => alarms.map(({ node, repairing }) => `${node}${repairing ? ' repairs' : ''}`).sort();
+const isWell = (node: SnapshotNode): boolean => node.group.status().divergence === undefined;
+
+async function start(id: string, options: SumAppOptions | SumApp = {}): Promise<SnapshotNode> {
+  const node = await cluster.start(id, { app: options instanceof SumApp ? options : new SumApp(options) });
+  node.host?.events.on('diverged', (event) => alarms.push({ node: id, ...event }));
+  node.host?.events.on('repaired', () => repairs.push(id));
+  return node;
+}
+
+async function up(ids: string, options: SumAppOptions = {}): Promise<[SnapshotNode, ...SnapshotNode[]]> {
+  cluster = new SnapshotCluster(Array.from(ids));
+  [alarms, repairs] = [[], []];
+  for (const id of ids) await start(id, options);
+  const leader = await cluster.leader();
+  return [leader, ...[...cluster.nodes.values()].filter((node) => node !== leader)];
+}
+
+async function three(options: SumAppOptions = {}): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
+  return (await up('abc', options)) as [SnapshotNode, SnapshotNode, SnapshotNode];
+}
+
+async function end<T>(call: Promise<T> | undefined): Promise<string> {
+  const watched = watch(call ?? Promise.reject(new Error('the node is down')));
+  await cluster.until('the call ends', () => watched.ending !== 'open', 10);
+  return watched.ending;
+}
+
+async function restart(node: SnapshotNode, options: SumAppOptions | SumApp): Promise<void> {
+  await end(node.host?.shutdown());
+  await cluster.stop(node.id);
+  await start(node.id, options);
+}
+
+const readLocally = (node: SnapshotNode): Promise<string> => end(node.group.read(bytes(''), { level: 'local' }));
+
+/** Keeps a repair from ending. */
+function loseOffers(): void {
+  cluster.lose = (_from, _to, { type }) => type === 'snapshotOffer';
+}
+
+describe('the comparison of replicas', () => {
+  afterEach(async () => {
+    await cluster.close();
+    for (const node of cluster.nodes.values()) expect(node.violations).to.deep.equal([]);
+  });
+
+  it('writes two entries after a write, and then lets the group become quiescent', async () => {
+    const [leader] = await three();
+    const before = leader.group.status().lastIndex;
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(8000);
+    cluster.sent.length = 0;
+    await cluster.clock.advance(3000);
+    expect(leader.group.status().lastIndex).to.equal(before + 3);
+    expect(cluster.sent.filter(({ message }) => message.type !== 'hostBeat')).to.deep.equal([]);
+    expect(alarms).to.deep.equal([]);
+  });
+
+  it('reports other results once, with their first index, and overwrites nothing by default', async () => {
+    const [leader, odd] = await three({ repair: false, withState: false });
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(2000);
+    appOf(odd).sum = 50;
+    const index = leader.group.status().lastIndex + 1;
+    for (let i = 0; i < 3; i++) {
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(2000);
+    }
+    expect(told()).to.deep.equal([odd.id]);
+    expect(odd.group.status().divergence).to.include({ index, repairing: false });
+    expect([appOf(odd).sum, await readLocally(odd)]).to.deep.equal([53, 'done']);
+  });
+
+  for (const role of ['follower', 'leader']) {
+    it(`rule 23: repairs a ${role} whose state alone differs, and keeps that state`, async () => {
+      const [leader, follower] = await three({ respondsWithSum: false });
+      const odd = role === 'leader' ? leader : follower;
+      for (const round of [1, 2]) {
+        await cluster.write(await cluster.leader(), '1');
+        await cluster.clock.advance(100);
+        appOf(odd).sum = 50;
+        await cluster.until('the repair', () => repairs.length === round);
+        expect(sums()).to.deep.equal([round, round, round]);
+        await cluster.clock.advance(3000);
+      }
+      expect(told()).to.deep.equal([`${odd.id} repairs`, `${odd.id} repairs`]);
+      expect(isWell(odd)).to.equal(true);
+      const kept = odd.snapshots.paths.filter((path) => path.includes(`/${'0'.repeat(32)}/`));
+      expect(kept).to.have.length(1);
+      expect(alarms[0]?.message).to.include(kept[0]?.replace(/\/[^/]*$/, ''));
+      expect(new TextDecoder().decode(odd.snapshots.whole.get(kept[0] ?? ''))).to.include('50');
+    });
+  }
+
+  it('rule 23: serves no read, snapshot or backup until the repair', async () => {
+    const [leader, odd] = await three();
+    loseOffers();
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(100);
+    appOf(odd).sum = 50;
+    await end(odd.group.takeSnapshot());
+    const tag = odd.group.consensusState.snapshot.tag ?? new Uint8Array(0);
+    await cluster.until('the alarm', () => !isWell(odd));
+    await cluster.write(leader, '1');
+    const backup = odd.group.readSnapshot(new AbortController().signal)[Symbol.asyncIterator]();
+    const ends = [await readLocally(odd), await end(odd.group.takeSnapshot()), await end(backup.next())];
+    expect(ends).to.deep.equal(['UNAVAILABLE', 'UNAVAILABLE', 'UNAVAILABLE']);
+    if (leader.identity === undefined) throw new Error('the leader is down');
+    const pull = { type: 'snapshotPull', tag, offset: 0, length: 10 } as const;
+    odd.handlers?.onMessages(leader.identity, [{ group: odd.group.id, message: pull }]);
+    await cluster.clock.advance(200);
+    const served = cluster.sent.filter(({ from, message }) => from === odd.id && 'tag' in message);
+    expect(served.map(({ message }) => message.type)).to.deep.equal(['snapshotGone']);
+    expect(appOf(odd).sum).to.equal(50);
+  });
+
+  it('rule 23: offers no snapshot and takes no write as a leader that cannot hand over', async () => {
+    const [leader, late] = (await up('abcde')) as [SnapshotNode, SnapshotNode];
+    cluster.lose = (_from, _to, { type }) => type === 'timeoutNow';
+    cluster.cut(late.id);
+    leader.group.tuneCompaction({ trailingEntries: 0 });
+    appOf(leader).sum = 50;
+    await cluster.write(leader, '1');
+    await end(leader.group.takeSnapshot());
+    await cluster.until('the alarm', () => !isWell(leader));
+    cluster.heal();
+    cluster.sent.length = 0;
+    if (late.identity === undefined) throw new Error('the follower is down');
+    const { term } = leader.group.status();
+    const needed = { type: 'snapshotReply', term, index: 1, status: 'needed', received: 0 } as const;
+    leader.handlers?.onMessages(late.identity, [{ group: leader.group.id, message: needed }]);
+    await cluster.clock.advance(3000);
+    expect(leader.group.status().role).to.equal('leader');
+    expect(await end(leader.group.write(bytes('1')))).to.equal('UNAVAILABLE');
+    expect(cluster.sent.filter(({ message }) => message.type === 'snapshotOffer')).to.deep.equal([]);
+  });
+
+  it('rule 23: goes on with a repair after a restart, if its own snapshot has the difference', async () => {
+    const [leader, odd] = await three();
+    loseOffers();
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(100);
+    await end(odd.group.takeSnapshot());
+    await cluster.until('the alarm', () => !isWell(odd));
+    await restart(odd, {});
+    expect(await readLocally(odd)).to.equal('UNAVAILABLE');
+    cluster.lose = () => false;
+    await cluster.until('the repair', () => isWell(odd));
+    await restart(odd, {});
+    expect([await readLocally(odd), ...sums()]).to.deep.equal(['done', 1, 1, 1]);
+  });
+
+  it('rule 23: overwrites nothing if no majority agrees, and repairs once one does', async () => {
+    const [leader, odd, away] = await three();
+    await cluster.stop(away.id);
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(5000);
+    expect(told()).to.deep.equal([leader.id, odd.id].sort());
+    expect(alarms[0]?.message).to.include('no majority agrees');
+    expect([appOf(leader).sum, appOf(odd).sum]).to.deep.equal([1, 51]);
+    await start(away.id);
+    await cluster.until('all are well', () => [leader, odd, away].every(isWell) && appOf(odd).sum === 1);
+    expect(alarms.filter(({ repairing }) => repairing).map(({ node }) => node)).to.deep.equal([odd.id]);
+  });
+
+  it('waits longer before each repair of code that differs for good', async () => {
+    const [, odd] = await three();
+    await restart(odd, { fee: 1 });
+    const waits: number[] = [];
+    for (let round = 1; round <= 4; round++) {
+      await cluster.write(await cluster.leader(), '1');
+      await cluster.until('the alarm', () => alarms.length === round);
+      const since = cluster.clock.now();
+      await cluster.until('the repair', () => repairs.length === round);
+      waits.push(Math.round((cluster.clock.now() - since) / 1000));
+    }
+    expect(waits).to.deep.equal([0, 1, 2, 4]);
+  });
+
+  it('does not compare digests of different formats', async () => {
+    const [leader, other] = await three();
+    await restart(other, { format: 'next', respondsWithSum: false, padding: 1 });
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(5000);
+    expect(alarms).to.deep.equal([]);
+  });
+
+  it('digests a large state only after a start, or when the log has paid for it', async () => {
+    const [leader, other] = await three({ padding: 1024 * 1024 });
+    for (let i = 0; i < 5; i++) {
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(1500);
+    }
+    expect(appOf(leader).digests).to.equal(1);
+    await restart(other, { padding: 1024 * 1024 });
+    await cluster.clock.advance(5000);
+    expect(appOf(leader).digests).to.equal(2);
+    await cluster.write(leader, ...Array.from({ length: 10 }, () => '1'.padEnd(900_000)));
+    await cluster.clock.advance(1500);
+    expect([appOf(leader).digests, alarms]).to.deep.equal([3, []]);
+  });
+
+  it('says once that the state cannot be digested, and still compares the results', async () => {
+    const [leader, odd] = await three();
+    const failures: unknown[] = [];
+    odd.host?.events.on('digestFailed', ({ error }) => failures.push(error));
+    appOf(odd).beforeDigest = () => Promise.reject(new Error('no encoding'));
+    for (const sum of [0, 50]) {
+      appOf(odd).sum = sum;
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(2000);
+    }
+    expect([failures.length, told()]).to.deep.equal([1, [`${odd.id} repairs`]]);
+  });
+
+  describe('with their own log', () => {
+    it('reports changed code at a replay, also of the writes just after a snapshot and before a shutdown', async () => {
+      const options = { repair: false, withState: false };
+      const [node] = await up('a', options);
+      await cluster.write(node, '1');
+      await end(node.group.takeSnapshot());
+      await cluster.write(node, '1');
+      await restart(node, options);
+      await cluster.leader();
+      expect(isWell(node)).to.equal(true);
+      await restart(node, { ...options, fee: 1 });
+      await cluster.leader();
+      expect(node.group.status().divergence?.message).to.include('the replay of its log gives other results');
+    });
+
+    it('repairs all replicas from the one whose new results an operator accepts', async () => {
+      const nodes = await three();
+      await cluster.write(nodes[0], '1');
+      await cluster.clock.advance(2000);
+      for (const { id } of nodes) await cluster.stop(id);
+      for (const { id } of nodes) await start(id, { fee: 1 });
+      const leader = await cluster.leader();
+      await cluster.clock.advance(5000);
+      for (const node of nodes) expect(await readLocally(node)).to.equal('UNAVAILABLE');
+      const accepted = nodes.find((node) => node !== leader) ?? leader;
+      await end(accepted.group.tune(new Map([['consensus.repair', false]])));
+      await cluster.until('the others are repaired', () => repairs.length === 2);
+      for (const node of nodes) expect([await readLocally(node), appOf(node).sum]).to.deep.equal(['done', 2]);
+    });
+
+    it('rule 23: serves no rewritten state, until the old code is back or an operator accepts it', async () => {
+      const [node] = await up('a', { respondsWithSum: false });
+      for (let i = 0; i < 3; i++) {
+        await cluster.write(node, '1');
+        await cluster.clock.advance(1500);
+      }
+      const changed = new SumApp({ respondsWithSum: false, fee: 1 });
+      let finishDigest = (): void => undefined;
+      changed.beforeDigest = () => new Promise((resolve) => (finishDigest = resolve));
+      changed.wishes = true;
+      await restart(node, changed);
+      await cluster.leader();
+      const reads = (['local', 'linearizable'] as const).map((level) => watch(node.group.read(bytes(''), { level })));
+      await cluster.clock.advance(200);
+      finishDigest();
+      await cluster.clock.advance(3000);
+      expect(reads.map(({ ending }) => ending)).to.deep.equal(['UNAVAILABLE', 'UNAVAILABLE']);
+      expect([changed.digests, node.group.status().snapshotIndex]).to.deep.equal([1, 0]);
+
+      await restart(node, { respondsWithSum: false });
+      await cluster.leader();
+      expect([await readLocally(node), ...sums()]).to.deep.equal(['done', 3]);
+
+      await restart(node, { respondsWithSum: false, fee: 1 });
+      await cluster.until('the alarm', () => !isWell(node));
+      await end(node.group.tune(new Map([['consensus.repair', false]])));
+      await cluster.write(node, '1');
+      await cluster.clock.advance(1500);
+      await end(node.group.takeSnapshot());
+      await restart(node, { respondsWithSum: false, fee: 1 });
+      await cluster.clock.advance(3000);
+      expect([isWell(node), ...sums()]).to.deep.equal([true, 8]);
+    });
+  });
+});

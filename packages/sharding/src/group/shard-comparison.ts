@@ -1,0 +1,31 @@
+import type { AppComparison, SnapshotSource } from '@lolraft/raft-core';
+import type { StoredHoldings } from './holdings.js';
+
+/** The comparison of a shard: that of its app, with the key ranges that the shard holds as part of the state. */
+export function shardComparison(app: AppComparison, holdings: () => StoredHoldings): AppComparison {
+  const state = app.state?.bind(app);
+  return {
+    // A node that does not know of shards yet has the state of the app alone.
+    get format() {
+      return `shard 1 ${app.format ?? ''}`;
+    },
+    ...(app.repair !== undefined && { repair: app.repair }),
+    ...(state !== undefined && { state: () => withHoldings(holdings(), state()) }),
+  };
+}
+
+function withHoldings(holdings: StoredHoldings, app: SnapshotSource): SnapshotSource {
+  return {
+    read: async function* () {
+      yield new TextEncoder().encode(JSON.stringify(holdings, sortedKeys));
+      yield* app.read();
+    },
+    release: () => app.release?.(),
+  };
+}
+
+/** A snapshot drops fields that are undefined, so a restored replica may have its fields in another order. */
+function sortedKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
