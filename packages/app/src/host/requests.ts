@@ -41,6 +41,10 @@ export class Requests {
     return payload;
   }
 
+  isOwnEntry(payload: Uint8Array): boolean {
+    return this.#ownEntries.has(payload);
+  }
+
   /** See `RaftApp.prepare`. @throws {RaftError} to refuse the write. */
   prepare(payload: Uint8Array): Uint8Array {
     if (this.#ownEntries.has(payload)) return payload;

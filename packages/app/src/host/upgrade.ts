@@ -108,7 +108,7 @@ function findMigrationError({ machine, log }: Leader): string | undefined {
 
 type Member = readonly [id: string, code: Manifest | undefined];
 
-async function describeMembers({ host }: Leader): Promise<Member[]> {
+export async function describeMembers({ host }: Pick<Leader, 'host'>): Promise<Member[]> {
   return [...(await host.describeMembers())].map(([id, bytes]) => [id, bytes && parseManifest(bytes)]);
 }
 
