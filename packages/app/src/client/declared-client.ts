@@ -1,17 +1,16 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { AppError, checkOptionNames, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
-import { versionOf } from '../define-app.js';
-import { VERSION_PENDING } from '../errors.js';
-import { encodeMessage, type Request, textOf } from '../machine/messages.js';
-import { decode, encode } from '../state/codec.js';
 import type { AppStatus, Failure } from '../status.js';
 import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
-import { watch, type WatchOptions } from './watch.js';
+import { Caller, type DeclaredClientOptions, type Route } from './caller.js';
+import type { WatchOptions } from './watch.js';
+
+export type { DeclaredClientOptions };
 
 /** The input of a function: that of its schema, or else its second parameter. */
-type InputOf<F, I, N> = N extends keyof I
+export type InputOf<F, I, N> = N extends keyof I
   ? I[N] extends StandardSchemaV1
     ? StandardSchemaV1.InferInput<I[N]>
     : never
@@ -36,17 +35,6 @@ export type Watches<F, I> = {
   readonly [N in keyof F]: Method<InputOf<F[N], I, N>, WatchOptions, AsyncGenerator<ResultOf<F[N]>, void, undefined>>;
 };
 
-export interface DeclaredClientOptions {
-  /** The name of the cluster. By default the name of the app. Other clusters refuse the calls. */
-  readonly cluster?: string | undefined;
-  /** Milliseconds for which a call waits for a deploy, unless it has a timeout of its own: 10,000. */
-  readonly timeout?: number | undefined;
-}
-
-/** Milliseconds between two attempts of a call that waits for a deploy. */
-const PENDING_PAUSE = 50;
-const clock = systemClock();
-
 /** A typed client of a declared app. It finds the leader, follows it, and repeats what is safe to repeat. */
 export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /**
@@ -60,96 +48,54 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   readonly watch: Watches<A['queries'], A['input']>;
   /** The Raft client below, for the status of nodes and for members. */
   readonly client: RaftClient;
-  readonly #names: Pick<Request, 'app' | 'cluster' | 'version'>;
-  readonly #timeout: number;
-  readonly #closed = new AbortController();
+  readonly #caller: Caller<undefined>;
 
   /** The new client owns `client`, and closes it. @throws {InvalidArgumentError} */
   constructor(app: A, client: RaftClient, options: DeclaredClientOptions = {}) {
     checkOptionNames('DeclaredClient', options, { cluster: true, timeout: true }, { only: true });
-    const { name, version } = versionOf(app).manifest;
     this.client = client;
-    this.#names = { app: name, cluster: options.cluster ?? name, version };
-    this.#timeout = options.timeout ?? 10_000;
-    this.commands = methods(app.commands, (each, input, given) => this.#write('call', each, input, given));
-    this.queries = methods(app.queries, (each, input, given) => this.#read('query', each, input, given));
-    this.watch = methods(app.queries, (each, input, given) => this.#watch(each, input, given));
+    this.#caller = new Caller(app, routeOver(client), options);
+    this.commands = this.#caller.commands as this['commands'];
+    this.queries = this.#caller.queries as this['queries'];
+    this.watch = this.#caller.watch as this['watch'];
   }
 
   /** The version in force, and the numbers of timers, effects and failures. */
   status(options?: ReadOptions): Promise<AppStatus> {
-    return this.#read('status', '', undefined, options) as Promise<AppStatus>;
+    return this.#caller.read('status', '', undefined, undefined, options) as Promise<AppStatus>;
   }
 
   /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
   failures(options?: ReadOptions): Promise<Failure[]> {
-    return this.#read('failures', '', undefined, options) as Promise<Failure[]>;
+    return this.#caller.read('failures', '', undefined, undefined, options) as Promise<Failure[]>;
   }
 
   /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
   async retry(key: string, options?: CallerOptions): Promise<void> {
-    await this.#write('retry', key, undefined, options);
+    await this.#caller.write('retry', key, undefined, undefined, options);
   }
 
   /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
   async dismiss(key: string, options?: CallerOptions): Promise<void> {
-    await this.#write('dismiss', key, undefined, options);
+    await this.#caller.write('dismiss', key, undefined, undefined, options);
   }
 
   /** Ends all calls, watches and connections. */
   close(): Promise<void> {
-    this.#closed.abort();
+    this.#caller.close();
     return this.client.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
-
-  #request(type: Request['type'], name: string, input: unknown): Uint8Array {
-    const { app, cluster, version } = this.#names;
-    return encodeMessage(
-      { type, app, cluster, version, name },
-      encode(input, () => `the input of ${name}`),
-    );
-  }
-
-  async #write(type: Request['type'], name: string, input: unknown, options: CallerOptions = {}): Promise<unknown> {
-    const request = this.#request(type, name, input);
-    return this.#call(options, async (each) => readAnswer((await this.client.write(request, each)).value));
-  }
-
-  async #read(type: Request['type'], name: string, input: unknown, options: ReadOptions = {}): Promise<unknown> {
-    const request = this.#request(type, name, input);
-    return this.#call(options, async (each) => (await this.client.read(request, each)).value);
-  }
-
-  /** Repeats a call that the cluster has refused because the client's version is not in force yet. */
-  async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<unknown> {
-    const deadline = clock.now() + (options.timeout ?? this.#timeout);
-    for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
-      try {
-        return decode(textOf(await send(attempt)));
-      } catch (error) {
-        const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
-        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 4 * PENDING_PAUSE) throw error;
-        await waitFor(clock, PENDING_PAUSE, options.signal);
-      }
-    }
-  }
-
-  #watch(name: string, input: unknown, options: WatchOptions = {}): AsyncGenerator<unknown, void, undefined> {
-    const request = this.#request('query', name, input);
-    const open = (signal: AbortSignal): AsyncIterable<Uint8Array> =>
-      this.client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true });
-    return watch(open, [this.#closed.signal, options.signal], this.#timeout);
-  }
 }
 
-function methods<T>(functions: object, call: (name: string, input: unknown, options?: object) => unknown): T {
-  const entries = Object.keys(functions).map((name) => [
-    name,
-    (input: unknown, options?: object) => call(name, input, options),
-  ]);
-  return Object.freeze(Object.fromEntries(entries)) as T;
+function routeOver(client: RaftClient): Route<undefined> {
+  return {
+    keyOf: () => undefined,
+    write: (request, _, options) => client.write(request, options),
+    read: (request, _, options) => client.read(request, options),
+    stream: (request, _, signal) => client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true }),
+  };
 }

@@ -1,0 +1,119 @@
+import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
+import { AppError, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { versionOf } from '../define-app.js';
+import { VERSION_PENDING } from '../errors.js';
+import { encodeMessage, type Request, textOf } from '../machine/messages.js';
+import { decode, encode } from '../state/codec.js';
+import { watch, type WatchOptions } from './watch.js';
+
+/** Brings the requests of a client to its cluster. `key` is the shard key, or undefined without shards. */
+export interface Route<K extends string | undefined> {
+  /** The shard key of a call of a command or query. */
+  keyOf(name: string, input: unknown): K;
+  write(request: Uint8Array, key: K, options: CallerOptions): Promise<{ readonly value: Uint8Array }>;
+  read(request: Uint8Array, key: K, options: ReadOptions): Promise<{ readonly value: Uint8Array }>;
+  /** Opens the stream of a watch. If the stream ends, it is opened again. */
+  stream(request: Uint8Array, key: K, signal: AbortSignal): AsyncIterable<Uint8Array>;
+}
+
+export interface DeclaredClientOptions {
+  /** The name of the cluster. By default the name of the app. Other clusters refuse the calls. */
+  readonly cluster?: string | undefined;
+  /** Milliseconds for which a call waits for a deploy, unless it has a timeout of its own: 10,000. */
+  readonly timeout?: number | undefined;
+}
+
+/** Milliseconds between two attempts of a call that waits for a deploy. */
+const PENDING_PAUSE = 50;
+const clock = systemClock();
+
+/** The calls of a typed client, with or without shards. */
+export class Caller<K extends string | undefined> {
+  /** A method for each command. The clients give it its type, as they do for the next two. */
+  readonly commands: unknown;
+  readonly queries: unknown;
+  readonly watch: unknown;
+  readonly #route: Route<K>;
+  readonly #names: Pick<Request, 'app' | 'cluster' | 'version'>;
+  readonly #timeout: number;
+  readonly #closed = new AbortController();
+
+  /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
+  constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
+    const { name, version } = versionOf(app).manifest;
+    this.#route = route;
+    this.#names = { app: name, cluster: options.cluster ?? name, version };
+    this.#timeout = options.timeout ?? 10_000;
+    this.commands = methods(app.commands, async (each, input, given) =>
+      this.write('call', each, input, route.keyOf(each, input), given),
+    );
+    this.queries = methods(app.queries, async (each, input, given) =>
+      this.read('query', each, input, route.keyOf(each, input), given),
+    );
+    this.watch = methods(app.queries, (each, input, given) => this.#watch(each, input, given));
+  }
+
+  /** @throws {AppError} `INVALID_VALUE` */
+  request(type: Request['type'], name: string, input: unknown, key?: string): Uint8Array {
+    const { app, cluster, version } = this.#names;
+    return encodeMessage(
+      { type, app, cluster, version, name, key },
+      encode(input, () => `the input of ${name}`),
+    );
+  }
+
+  async write(
+    type: Request['type'],
+    name: string,
+    input: unknown,
+    key: K,
+    options: CallerOptions = {},
+  ): Promise<unknown> {
+    const request = this.request(type, name, input, key);
+    return this.#call(options, async (each) => readAnswer((await this.#route.write(request, key, each)).value));
+  }
+
+  async read(type: Request['type'], name: string, input: unknown, key: K, options: ReadOptions = {}): Promise<unknown> {
+    const request = this.request(type, name, input, key);
+    return this.#call(options, async (each) => (await this.#route.read(request, key, each)).value);
+  }
+
+  /** Ends all watches. */
+  close(): void {
+    this.#closed.abort();
+  }
+
+  /** Repeats a call that the cluster has refused because the client's version is not in force yet. */
+  async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<unknown> {
+    const deadline = clock.now() + (options.timeout ?? this.#timeout);
+    for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
+      try {
+        return decodeResult(await send(attempt));
+      } catch (error) {
+        const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
+        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 4 * PENDING_PAUSE) throw error;
+        await waitFor(clock, PENDING_PAUSE, options.signal);
+      }
+    }
+  }
+
+  #watch(name: string, input: unknown, options: WatchOptions = {}): AsyncGenerator<unknown, void, undefined> {
+    const key = this.#route.keyOf(name, input);
+    const request = this.request('query', name, input, key);
+    const open = (signal: AbortSignal): AsyncIterable<Uint8Array> => this.#route.stream(request, key, signal);
+    return watch(open, [this.#closed.signal, options.signal], this.#timeout);
+  }
+}
+
+export function decodeResult(bytes: Uint8Array): unknown {
+  return decode(textOf(bytes));
+}
+
+function methods(functions: object, call: (name: string, input: unknown, options?: object) => unknown): unknown {
+  const entries = Object.keys(functions).map((name) => [
+    name,
+    (input: unknown, options?: object) => call(name, input, options),
+  ]);
+  return Object.freeze(Object.fromEntries(entries));
+}
