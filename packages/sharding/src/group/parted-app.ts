@@ -38,6 +38,8 @@ export interface Parts {
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys;
   /** Replaces everything about the keys of a range; with `undefined`, deletes it. Deterministic, as `apply` is. */
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, context: ImportContext): void;
+  /** @internal Called at the leader before exported keys enter its log. If it throws, the move tries again later. */
+  checkImport?(bytes: Uint8Array): void;
   /**
    * Only for an app that keeps something which belongs to no key, and has to be wherever keys go: the newest fencing tokens, say. It is asked for once
    * the last command for a range is applied, in pieces of about `maxBytes`. Nothing is sent if it has no bytes. Boundaries of shards do not begin with

@@ -68,7 +68,8 @@ export class ShardApp implements RaftApp {
     if (snapshot !== undefined)
       this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#holdings.freeze() }, snapshot());
     const prepare = app.prepare?.bind(app);
-    if (prepare !== undefined) this.prepare = (payload) => (beginsFrame(payload) ? payload : prepare(payload));
+    if (prepare !== undefined)
+      this.prepare = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
     if (app.attach !== undefined) this.attach = app.attach.bind(app);
     if (app.describe !== undefined) this.describe = app.describe.bind(app);
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
@@ -108,6 +109,18 @@ export class ShardApp implements RaftApp {
   /** Orders move keys, and change them: they are for who runs the cluster. */
   roleOfCommand(payload: Uint8Array): AccessRole {
     return beginsFrame(payload) ? 'admin' : (this.#app.roleOfCommand?.(payload) ?? 'write');
+  }
+
+  /** Lets the app refuse the keys that an order brings: see `Parts.checkImport`. */
+  #checkOrder(payload: Uint8Array): Uint8Array {
+    const ordered = this.#app.checkImport === undefined ? undefined : decodeOrder(payload);
+    let at = 0;
+    if (ordered?.order.type === 'put')
+      for (const { length } of ordered.order.ranges) {
+        this.#app.checkImport?.(ordered.bytes.subarray(at, at + length));
+        at += length;
+      }
+    return payload;
   }
 
   /** One run for the commands between two orders. */

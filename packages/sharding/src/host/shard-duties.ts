@@ -32,8 +32,8 @@ export interface ShardDutyOptions {
   readonly members: readonly MemberOption[];
   /** Addresses of any hosts of the service, by which this one finds the directory. Default: those of `members`. */
   readonly endpoints?: readonly string[];
-  /** Makes the app of each group that runs here. */
-  readonly app: (group: string) => PartedApp;
+  /** Makes the app of each group that runs here. The host mounts its `services`, if it has any. */
+  readonly app: ((group: string) => PartedApp) & { readonly services?: readonly MountedService[] };
   /** Failure domain of this host, such as a rack. By default each host is one. */
   readonly zone?: string;
   /** How many replicas a group is to have: 3. Read when the service is founded. */
@@ -94,6 +94,7 @@ export class ShardDuties implements AsyncDisposable {
         () => this.#running?.directory.known ?? EMPTY_MAP,
         () => leadsOf(this.#running?.host),
       ),
+      ...(options.app.services ?? []),
     ];
   }
 
