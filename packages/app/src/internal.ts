@@ -12,3 +12,11 @@ export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
 export { decode } from './state/codec.js';
 export { decodeKey } from './state/keys.js';
+// For @lolraft/sharding/declared.
+export { Caller, decodeResult, type Route } from './client/caller.js';
+export type { Calls, InputOf, Watches } from './client/declared-client.js';
+export { MAX_FAILURES } from './host/requests.js';
+export { checkShardKey } from './shards/shard-keys.js';
+export { ShardReplica } from './shards/shard-replica.js';
+export { checkShardable } from './shards/shard-runner.js';
+export { WATCH_METHOD, WATCH_SERVICE } from './watch-protocol.js';

@@ -1,0 +1,136 @@
+import { UnknownEntryError } from '@lolraft/raft-core';
+import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
+import type { Contents } from '../machine/snapshot.js';
+import type { Task } from '../machine/tasks.js';
+import type { Manifest } from '../manifest.js';
+import { newRowTree, type RowTree } from '../state/rows.js';
+import type { StoredState } from '../state/transaction.js';
+import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
+
+/*
+ * A piece of a move is a message. Its input has two lines for each row and each task: a JSON head, and the value as the
+ * codec has encoded it. Pieces are stored in the log.
+ *
+ * A piece has whole shard keys, and must fit in an entry of 2 MiB. A move asks for 256 KiB, and one more key may come
+ * on top, with the three limits below.
+ */
+
+/** Bytes of all rows of one shard key. A replay applies these two limits again, so they cannot change. */
+export const MAX_ROW_BYTES = 1024 * 1024;
+/** Bytes of all timers, effects and failures of one shard key, without error messages. */
+export const MAX_TASK_BYTES = 256 * 1024;
+/** Bytes of the error messages of one shard key. No write can be refused for them, so a piece shortens them. */
+const MAX_ERROR_BYTES = 128 * 1024;
+
+/** Upper bounds for the bytes of a head beside its strings. */
+const ROW_HEAD_BYTES = 16;
+const TASK_HEAD_BYTES = 160;
+/** JSON takes at most this many bytes for a character. */
+const CHARACTER_BYTES = 6;
+
+export interface PieceHeader {
+  /** The version in force at the source. Undefined if it had none yet; then the piece is empty. */
+  readonly manifest?: Manifest | undefined;
+  /** As in `Meta`. Neither may go back for a key that moves. */
+  readonly now: number;
+  readonly sequence: number;
+  readonly fields: string;
+  readonly tables: readonly string[];
+  /** The move has the range too, and counts it by characters. Its copy here makes the move count its bytes. */
+  readonly range: ShardKeyRange;
+}
+
+export interface Piece {
+  readonly header: PieceHeader;
+  readonly state: StoredState;
+  readonly tasks: readonly Task[];
+}
+
+type RowHead = [table: number, key: string];
+type TaskHead = Omit<Task, 'input'>;
+
+const jsonBytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
+
+/** What a row takes in a piece, at most. */
+export function rowBytes(key: string, text: string): number {
+  return ROW_HEAD_BYTES + jsonBytes(key) + Buffer.byteLength(text);
+}
+
+/** What the rows of a shard key take in a piece, at most. */
+export function rowBytesOf({ tables }: StoredState, key: string): number {
+  let bytes = 0;
+  for (const tree of tables.values()) for (const row of entriesOf(tree, key)) bytes += rowBytes(...row);
+  return bytes;
+}
+
+/** Each command that adds a task sums up those of its key. Tasks never change in place. */
+const taskSizes = new WeakMap<object, number>();
+
+/** What a task takes in a piece, at most, without its error message. */
+export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input'>): number {
+  const bytes =
+    taskSizes.get(task) ?? TASK_HEAD_BYTES + jsonBytes([task.id, task.key, task.name]) + Buffer.byteLength(task.input);
+  taskSizes.set(task, bytes);
+  return bytes;
+}
+
+/** Encodes the first shard keys of a range, until the piece has more than `maxBytes`. `next` is the first key left. */
+export function writePiece(
+  { meta: { manifest, now, sequence }, state: { fields, tables }, tasks }: Contents,
+  range: ShardKeyRange,
+  maxBytes: number,
+): { readonly bytes: Uint8Array; readonly next?: string | undefined } {
+  const header: PieceHeader = { manifest, now, sequence, fields, tables: [...tables.keys()], range };
+  const trees = [...tables.values()];
+  const texts: string[] = [];
+  let bytes = 0;
+  for (const key of shardKeysIn([...trees, tasks.byId], range)) {
+    if (bytes > maxBytes) return { bytes: encodeMessage(header, texts.join('')), next: key };
+    let text = taskLines(entriesOf(tasks.byId, key).map(([, task]) => task));
+    for (const [table, tree] of trees.entries())
+      for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value);
+    texts.push(text);
+    bytes += Buffer.byteLength(text);
+  }
+  return { bytes: encodeMessage(header, texts.join('')) };
+}
+
+function lines(head: RowHead | TaskHead, value: string): string {
+  return `${JSON.stringify(head)}\n${value}\n`;
+}
+
+function taskLines(tasks: readonly Task[]): string {
+  const errors = tasks.flatMap(({ error }) => error ?? []);
+  const length = jsonBytes(errors) > MAX_ERROR_BYTES ? MAX_ERROR_BYTES / CHARACTER_BYTES / errors.length : Infinity;
+  let text = '';
+  // The fields have a fixed order, so that all replicas end a piece at the same key.
+  for (const { id, key, kind, name, input, due, sequence, attempts, schedule, error } of tasks)
+    text += lines({ id, key, kind, name, due, sequence, attempts, schedule, error: error?.slice(0, length) }, input);
+  return text;
+}
+
+/** @throws {UnknownEntryError} if `writePiece` of this build did not make the bytes. */
+export function readPieceHeader(bytes: Uint8Array): PieceHeader {
+  return decodePiece(bytes.subarray(0, bytes.indexOf(0x0a) + 1)).header;
+}
+
+/** @throws as `readPieceHeader`. */
+export function readPiece(bytes: Uint8Array): Piece {
+  const { header, input } = decodePiece(bytes);
+  const trees = header.tables.map(newRowTree);
+  const tasks: Task[] = [];
+  const texts = input.split('\n');
+  for (let i = 0; i + 1 < texts.length; i += 2) {
+    const head = JSON.parse(texts[i] as string) as RowHead | TaskHead;
+    const value = texts[i + 1] as string;
+    if (Array.isArray(head)) (trees[head[0]] as RowTree).set(head[1], value);
+    else tasks.push({ ...head, input: value });
+  }
+  const tables = new Map(header.tables.map((name, position) => [name, trees[position] as RowTree]));
+  return { header, state: { fields: header.fields, tables }, tasks };
+}
+
+function decodePiece(bytes: Uint8Array): Message<PieceHeader> {
+  if (!isMessage(bytes)) throw new UnknownEntryError('the keys of a move come from a group that runs no declared app');
+  return decodeMessage(bytes);
+}

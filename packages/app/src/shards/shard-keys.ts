@@ -1,0 +1,70 @@
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import type btree from 'sorted-btree';
+import { decodeKey, encodeKey, type Key, prefixEnd } from '../state/keys.js';
+
+/** Shard keys from `from`, included, to `to`, excluded. Without `to`, all from there on. */
+export interface ShardKeyRange {
+  readonly from: string;
+  readonly to?: string | undefined;
+}
+
+/** The rows of a table, or the tasks by their key and id. */
+type Tree<V> = btree.default<string, V>;
+
+/** Characters. The limit keeps the bounds of the ranges in a piece of a move small. */
+const MAX_SHARD_KEY = 256;
+
+/** @throws {InvalidArgumentError} unless `key` can be the shard key of a call. Cron jobs have the empty key. */
+export function checkShardKey(key: unknown, name: string): asserts key is string {
+  if (typeof key === 'string' && key.length > 0 && key.length <= MAX_SHARD_KEY) return;
+  const found = typeof key === 'string' ? `${key.length} characters` : `the type ${typeof key}`;
+  throw new InvalidArgumentError(
+    `the shard key of ${name.slice(0, 128)} must be a string of 1 to ${MAX_SHARD_KEY} characters, and it has ${found}`,
+  );
+}
+
+export function isInRange({ from, to }: ShardKeyRange, key: string): boolean {
+  return key >= from && (to === undefined || key < to);
+}
+
+/**
+ * The shard keys of a range that have something in one of the trees, in order. The trees may change meanwhile.
+ *
+ * The rows `K` of a tree are in the order of shard keys, and so are its rows `[K, ...]`, in another part of the tree.
+ * So each key takes two searches in each tree.
+ */
+export function* shardKeysIn(
+  trees: readonly Tree<unknown>[],
+  range: ShardKeyRange,
+): Generator<string, void, undefined> {
+  // No row has the empty key, whose encoding sorts before the tuples.
+  for (let from = range.from; ; ) {
+    let least: string | undefined;
+    for (const low of [encodeKey([from]), encodeKey(from === '' ? '\0' : from)])
+      for (const tree of trees) {
+        const encoded = tree.getPairOrNextHigher(low)?.[0];
+        const key = encoded === undefined ? undefined : shardKeyOf(decodeKey(encoded));
+        // Behind the last tuple comes the first plain key, which may be lower.
+        if (key !== undefined && key >= from && (least === undefined || key < least)) least = key;
+      }
+    if (least === undefined || !isInRange(range, least)) return;
+    yield least;
+    from = `${least}\0`;
+  }
+}
+
+/** Undefined for a row that no call can use on shards. */
+export function shardKeyOf(key: Key): string | undefined {
+  const first = typeof key === 'object' ? key[0] : key;
+  return typeof first === 'string' ? first : undefined;
+}
+
+/** The entries `K` and `[K, ...]` of a tree, with their encoded keys. */
+export function entriesOf<V>(tree: Tree<V>, key: string): [string, V][] {
+  const prefix = encodeKey([key]);
+  const entries = tree.getRange(prefix, prefixEnd(prefix) as string);
+  const plain = encodeKey(key);
+  const value = tree.get(plain);
+  if (value !== undefined) entries.push([plain, value]);
+  return entries;
+}

@@ -1,0 +1,176 @@
+import { type AppHost, InvalidArgumentError, type RaftApp } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import type { Version } from '../define-app.js';
+import { Replica } from '../host/replica.js';
+import type { Workers } from '../host/workers.js';
+import type { Machine } from '../machine/machine.js';
+import { decodeMessage, decodeRequest, type Entry, isMessage } from '../machine/messages.js';
+import { rulesFor, wrongCode } from '../machine/versions.js';
+import type { Manifest } from '../manifest.js';
+import type { StoredState } from '../state/transaction.js';
+import { ImportGate } from './import-gate.js';
+import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
+import { REPORTS, rangeOfReport, report } from './range-reports.js';
+import { checkShardKey, entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
+import { hasDataWithoutKey, ShardRunner } from './shard-runner.js';
+
+export interface ShardReplicaOptions {
+  readonly log: (line: string) => void;
+  readonly workers: Workers;
+  /** Whether the group serves a key. */
+  readonly serves: (key: string) => boolean;
+  /** The ranges that the group serves. */
+  readonly held: () => readonly ShardKeyRange[];
+}
+
+const UNSHARDED_DATA = 'the data was written without shards: start the shards on new folders, and copy it by commands';
+
+/** What an entry without a key is about. */
+const NO_KEYS: readonly ShardKeyRange[] = [];
+
+/** A declared app in one group of a sharded service, on one host. Its methods are those of a `PartedApp`. */
+export class ShardReplica {
+  readonly replica: Replica;
+  /** The part of a `PartedApp` that is a `RaftApp`. */
+  readonly app: RaftApp;
+  readonly #options: ShardReplicaOptions;
+  readonly #machine: Machine;
+  readonly #runner: ShardRunner;
+  readonly #gate: ImportGate;
+
+  constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
+    const { log, workers, serves, held } = options;
+    this.#options = options;
+    this.#runner = new ShardRunner(log);
+    this.replica = new Replica(declared, { log, workers, serves, runner: this.#runner });
+    this.#machine = this.replica.machine;
+    this.#gate = new ImportGate(this.#machine);
+    const { app } = this.replica;
+    this.app = {
+      ...app,
+      install: async (snapshot) => {
+        await app.install(snapshot);
+        if (hasDataWithoutKey(this.#machine)) throw wrongCode(UNSHARDED_DATA);
+      },
+      prepare: (payload) => this.#prepare(payload),
+      query: (payload) => {
+        const request = isMessage(payload) ? decodeRequest(payload, ['query', ...REPORTS]) : undefined;
+        if (request === undefined || request.header.type === 'query') return app.query(payload);
+        return report(this.replica, request, held());
+      },
+      attach: (host) => app.attach?.({ ...host, onLeadership: (work) => this.#onLeadership(host, work) }),
+    };
+  }
+
+  /** For requests and for entries. @throws {InvalidArgumentError} on a damaged request. */
+  keysOfCommand(payload: Uint8Array): string | readonly ShardKeyRange[] {
+    if (!isMessage(payload)) return NO_KEYS;
+    const { type, key, seed } = headerOf(payload);
+    if (typeof key === 'string') return key;
+    if (type === 'command' && seed !== undefined) throw wrongCode(UNSHARDED_DATA);
+    return NO_KEYS;
+  }
+
+  /** @throws {InvalidArgumentError} */
+  keysOfQuery(payload: Uint8Array): string | ShardKeyRange | readonly ShardKeyRange[] {
+    if (!isMessage(payload)) return NO_KEYS;
+    const request = decodeRequest(payload, ['query', ...REPORTS]);
+    const { type, name, key } = request.header;
+    if (type !== 'query') return rangeOfReport(request);
+    checkRequestKey(key, name);
+    return key;
+  }
+
+  #prepare(payload: Uint8Array): Uint8Array {
+    const { requests } = this.replica;
+    if (!isMessage(payload) || requests.isOwnEntry(payload)) return requests.prepare(payload);
+    const { type, name, key } = decodeRequest(payload, ['call', 'retry', 'dismiss']).header;
+    if (type === 'call' || key !== '') checkRequestKey(key, name);
+    if (this.#options.serves(key)) return requests.prepare(payload);
+    // Only the log may refuse a key, because this may repeat a write that was applied before the key left. The version
+    // here says nothing about the key. If the key arrives meanwhile, version 0 makes the client repeat the call.
+    return requests.entry({ type: 'command', name, version: 0, key });
+  }
+
+  #onLeadership(host: AppHost, work: Parameters<AppHost['onLeadership']>[0]): void {
+    const isNew = (): boolean => this.#machine.rules === undefined && this.#options.held().length === 0;
+    host.onLeadership((term, signal) => {
+      void this.#gate.lead(host, signal, isNew).then(() => signal.aborted || work(term, signal));
+    });
+  }
+
+  /** The group has begun or ended to serve these ranges. */
+  servingChanged(ranges: readonly ShardKeyRange[]): void {
+    const { tasks } = this.#machine;
+    for (const range of ranges)
+      for (const key of shardKeysIn([tasks.byId], range))
+        for (const [, task] of entriesOf(tasks.byId, key)) tasks.put(task, this.#options.serves(key));
+    this.replica.scheduler?.wake();
+    this.replica.watches.changed();
+  }
+
+  exportKeys(range: ShardKeyRange, maxBytes: number): ReturnType<typeof writePiece> {
+    return writePiece(this.#machine, range, maxBytes);
+  }
+
+  /** @throws {RaftError} to keep a piece out of the log for now. */
+  checkImport(bytes: Uint8Array): void {
+    const { manifest } = readPieceHeader(bytes);
+    if (manifest !== undefined) this.#gate.check(manifest, () => this.#rowsOf(readPiece(bytes)));
+  }
+
+  /** Replaces the rows and tasks of a range that the group does not serve, or deletes them. */
+  importKeys(range: ShardKeyRange, bytes: Uint8Array | undefined): void {
+    const machine = this.#machine;
+    const { tasks, state } = machine;
+    const trees = [...state.tables.values()];
+    for (const key of shardKeysIn([...trees, tasks.byId], range)) {
+      for (const tree of trees) for (const [row] of entriesOf(tree, key)) tree.delete(row);
+      for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);
+    }
+    if (bytes !== undefined) this.#add(readPiece(bytes));
+    // The trees have changed in place. What was computed from a state is kept by the identity of this object.
+    machine.state = { ...machine.state };
+  }
+
+  #add(piece: Piece): void {
+    const machine = this.#machine;
+    const { manifest, now, sequence } = piece.header;
+    if (manifest === undefined) return;
+    if (machine.meta.manifest === undefined) machine.initialize(manifest);
+    // The gate lets such a piece pass only if another one, which has set the version, was under way.
+    else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest);
+    for (const [name, tree] of this.#rowsOf(piece).tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
+    for (const task of piece.tasks) machine.tasks.put(task, false);
+    const { meta } = machine;
+    machine.meta = {
+      ...meta,
+      now: Math.max(meta.now, now),
+      sequence: Math.max(meta.sequence, sequence),
+      // The leader's trial of a migration has not seen these rows, so the upgrade must begin again.
+      pausedFor: undefined,
+    };
+    if (meta.pausedFor !== undefined) this.replica.scheduler?.wake();
+  }
+
+  /** The rows of a piece, by the rules in force. @throws whatever a migration throws. */
+  #rowsOf({ header, state }: Piece): StoredState {
+    const { latest, rules } = this.#machine;
+    const { manifest } = rulesFor(latest, header.manifest as Manifest);
+    return this.#runner.migrate(rules as Version, manifest.version, state);
+  }
+}
+
+/** The header of a request or an entry. @throws {InvalidArgumentError} */
+function headerOf(payload: Uint8Array): Partial<Entry> {
+  try {
+    return decodeMessage<Partial<Entry> | null>(payload).header ?? {};
+  } catch (error) {
+    throw error instanceof SyntaxError ? new InvalidArgumentError('the request is damaged') : error;
+  }
+}
+
+function checkRequestKey(key: string | undefined, name: string): asserts key is string {
+  if (key === undefined) throw new InvalidArgumentError('this app runs on shards: call it with a ShardedAppClient');
+  checkShardKey(key, name);
+}

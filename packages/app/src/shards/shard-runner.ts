@@ -1,0 +1,162 @@
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import diff from 'sorted-btree/extended/diffAgainst.js';
+import type { DeclaredApp } from '../declaration.js';
+import { type Version, versionOf } from '../define-app.js';
+import { invalidValue } from '../errors.js';
+import { type CommandCall, type CommandResult, Runner } from '../machine/runner.js';
+import type { Contents } from '../machine/snapshot.js';
+import { classVersionOf, historyOf } from '../machine/versions.js';
+import { decode } from '../state/codec.js';
+import { decodeKey } from '../state/keys.js';
+import { newRowTree, type RowTree } from '../state/rows.js';
+import { cloneState, type StoredState, storeState } from '../state/transaction.js';
+import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
+import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
+
+/** The size of a shard key is remembered from this many bytes on. Smaller keys are quick to measure. */
+const REMEMBERED_BYTES = 4 * 1024;
+
+/** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
+export function checkShardable(app: DeclaredApp): void {
+  const latest = versionOf(app);
+  if (classVersionOf(latest) !== undefined)
+    throw new InvalidArgumentError(`${app.name} cannot run on shards, because it follows a class app`);
+  for (const { app: each } of historyOf(latest)) {
+    const state = storeState(each.state());
+    const what = `version ${each.version} of ${each.name} cannot run on shards`;
+    const [field] = otherFields(state);
+    if (field !== undefined)
+      throw new InvalidArgumentError(`${what}: state.${field} is no Table. Keep all data in rows of tables`);
+    for (const [name, { size }] of state.tables)
+      if (size > 0) throw new InvalidArgumentError(`${what}: state.${name} begins with rows. Add them by a command`);
+  }
+}
+
+/** Whether a move would leave something behind. Only an app that has run without shards has such data. */
+export function hasDataWithoutKey({ meta, state, tasks }: Contents): boolean {
+  if (meta.manifest === undefined) return false;
+  // Numbers sort before tuples, and tuples that begin with a number before those that begin with a string.
+  const firstRows = [...state.tables.values()].flatMap((tree) => tree.minKey() ?? []);
+  return (
+    otherFields(state).length > 0 ||
+    firstRows.some((row) => (shardKeyOf(decodeKey(row)) ?? '') === '') ||
+    entriesOf(tasks.byId, '').some(([, { kind }]) => kind !== 'cron')
+  );
+}
+
+function otherFields({ fields, tables }: StoredState): string[] {
+  return Object.keys(decode(fields) as object).filter((name) => !tables.has(name));
+}
+
+/** Runs the functions of an app on a shard. It keeps the data of each shard key apart, and small enough to move. */
+export class ShardRunner extends Runner {
+  /** The bytes of the rows of large shard keys, as of `#sizesOf`. */
+  readonly #sizes = new Map<string, number>();
+  #sizesOf: StoredState | undefined;
+
+  /** The command runs on a copy of the state, which is dropped if the result breaks a rule. */
+  override command(call: CommandCall, contents: Contents): CommandResult | AppError {
+    const { meta, state, tasks } = contents;
+    const key = call.info.key ?? '';
+    const copy = cloneState(state);
+    const result = super.command(call, { meta, state: copy, tasks });
+    if (result instanceof AppError) return result;
+    return (
+      findChangedField(copy, result.state) ??
+      findTaskExcess(contents, key, result) ??
+      this.#countRows(state, result.state, key) ??
+      result
+    );
+  }
+
+  /** Takes the time of the rows that have changed: `diff` skips the nodes that two trees share. */
+  #countRows(before: StoredState, after: StoredState, key: string): AppError | undefined {
+    if (this.#sizesOf !== before) this.#sizes.clear();
+    let growth = 0;
+    for (const [name, tree] of before.tables)
+      diff.default(
+        tree,
+        after.tables.get(name) as RowTree,
+        (row, text) => void (growth -= rowBytes(row, text)),
+        (row, text) => void (growth += rowBytes(row, text)),
+        (row, old, text) => void (growth += rowBytes(row, text) - rowBytes(row, old)),
+      );
+    const size = (this.#sizes.get(key) ?? rowBytesOf(before, key)) + growth;
+    if (size > MAX_ROW_BYTES && growth > 0) return tooManyRows(key, size);
+    if (size >= REMEMBERED_BYTES) this.#sizes.set(key, size);
+    else this.#sizes.delete(key);
+    this.#sizesOf = after;
+    return undefined;
+  }
+
+  /** Migrates the rows of each shard key on their own, so the result does not depend on which keys a group has. */
+  override migrate(target: Version, from: number, old: StoredState | { readonly classState: unknown }): StoredState {
+    const state = old as StoredState;
+    if (!historyOf(target).some((step) => step.app.version > from && step.migrate !== undefined))
+      return cloneState(state);
+    const migrated = storeState(target.app.state());
+    const what = `migrate to version ${target.app.version}`;
+    for (const key of shardKeysIn([...state.tables.values()], { from: '' })) {
+      const part = super.migrate(target, from, partOf(state, key));
+      const field = otherFields(part)[0] ?? [...part.tables.keys()].find((name) => !migrated.tables.has(name));
+      if (field !== undefined)
+        throw invalidValue(`${what} returned state.${field}, which is no Table of the state of that version`);
+      let size = 0;
+      for (const [name, tree] of part.tables)
+        for (const [row, text] of tree.entries()) {
+          if (shardKeyOf(decodeKey(row)) !== key) throw movedRow(what, key, name, row);
+          size += rowBytes(row, text);
+          migrated.tables.get(name)?.set(row, text);
+        }
+      if (size > MAX_ROW_BYTES) throw tooManyRows(key, size);
+    }
+    return migrated;
+  }
+}
+
+/** A state with only the rows of one shard key. */
+function partOf({ fields, tables }: StoredState, key: string): StoredState {
+  const parts = new Map<string, RowTree>();
+  for (const [name, tree] of tables) {
+    const part = newRowTree();
+    part.setPairs(entriesOf(tree, key));
+    parts.set(name, part);
+  }
+  return { fields, tables: parts };
+}
+
+/** A command that replaced a table would delete the rows of all other keys. */
+function findChangedField(before: StoredState, after: StoredState): AppError | undefined {
+  const names = [...before.tables.keys(), ...after.tables.keys()];
+  const field =
+    names.find((name) => before.tables.get(name) !== after.tables.get(name)) ??
+    (before.fields === after.fields ? undefined : otherFields(after)[0]);
+  if (field === undefined) return undefined;
+  return invalidValue(`a command has set or deleted state.${field}: on shards, it can only change the rows of tables`);
+}
+
+function findTaskExcess({ tasks }: Contents, key: string, { scope: { changes } }: CommandResult): AppError | undefined {
+  const added = [...(changes?.values() ?? [])].filter((task) => task !== undefined);
+  if (added.length === 0) return undefined;
+  let size = added.reduce((sum, task) => sum + taskBytes(task), 0);
+  for (const [, task] of entriesOf(tasks.byId, key)) if (changes?.has(task.id) !== true) size += taskBytes(task);
+  if (size <= MAX_TASK_BYTES) return undefined;
+  return new AppError(
+    'KEY_TOO_LARGE',
+    `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, and the limit is 256 KiB: keep their input in rows, dismiss failures, or use more shard keys`,
+  );
+}
+
+function tooManyRows(key: string, size: number): AppError {
+  return new AppError(
+    'KEY_TOO_LARGE',
+    `the rows of the shard key ${JSON.stringify(key)} would take ${size} bytes, and the limit is 1 MiB: use more shard keys`,
+  );
+}
+
+function movedRow(what: string, key: string, table: string, row: string): AppError {
+  return new AppError(
+    'OTHER_SHARD',
+    `${what} has made the row ${JSON.stringify(decodeKey(row))} of state.${table} from the rows of the shard key ${JSON.stringify(key)}: on shards, rows must keep their shard key`,
+  );
+}

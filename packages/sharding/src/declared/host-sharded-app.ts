@@ -1,0 +1,87 @@
+import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
+import { ShardReplica, Workers } from '@lolraft/app/internal';
+import { checkOptionNames } from '@lolraft/raft-core';
+import type { PartedApp } from '../group/parted-app.js';
+import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
+import { checkSharded, type ShardedApp } from './sharded-app.js';
+import { watchService } from './watch-service.js';
+
+/**
+ * The option `app` of a `ShardHost`. The leader of each group runs the effects of its keys, so register the same work
+ * on every host. A cron job runs in one group only: the one with the first keys.
+ */
+export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => PartedApp) &
+  Pick<Background<A>, 'handle' | 'cron'>;
+
+/**
+ * Prepares a sharded app for a `ShardHost`. Call it once for each host.
+ * @throws {InvalidArgumentError}
+ */
+export function hostShardedApp<A extends DeclaredApp>(
+  sharded: ShardedApp<A>,
+  options: HostAppOptions = {},
+): HostedShardedApp<A> {
+  checkOptionNames('hostShardedApp', options, { log: true }, { only: true });
+  const { app } = checkSharded(sharded);
+  const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
+  const workers = new Workers(app);
+  const running = new Map<string, ShardReplica>();
+  const appOf = (group: string): PartedApp => {
+    const { shard, parted } = createGroup(app, workers as Workers, (line) => log(`group ${group}: ${line}`));
+    return {
+      ...parted,
+      attach: (host) => {
+        running.set(group, shard);
+        host.signal.addEventListener('abort', () => running.get(group) === shard && running.delete(group));
+        parted.attach?.(host);
+      },
+    };
+  };
+  return Object.assign(appOf, {
+    services: [watchService((group) => running.get(group))],
+    handle: workers.handle.bind(workers),
+    cron: workers.cron.bind(workers),
+  });
+}
+
+function createGroup(
+  app: DeclaredApp,
+  workers: Workers,
+  log: (line: string) => void,
+): { readonly shard: ShardReplica; readonly parted: PartedApp } {
+  let held = new KeySet();
+  /** The keys whose tasks are in the queues of the scheduler. */
+  let queued: readonly KeyRange[] = [];
+  const shard = new ShardReplica(app, {
+    log,
+    workers,
+    serves: (key) => held.covers(rangeOf(key)),
+    held: () => held.ranges,
+  });
+  const parted: PartedApp = {
+    ...shard.app,
+    install: async (snapshot) => {
+      await shard.app.install(snapshot);
+      queued = [ALL_KEYS];
+    },
+    onServing: (serving) => {
+      const changed = [...without(queued, serving.held), ...without(serving.held, queued)];
+      held = new KeySet(serving.held);
+      queued = serving.held;
+      shard.servingChanged(changed);
+    },
+    keysOfCommand: (payload) => shard.keysOfCommand(payload),
+    keysOfQuery: (payload) => shard.keysOfQuery(payload),
+    exportKeys: (range, maxBytes) => shard.exportKeys(range, maxBytes),
+    importKeys: (range, bytes) => shard.importKeys(range, bytes),
+    checkImport: (bytes) => shard.checkImport(bytes),
+  };
+  return { shard, parted };
+}
+
+function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): readonly KeyRange[] {
+  const rest = new KeySet(ranges);
+  for (const range of others) rest.delete(range);
+  return rest.ranges;
+}

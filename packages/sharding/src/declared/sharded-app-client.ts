@@ -1,0 +1,158 @@
+import type { AppStatus, DeclaredApp, DeclaredClientOptions, Failure } from '@lolraft/app';
+import {
+  Caller,
+  type Calls,
+  checkShardKey,
+  decodeResult,
+  MAX_FAILURES,
+  type Route,
+  WATCH_METHOD,
+  WATCH_SERVICE,
+  type Watches,
+} from '@lolraft/app/internal';
+import { AppError } from '@lolraft/raft-core';
+import {
+  type ShardCallOptions,
+  ShardClient,
+  type ShardClientOptions,
+  type ShardReadOptions,
+} from '../client/shard-client.js';
+import { NOT_HERE } from '../group/not-here.js';
+import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
+import { checkSharded, type ShardedApp } from './sharded-app.js';
+import { watchRequest } from './watch-service.js';
+
+export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
+
+/** A typed client of a declared app on shards. It sends each call to the group of its key, and follows keys that move. */
+export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable {
+  /**
+   * A method for each command. The command is applied once, also if its key moves meanwhile.
+   * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
+   */
+  readonly commands: Calls<A['commands'], A['input'], ShardCallOptions>;
+  /** A method for each query. Its result includes every write that was acknowledged before, unless `level` asks less. */
+  readonly queries: Calls<A['queries'], A['input'], ShardReadOptions>;
+  /** A method for each query that yields its result now, and the latest result after each change. */
+  readonly watch: Watches<A['queries'], A['input']>;
+  /** The client below, for the map of shards. */
+  readonly shards: ShardClient;
+  readonly #caller: Caller<string>;
+
+  /** Connects when it is first used. @throws {InvalidArgumentError} */
+  constructor(sharded: ShardedApp<A>, { cluster, ...options }: ShardedAppClientOptions) {
+    const { app, keys } = checkSharded(sharded);
+    this.shards = new ShardClient(options);
+    this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout: options.timeout });
+    this.commands = this.#caller.commands as this['commands'];
+    this.queries = this.#caller.queries as this['queries'];
+    this.watch = this.#caller.watch as this['watch'];
+  }
+
+  /**
+   * The lowest version in force on any shard, and the numbers of timers, effects and failures of all shards.
+   * The shards are asked one after the other, each with the whole `timeout`. So it is for the next three methods.
+   */
+  async status(options?: ShardReadOptions): Promise<AppStatus> {
+    const parts: AppStatus[] = [];
+    for await (const part of this.#askEach<AppStatus>('status', '', options)) parts.push(part);
+    return parts.reduce((all, part) => ({
+      name: all.name,
+      version: Math.min(all.version, part.version),
+      upgradeError: all.upgradeError ?? part.upgradeError,
+      timers: all.timers + part.timers,
+      effects: all.effects + part.effects,
+      failures: all.failures + part.failures,
+    }));
+  }
+
+  /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
+  async failures(options?: ShardReadOptions): Promise<Failure[]> {
+    let oldest: Failure[] = [];
+    for await (const part of this.#askEach<Failure[]>('failures', '', options))
+      oldest = [...oldest, ...part].sort((a, b) => Number(a.failedAt) - Number(b.failedAt)).slice(0, MAX_FAILURES);
+    return oldest;
+  }
+
+  /** Runs a failed timer, effect or cron run again. `key` is that of the `Failure`. @throws {AppError} `UNKNOWN_FAILURE` */
+  retry(key: string, options?: ShardCallOptions): Promise<void> {
+    return this.#changeFailure('retry', key, options);
+  }
+
+  /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
+  dismiss(key: string, options?: ShardCallOptions): Promise<void> {
+    return this.#changeFailure('dismiss', key, options);
+  }
+
+  /** Ends all calls, watches and connections. */
+  close(): Promise<void> {
+    this.#caller.close();
+    return this.shards.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #changeFailure(type: 'retry' | 'dismiss', failure: string, options: ShardCallOptions = {}): Promise<void> {
+    for await (const shardKey of this.#askEach<string | undefined>('locate', failure, options)) {
+      if (shardKey === undefined) continue;
+      await this.#caller.write(type, failure, undefined, shardKey, options as Parameters<Route<string>['write']>[2]);
+      return;
+    }
+    throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(failure)}`);
+  }
+
+  async *#askEach<T>(
+    type: 'status' | 'failures' | 'locate',
+    name: string,
+    options: ShardReadOptions | undefined,
+  ): AsyncGenerator<T, void, undefined> {
+    const requestOf = (range: KeyRange): Uint8Array => this.#caller.request(type, name, range);
+    for await (const { value } of this.shards.readRange(ALL_KEYS, requestOf, options)) yield decodeResult(value) as T;
+  }
+}
+
+function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: never) => unknown>>): Route<string> {
+  return {
+    keyOf: (name, input) => {
+      let key: unknown;
+      try {
+        key = keys[name]?.(input as never);
+      } catch (error) {
+        throw new AppError('INVALID_INPUT', `the input of ${name} has no shard key: ${String(error)}`);
+      }
+      checkShardKey(key, name);
+      return key;
+    },
+    write: (request, key, { timeout, signal }) => shards.write(key, request, { timeout, signal }),
+    read: (request, key, options) => shards.read(key, request, options),
+    stream: (request, key, signal) => streamAt(shards, request, key, signal),
+  };
+}
+
+/** The results of a watch at the group that serves the key. They end when the key leaves that group. */
+async function* streamAt(
+  shards: ShardClient,
+  query: Uint8Array,
+  key: string,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const { first, results } = await shards.callAt(
+    key,
+    async (client, group) => {
+      const request = watchRequest(group, query);
+      const stream = client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true });
+      return { first: await stream.next(), results: stream };
+    },
+    { signal },
+  );
+  try {
+    if (first.done !== true) yield first.value;
+    yield* results;
+  } catch (error) {
+    if (!(error instanceof AppError && error.appCode === NOT_HERE)) throw error;
+  } finally {
+    await results.return();
+  }
+}

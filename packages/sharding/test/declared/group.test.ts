@@ -1,0 +1,240 @@
+import { type DeclaredApp, defineApp, Table } from '@lolraft/app';
+import { Caller, decodeResult, Replica, ShardReplica, Workers } from '@lolraft/app/internal';
+import { type AppHost, type RaftApp, readAnswer, systemClock } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
+import { ALL_KEYS, holdsKey, type KeyRange } from '../../src/index.js';
+import { bank1, rejection, sharded1, version2 } from './support/bank.js';
+
+/** One replica without Raft: each write is prepared and applied at once. */
+class Group {
+  readonly shard: ShardReplica;
+  readonly #caller: Caller<undefined>;
+  held: KeyRange[];
+  #index = 0;
+
+  constructor(app: DeclaredApp, held: KeyRange[] = [ALL_KEYS]) {
+    this.held = held;
+    this.#caller = new Caller(app, undefined as never, {});
+    this.shard = new ShardReplica(app, {
+      log: () => undefined,
+      workers: new Workers(app),
+      serves: (key) => this.held.some((range) => holdsKey(range, key)),
+      held: () => this.held,
+    });
+  }
+
+  get machine() {
+    return this.shard.replica.machine;
+  }
+
+  request(name: string, input: unknown, key?: string): Uint8Array {
+    return this.#caller.request('call', name, input, key);
+  }
+
+  append(payload: Uint8Array, app: RaftApp = this.shard.app): unknown {
+    const [response] = app.apply([{ index: ++this.#index, term: 1, time: 0, payload }]) as Uint8Array[];
+    return decodeResult(readAnswer(response!));
+  }
+
+  call<I extends { owner: string }>(name: string, input: I): unknown {
+    return this.append(this.shard.app.prepare!(this.request(name, input, input.owner)));
+  }
+
+  operate(operation: Parameters<Replica['requests']['entry']>[0]): void {
+    this.append(this.shard.replica.requests.entry(operation));
+  }
+
+  query(name: string, owner: string): unknown {
+    return decodeResult(this.shard.app.query(this.#caller.request('query', name, owner, owner)) as Uint8Array);
+  }
+
+  piece(range = ALL_KEYS): Uint8Array {
+    return this.shard.exportKeys(range, Infinity).bytes;
+  }
+
+  /** Begins a term that lasts, in which the leader's own work does not run. */
+  lead(): void {
+    const host: Partial<AppHost> = {
+      clock: systemClock(),
+      onLeadership: (work) => work(1, new AbortController().signal),
+      describeMembers: () => new Promise(() => undefined),
+    };
+    this.shard.app.attach!(host as AppHost);
+  }
+}
+
+/** A group with the code of version 2, in which version 1 is in force. */
+function upgrading(app: DeclaredApp, source: Group): Group {
+  const group = new Group(app, []);
+  group.shard.importKeys({ from: '', to: 'a' }, source.piece({ from: '', to: 'a' }));
+  return group;
+}
+
+describe('a group of a declared app', () => {
+  it('exports whole keys in their order, and an import replaces exactly its range', () => {
+    const key = fc.string({ unit: fc.constantFrom('\0', '\x01', 'a', 's', 't', '\uffff'), minLength: 1, maxLength: 3 });
+    const writes = fc.array(fc.tuple(key, fc.constantFrom('deposit', 'note', 'promise')), { minLength: 1 });
+    fc.assert(
+      fc.property(writes, writes, fc.oneof(key, fc.constant('')), fc.option(key), (here, there, from, end) => {
+        const range = { from, to: end ?? undefined };
+        const [source, target] = [here, there].map((calls, side) => {
+          const group = new Group(bank1);
+          for (const [owner, name] of calls)
+            group.call(name, { owner, amount: side + 1, id: side, value: side, delay: 1 });
+          return group;
+        }) as [Group, Group];
+        const owners = [...new Set([...here, ...there].map(([owner]) => owner))].sort();
+        const dataOf = (group: Group, owner: string): unknown[] => [
+          group.query('balance', owner),
+          group.query('notes', owner),
+          group.machine.tasks.byId.valuesArray().flatMap((task) => (task.key === owner ? task.id : [])),
+        ];
+        const expected = owners.map((owner) => dataOf(holdsKey(range, owner) ? source : target, owner));
+
+        const starts: string[] = [];
+        for (let at: string | undefined = from; at !== undefined; ) {
+          const { bytes, next }: { bytes: Uint8Array; next?: string | undefined } = source.shard.exportKeys(
+            { ...range, from: at },
+            0,
+          );
+          target.shard.importKeys({ from: at, to: next ?? range.to }, bytes);
+          if (next !== undefined) starts.push(next);
+          at = next;
+        }
+        const moved = owners.filter((owner) => holdsKey(range, owner) && here.some(([each]) => each === owner));
+        expect(starts).to.deep.equal(moved.slice(1));
+        expect(owners.map((owner) => dataOf(target, owner))).to.deep.equal(expected);
+      }),
+    );
+  });
+
+  it('queues only the tasks of keys that it serves', () => {
+    const source = new Group(bank1);
+    source.call('promise', { owner: 'fig', delay: 1 });
+    const target = new Group(bank1, []);
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    const timers = [target.machine.tasks.size('timer')];
+    for (const held of [[ALL_KEYS], []]) {
+      target.held = held;
+      target.shard.servingChanged([ALL_KEYS]);
+      timers.push(target.machine.tasks.size('timer'));
+    }
+    expect(timers).to.deep.equal([0, 1, 0]);
+  });
+
+  it('refuses the same write for its size, whether it has counted the key all along or has imported it', () => {
+    const source = new Group(bank1);
+    const fill = (group: Group, first: number): number => {
+      for (let id = first; ; id++) {
+        try {
+          group.call('note', { owner: 'fig', id: id - 1, value: 'é'.repeat(5_000) });
+          group.call('note', { owner: 'fig', id, value: 'x' });
+        } catch (error) {
+          expect(error).to.include({ appCode: 'KEY_TOO_LARGE' });
+          return id;
+        }
+      }
+    };
+    const last = fill(source, 0);
+    expect(source.piece().length).to.be.within(1_000_000, 1024 * 1024);
+    const target = new Group(bank1);
+    target.call('note', { owner: 'fig', id: 0, value: 'x'.repeat(10_000) });
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    expect(fill(target, last)).to.equal(last);
+  });
+
+  it('shortens the error messages of a key if they would not fit in a piece', () => {
+    const source = new Group(bank1);
+    for (let id = 0; id < 400; id++) source.call('send', { owner: 'fig', id });
+    for (const { id, due } of source.machine.tasks.byId.valuesArray())
+      source.operate({ type: 'settle', key: 'fig', id, due, error: '€'.repeat(2_000) });
+    expect(source.piece().length).to.be.below(384 * 1024);
+    const target = new Group(bank1);
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    expect(target.machine.tasks.byId.valuesArray().filter(({ error }) => error?.startsWith('€€'))).to.have.length(400);
+  });
+
+  it('gives up an upgrade if keys arrive after the trial of its migration', () => {
+    const source = new Group(bank1);
+    source.call('deposit', { owner: 'fig', amount: 13 });
+    const { app } = version2((owner, balance) => {
+      if (balance === 13) throw new Error('unlucky');
+      return [owner, { cents: 100 * balance }];
+    });
+    const target = upgrading(app, source);
+    const { manifest } = target.machine.latest;
+    target.operate({ type: 'pause', target: manifest });
+    target.machine.tryMigration(target.machine.latest);
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    target.operate({ type: 'upgrade', target: manifest });
+    expect(target.machine.meta).to.include({ pausedFor: undefined });
+    expect(target.machine.meta.manifest?.version).to.equal(1);
+  });
+
+  it('keeps a piece out of the log if its migration fails, or makes a key too large', () => {
+    const source = new Group(bank1);
+    for (const owner of ['fig', 'kiwi', 'pear']) source.call('deposit', { owner, amount: 1 });
+    const { app } = version2((owner, cents) => {
+      if (owner === 'fig') throw new Error('no figs');
+      return [owner, { cents, padding: owner === 'kiwi' ? 'x'.repeat(2 ** 20) : '' }];
+    });
+    const target = new Group(app);
+    target.call('deposit', { owner: 'apple', amount: 1 });
+    const check = (from: string) => () => target.shard.checkImport(source.piece({ from }));
+    expect(check('pear')).to.throw('wait for a new leader');
+    target.lead();
+    expect(check('fig')).to.throw('cannot migrate to version 2: no figs');
+    expect(check('kiwi')).to.throw('the limit is 1 MiB');
+    expect(check('pear')).not.to.throw();
+  });
+
+  it('applies no command that was prepared before its key arrived', () => {
+    const group = new Group(bank1, []);
+    const entry = group.shard.app.prepare!(group.request('deposit', { owner: 'fig', amount: 1 }, 'fig'));
+    expect(group.shard.keysOfCommand(entry)).to.equal('fig');
+    expect(() => group.append(entry)).to.throw('the version of the app has just changed');
+  });
+
+  it('refuses calls without a key, and data that was written without shards', async () => {
+    const group = new Group(bank1);
+    const request = group.request('promise', { owner: 'fig', delay: 1 });
+    expect(() => group.shard.app.prepare!(request)).to.throw('call it with a ShardedAppClient');
+
+    const plain = new Replica(bank1, { log: () => undefined, workers: new Workers<DeclaredApp>(bank1) });
+    const entry = plain.requests.prepare(request);
+    group.append(entry, plain.app);
+    expect(() => group.shard.keysOfCommand(entry)).to.throw('written without shards');
+    const read = (): AsyncIterable<Uint8Array> => plain.machine.snapshot().read() as AsyncIterable<Uint8Array>;
+    const error = await rejection(Promise.resolve(group.shard.app.install({ index: 1, term: 1, time: 0, read })));
+    expect(error.message).to.contain('written without shards');
+  });
+});
+
+describe('shardApp', () => {
+  it('refuses a state that has something else than empty tables', () => {
+    const shard = (state: () => object) => () =>
+      shardApp(defineApp({ name: 'x', state, commands: { run: () => 1 } }), { run: () => 'key' });
+    expect(shard(() => ({ rows: new Table(), total: 0 }))).to.throw('state.total is no Table');
+    expect(shard(() => ({ rows: new Table([['a', 1]]) }))).to.throw('state.rows begins with rows');
+  });
+
+  it('needs a key for each command and query, and for nothing else', () => {
+    const { deposit, ...rest } = sharded1.keys;
+    // @ts-expect-error A key is missing.
+    expect(() => shardApp(bank1, rest)).to.throw('the shard key of deposit');
+    // @ts-expect-error There is no such command.
+    expect(() => shardApp(bank1, { ...sharded1.keys, withdraw: deposit })).to.throw('no command or query withdraw');
+  });
+});
+
+/** Only the compiler runs this. */
+export async function typeChecks(client: ShardedAppClient<typeof bank1>): Promise<void> {
+  (await client.commands.deposit({ owner: 'fig', amount: 1 })) satisfies number;
+  for await (const balance of client.watch.balance('fig')) balance satisfies number | undefined;
+  // @ts-expect-error The input has another type.
+  await client.queries.balance(1);
+  // @ts-expect-error A shard key is a string.
+  shardApp(bank1, { ...sharded1.keys, deposit: ({ amount }) => amount });
+}

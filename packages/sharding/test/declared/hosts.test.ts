@@ -1,0 +1,253 @@
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import type { ShardedAppClient } from '../../src/declared/index.js';
+import { type bank1, rejection, sharded1, version2 } from './support/bank.js';
+import { DeclaredService } from './support/service.js';
+
+const OWNERS = ['apple', 'fig', 'melon', 'pear'];
+
+const VALUES = [
+  new Map([[1n, new Set(['a\nb', undefined])]]),
+  new Date(86_400_000),
+  2n ** 80n,
+  new Uint8Array([0, 10, 255]),
+  { nothing: undefined, nan: NaN, text: 'é\n\ud800' },
+];
+
+/** Deposits 1 for each owner, again and again. The function that it returns stops that, and gives the balances. */
+function depositing(client: ShardedAppClient<typeof bank1>): () => Promise<number[]> {
+  let isOver = false;
+  const writers = Promise.all(
+    OWNERS.map(async (owner) => {
+      let count = 0;
+      while (!isOver) {
+        expect(await client.commands.deposit({ owner, amount: 1 }), owner).to.equal(++count);
+        // The memory network would otherwise leave no time for anything else.
+        await new Promise((resolve) => setTimeout(resolve, 1));
+      }
+      return count;
+    }),
+  );
+  return () => {
+    isOver = true;
+    return writers;
+  };
+}
+
+describe('a declared app on shards', function () {
+  this.timeout(120_000);
+
+  it('keeps its values and applies each command once, over splits, merges and a restart from snapshots', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const client = cluster.connect(sharded1);
+    for (const owner of OWNERS)
+      for (const [id, value] of VALUES.entries()) await client.commands.note({ owner, id, value });
+    const timer = await client.commands.promise({ owner: 'pear', delay: 3_600_000 });
+    const expectValues = async (): Promise<void> => {
+      for (const owner of OWNERS) expect(await client.queries.notes(owner)).to.deep.equal(VALUES);
+      expect(await client.status()).to.include({ version: 1, timers: 1, failures: 0 });
+    };
+
+    const stop = depositing(client);
+    await cluster.admin.split('m');
+    await cluster.admin.split('p');
+    await expectValues();
+    await cluster.admin.merge('m');
+    const balances = await stop();
+    await expectValues();
+
+    for (const { host } of cluster.service.hosts.values())
+      for (const { group } of (await cluster.admin.map()).shards) await host.group(group).takeSnapshot();
+    await cluster.deploy(sharded1);
+    await expectValues();
+    await cluster.admin.merge('p');
+    expect(await Promise.all(OWNERS.map((owner) => client.queries.balance(owner)))).to.deep.equal(balances);
+    expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
+    expect(cluster.lines).to.deep.equal([]);
+  });
+
+  it('changes nothing if a command throws, or reaches beyond its key', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const { commands, queries } = cluster.connect(sharded1);
+    await commands.deposit({ owner: 'apple', amount: 5 });
+    const overdrawn = await rejection(commands.deposit({ owner: 'apple', amount: -6 }));
+    expect(overdrawn).to.include({ appCode: 'OVERDRAWN', outcome: 'not_applied' });
+    for (const [how, appCode] of [
+      ['bug', 'COMMAND_FAILED'],
+      ['row', 'OTHER_SHARD'],
+      ['scan', 'OTHER_SHARD'],
+      ['table', 'INVALID_VALUE'],
+      ['field', 'INVALID_VALUE'],
+    ] as const)
+      expect(await rejection(commands.misuse({ owner: 'apple', how })), how).to.include({
+        appCode,
+        outcome: 'not_applied',
+      });
+    for (const owner of ['', 'x'.repeat(257), 7 as never])
+      expect(await rejection(queries.balance(owner))).to.include({ code: 'INVALID_ARGUMENT' });
+    expect(await rejection(commands.deposit(undefined as never))).to.include({ appCode: 'INVALID_INPUT' });
+    expect(await queries.balance('apple')).to.equal(5);
+    expect(await queries.notes('apple')).to.deep.equal([]);
+  });
+
+  it('refuses the write that makes a key too large, and moves the largest keys', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const client = cluster.connect(sharded1);
+    const { commands, queries } = client;
+    const value = '€'.repeat(100_000);
+    for (const owner of ['melon', 'pear', 'plum']) {
+      for (const id of [0, 1, 2]) await commands.note({ owner, id, value });
+      expect(await rejection(commands.note({ owner, id: 3, value }))).to.include({ appCode: 'KEY_TOO_LARGE' });
+    }
+    const mail = { owner: 'pear', id: 1, text: 'x'.repeat(250_000) };
+    await commands.send(mail);
+    expect(await rejection(commands.send(mail))).to.include({ appCode: 'KEY_TOO_LARGE' });
+
+    await cluster.admin.split('m');
+    expect(await queries.notes('pear')).to.deep.equal([value, value, value]);
+    expect(await client.status()).to.include({ effects: 1 });
+    expect(await rejection(commands.note({ owner: 'pear', id: 3, value }))).to.include({ appCode: 'KEY_TOO_LARGE' });
+    await commands.note({ owner: 'pear', id: 0, value: undefined });
+    await commands.note({ owner: 'pear', id: 3, value });
+  });
+
+  it('fires each timer once and runs each effect while keys move, and a watch follows its key', async () => {
+    const mailed = new Map<string, string>();
+    await using cluster = await new DeclaredService().deploy(sharded1, undefined, (app) =>
+      app.handle('mail', ({ owner, id }, { key }) => mailed.set(key, `${owner} ${id}`)),
+    );
+    const client = cluster.connect(sharded1);
+    const seen: number[] = [];
+    const watching = (async () => {
+      for await (const balance of client.watch.balance('pear')) seen.push(balance ?? 0);
+    })();
+
+    let isMoving = true;
+    const moves = (async () => {
+      await cluster.admin.split('m');
+      await cluster.admin.merge('m');
+      await cluster.admin.split('g');
+    })().finally(() => (isMoving = false));
+    const sent = new Map<string, string>();
+    let count = 0;
+    for (let after = 0; after < 5; count++, after += Number(!isMoving))
+      for (const owner of OWNERS) {
+        await client.commands.promise({ owner, delay: (count * 37) % 300 });
+        sent.set(await client.commands.send({ owner, id: count }), `${owner} ${count}`);
+        await new Promise((resolve) => setTimeout(resolve, 1));
+      }
+    await moves;
+
+    await until(async () => {
+      const { timers, effects } = await client.status();
+      return timers + effects === 0;
+    }, 'all tasks are done');
+    for (const owner of OWNERS) expect(await client.queries.balance(owner), owner).to.equal(count);
+    expect(mailed).to.deep.equal(sent);
+    await until(() => seen.at(-1) === count, 'the watch has the last balance');
+    expect(seen).to.deep.equal([...new Set(seen)].sort((a, b) => a - b));
+    await client.close();
+    await watching;
+    expect(cluster.lines).to.deep.equal([]);
+  });
+
+  it('lists, retries and dismisses the failures of all shards, and runs a cron job in one group', async () => {
+    let isDown = true;
+    const mailed: string[] = [];
+    const runs: string[] = [];
+    await using cluster = await new DeclaredService().deploy(sharded1, undefined, (app) => {
+      const mail = ({ owner }: { owner: string }): void => {
+        if (isDown) throw new Error('the mail server is down');
+        mailed.push(owner);
+      };
+      app.handle('mail', mail, { attempts: 1 });
+      app.cron('tick', '* * * * * *', ({ key }) => runs.push(key));
+    });
+    const client = cluster.connect(sharded1);
+    const keys: string[] = [];
+    for (const owner of OWNERS) keys.push(await client.commands.send({ owner, id: 1 }));
+    await until(async () => (await client.status()).failures === OWNERS.length, 'all mails have failed');
+    // The first group keeps the keys on both sides.
+    await cluster.admin.move({ from: 'f', to: 'n' }, ['h1', 'h2', 'h3']);
+
+    expect(await client.status()).to.include({ effects: 0, failures: OWNERS.length });
+    const failures = await client.failures();
+    expect(failures.map(({ key }) => key)).to.have.members(keys);
+    expect(failures[0]).to.include({ kind: 'effect', error: 'the mail server is down' });
+    isDown = false;
+    for (const key of keys.slice(1)) await client.retry(key);
+    await client.dismiss(keys[0]!);
+    expect(await rejection(client.retry(keys[0]!))).to.include({ appCode: 'UNKNOWN_FAILURE' });
+    await until(() => mailed.length === 3, 'the mails are sent');
+    expect(mailed).to.have.members(OWNERS.slice(1));
+    expect(await client.failures()).to.deep.equal([]);
+
+    const before = runs.length;
+    await until(() => runs.length >= before + 2, 'the job has run twice more');
+    expect(runs).to.deep.equal([...new Set(runs)]);
+  });
+
+  it('takes a deploy host by host under load, with a split and a step back in the middle', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const sharded2 = version2();
+    const client = cluster.connect(sharded2);
+    const stop = depositing(cluster.connect(sharded1));
+
+    await cluster.deploy(sharded2, ['h1']);
+    await cluster.deploy(sharded2, ['h2']);
+    await cluster.admin.split('m');
+    await cluster.deploy(sharded1, ['h2']);
+    expect(await client.status()).to.include({ version: 1 });
+    expect(cluster.failures()).to.deep.equal([]);
+
+    await cluster.deploy(sharded2, ['h2']);
+    await cluster.deploy(sharded2, ['h3']);
+    await until(async () => (await client.status()).version === 2, 'all shards run version 2');
+    const balances = await stop();
+    const cents = await Promise.all(OWNERS.map((owner) => client.queries.cents(owner)));
+    expect(cents).to.deep.equal(balances.map((balance) => 100 * balance));
+    expect(cluster.failures()).to.deep.equal([]);
+  });
+
+  it('migrates keys that move to a newer group, and holds back keys that would stop older code', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const sharded2 = version2();
+    const client = cluster.connect(sharded2);
+    const { admin, service } = cluster;
+    for (const owner of OWNERS) await client.commands.deposit({ owner, amount: 3 });
+    await cluster.deploy(sharded2, ['h4']);
+
+    const { shards } = await admin.split('p', { hosts: ['h4'] });
+    expect(await client.queries.cents('pear')).to.equal(300);
+    await admin.move({ from: 'm', to: 'p' }, shards[1]!.group);
+    expect(await client.queries.cents('melon')).to.equal(300);
+    expect(await client.status()).to.include({ version: 1 });
+
+    const hasTrouble = (text: string) => () => service.troubles.some((line) => line.includes(text));
+    const toNewGroup = admin.move({ from: 'p' }, ['h3', 'h4']);
+    await until(hasTrouble('runs that code on h3'), 'the new group waits for h3');
+    await cluster.deploy(sharded2, ['h3']);
+    await toNewGroup;
+    const toOldGroup = admin.merge('m');
+    await until(hasTrouble('wait until all members'), 'the old group waits for its members');
+    expect(await client.commands.deposit({ owner: 'melon', amount: 1 })).to.equal(4);
+    expect(cluster.failures()).to.deep.equal([]);
+
+    await cluster.deploy(sharded2, ['h1']);
+    await cluster.deploy(sharded2, ['h2']);
+    await toOldGroup;
+    expect(await Promise.all(OWNERS.map((owner) => client.queries.cents(owner)))).to.deep.equal([300, 300, 400, 300]);
+  });
+
+  it('keeps the old version if a migration moves rows to another key', async () => {
+    await using cluster = await new DeclaredService().deploy(sharded1);
+    const client = cluster.connect(sharded1);
+    for (const owner of ['apple', 'fig']) await client.commands.deposit({ owner, amount: owner.length });
+    await cluster.deploy(version2((owner, cents) => [owner === 'fig' ? 'apple' : 'fig', { cents }]));
+    await until(async () => (await client.status()).upgradeError !== undefined, 'the migration has failed');
+    const { version, upgradeError } = await client.status();
+    expect(version).to.equal(1);
+    expect(upgradeError).to.contain('rows must keep their shard key');
+    expect(await client.queries.balance('fig')).to.equal(3);
+  });
+});
