@@ -3,6 +3,7 @@
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { publishedFolders, root, sourcesByName } from './projects.mjs';
+import { publishedText } from './published-form.mjs';
 
 /** An `import` would first look through all of its text for what it exports, which takes longer than to run it. */
 const ts = createRequire(import.meta.url)('typescript');
@@ -33,7 +34,7 @@ export function compilePackages() {
     const [, name, rest] = /^([^/]+\/[^/]+)\/src\/(.*)$/.exec(
       path.relative(options.outDir, file).replaceAll('\\', '/'),
     );
-    ts.sys.writeFile(path.join(root, name, 'dist', SOURCES, rest), text, mark);
+    ts.sys.writeFile(path.join(root, name, 'dist', SOURCES, rest), publishedText(`dist/src/${rest}`, text), mark);
   });
   const problems = [...program.getSyntacticDiagnostics(), ...diagnostics];
   if (emitSkipped || problems.length > 0)

@@ -5,6 +5,8 @@ import { installed } from './install.mjs';
 import { root } from './projects.mjs';
 
 if (process.cwd() === root) {
+  // npm also runs `prepack` before the script that is named `pack`.
+  if (process.env.npm_command?.startsWith('run')) process.exit(0);
   console.error('lol is many packages: "npm run pack" makes a tarball of each');
   process.exit(1);
 }

@@ -1,7 +1,8 @@
 // npm runs this where it installs lol from a git repository: the only moment at which it can be built for whoever installs it.
 // It runs it after `npm install` in a checkout too, where there is nothing to do: what is started there builds what it needs.
 import process from 'node:process';
-import { appFolders } from './projects.mjs';
+import { appFolders, publishedFolders, readManifest, root, writeManifest } from './projects.mjs';
+import { publishedManifest } from './published-form.mjs';
 
 const { npm_command: command, npm_package_resolved: packed } = process.env;
 // For the first `npx kvs` in a checkout, npm links the checkout into a folder of its own, and says that it comes from `null`.
@@ -16,4 +17,7 @@ if (!isCheckout) {
   } catch (error) {
     console.error(`the command lines work, but start slowly, because they cannot be bundled: ${error.message}`);
   }
+  // Only in the temporary clone that npm has made: a user's own checkout must not change.
+  if (/[\\/]git-clone[^\\/]*$/.test(root))
+    for (const folder of publishedFolders()) writeManifest(folder, publishedManifest(readManifest(folder)));
 }

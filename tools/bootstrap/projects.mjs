@@ -1,9 +1,17 @@
 // The projects of the workspace and their test files, read from the folders.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
+
+export function readManifest(folder) {
+  return JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
+}
+
+export function writeManifest(folder, manifest) {
+  writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
+}
 
 /** Absolute folders of all workspace projects. */
 export function projectFolders() {
@@ -25,16 +33,14 @@ export function appFolders() {
 
 /** Absolute folders of what is published. */
 export function publishedFolders() {
-  return projectFolders().filter(
-    (folder) => JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')).private !== true,
-  );
+  return projectFolders().filter((folder) => readManifest(folder).private !== true);
 }
 
 /** For every name that can be imported from these projects: the source of what `exports` gives for it, as `paths` of TypeScript. */
 export function sourcesByName(folders) {
   const found = {};
   for (const folder of folders) {
-    const { name, exports } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
+    const { name, exports } = readManifest(folder);
     for (const [entry, { types }] of Object.entries(exports ?? {}))
       if (types !== undefined)
         found[path.posix.join(name, entry)] = [
@@ -56,7 +62,7 @@ export function testSources(project) {
 
 /** In the order in which mocha takes them: those that package.json puts first, because they take longest, then the others. */
 export function orderedTests(project, sources = testSources(project)) {
-  const manifest = JSON.parse(readFileSync(path.join(project, 'package.json'), 'utf8'));
+  const manifest = readManifest(project);
   const first = (manifest.tests?.first ?? []).map((name) => path.normalize(name));
   const unknown = first.filter((name) => !sources.includes(name));
   if (unknown.length > 0) throw new Error(`package.json puts first what is no test: ${unknown.join(', ')}`);

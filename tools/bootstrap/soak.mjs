@@ -132,6 +132,13 @@ function steps(scale) {
       tells: /sessions|waiters|signs of life|\d+ seeds|passing|failing/,
     },
     {
+      name: 'installs',
+      what: 'every package manager with tarballs, and every version of npm with the git URL',
+      command: npm('tools/packaging', '--grep', 'package managers'),
+      env: { LOL_ALL_INSTALLS: '1' },
+      tells: /installs|passing|failing/,
+    },
+    {
       name: 'load',
       what: 'three kvs processes at full load; nobody may call an election',
       command: [

@@ -5,7 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { root } from '../bootstrap/projects.mjs';
 import { copyPackages } from './copies.mjs';
-import { buildPackages, npm } from './tarballs.mjs';
+import { buildPackages, npm } from './packages.mjs';
 
 const [, , into, ...apps] = process.argv;
 const isApp = (name) => existsSync(path.join(root, 'apps', name, 'package.json'));

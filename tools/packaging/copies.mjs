@@ -1,8 +1,9 @@
 // Puts packages of this repository into another folder, as they would be published, with all that they need, as it is installed here.
-import { cpSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { root } from '../bootstrap/projects.mjs';
-import { publishedPackages } from './tarballs.mjs';
+import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
+import { publishedManifest, publishedText } from '../bootstrap/published-form.mjs';
+import { publishedPackages } from './packages.mjs';
 
 const packages = publishedPackages();
 /** What npm publishes of a package, whatever its `files` say. */
@@ -17,20 +18,43 @@ function matching(folder, entry) {
   return names.map((name) => path.posix.join(dir, name));
 }
 
-/** The files that npm publishes of a package of this repository: their paths within it. */
+/**
+ * Whether a file of a package is published. Of the compiler's output, source maps are left out, because they are half
+ * of its size. So is the output of a source that has been deleted.
+ */
+function isPublished(folder, file) {
+  if (!file.startsWith('dist/src/')) return true;
+  const [, source, kind] = /^dist\/(.*?)\.(?:d\.)?([cm]?)[jt]s$/.exec(file) ?? [];
+  return source !== undefined && existsSync(path.join(folder, `${source}.${kind}ts`));
+}
+
+/** The published files of a package of this repository: their paths within it. */
 export function publishedFiles(name) {
   const { folder, files } = packages.get(name);
-  return [...ALWAYS, ...files.flatMap((entry) => matching(folder, entry))].flatMap((entry) => {
+  const all = [...ALWAYS, ...files.flatMap((entry) => matching(folder, entry))].flatMap((entry) => {
     const at = path.join(folder, entry);
     if (!statSync(at).isDirectory()) return [entry];
     return readdirSync(at, { recursive: true, withFileTypes: true })
       .filter((each) => each.isFile())
       .map((each) => path.relative(folder, path.join(each.parentPath, each.name)).replaceAll(path.sep, '/'));
   });
+  return all.filter((file) => isPublished(folder, file));
+}
+
+/** Copies a built package of this repository into a folder, as it is published. */
+export function copyPublished(name, into) {
+  const { folder } = packages.get(name);
+  for (const file of publishedFiles(name)) {
+    const [from, to] = [path.join(folder, file), path.join(into, file)];
+    mkdirSync(path.dirname(to), { recursive: true });
+    if (!file.startsWith('dist/src/')) cpSync(from, to);
+    else writeFileSync(to, publishedText(file, readFileSync(from, 'utf8')));
+  }
+  writeManifest(into, publishedManifest(readManifest(folder)));
 }
 
 /** The folder that Node finds for a package that one in another folder imports; undefined where it finds none. */
-function find(name, from) {
+export function find(name, from) {
   if (packages.has(name)) return packages.get(name).folder;
   for (let folder = from; ; folder = path.dirname(folder)) {
     const found = path.join(folder, 'node_modules', name);
@@ -47,7 +71,7 @@ function needed(names) {
     if (folder === undefined && !isOptional) throw new Error(`${from} needs ${name}, which is not installed`);
     if (folder === undefined || found.has(folder)) return;
     found.add(folder);
-    const manifest = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
+    const manifest = readManifest(folder);
     const { dependencies, optionalDependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} } = manifest;
     const peers = Object.keys(peerDependencies).filter((peer) => peerDependenciesMeta[peer]?.optional !== true);
     for (const each of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers])
@@ -72,7 +96,7 @@ export function copyPackages(names, target) {
   for (const folder of needed(names)) {
     const name = own.get(folder);
     if (name !== undefined) {
-      for (const file of publishedFiles(name)) cpSync(path.join(folder, file), path.join(placeOf(name), file));
+      copyPublished(name, placeOf(name));
       continue;
     }
     // Where it is here: beside all others, or within the one that needs another version than they.

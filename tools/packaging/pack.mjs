@@ -1,19 +1,51 @@
-// npm run pack [-- FOLDER]: a tarball of every package, and the command that installs them in a project.
+// npm run pack -- [FOLDER [PACKAGE...]]: tarballs of these packages and of those that they need; by default of all.
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { root } from '../bootstrap/projects.mjs';
-import { makeTarballs, publishedPackages } from './tarballs.mjs';
+import { npm, publishedPackages, withDependencies } from './packages.mjs';
+import { stage } from './stage.mjs';
 
 const OURS = /^lolraft-.*\.tgz$/;
+const packages = publishedPackages();
 
-const folder = path.resolve(process.argv[2] ?? path.join(root, 'dist/tarballs'));
+function refuse(problem) {
+  console.error(`${problem}\nusage: npm run pack -- [FOLDER [PACKAGE...]]`);
+  console.error(`packages: ${[...packages.keys()].join(' ')}`);
+  process.exit(2);
+}
+
+/** The folder as the user's project will name it: relative, if the command was run in that project. */
+function shownPath(folder, cwd) {
+  const relative = path.relative(cwd, folder);
+  const isInProject = path.relative(root, cwd).startsWith('..') && !relative.startsWith('..');
+  return (isInProject ? `./${relative}` : folder).replaceAll(path.sep, '/');
+}
+
+function instructions(shown, wanted, names) {
+  const tarball = (name) => `${name.replace('@', '').replace('/', '-')}-${packages.get(name).version}.tgz`;
+  const files = (list) => Object.fromEntries(list.map((name) => [name, `file:${shown}/${tarball(name)}`]));
+  const quoted = /^[\w./:-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;
+  return [
+    'With pnpm, Yarn or Bun, add this to the package.json of your project, and install:',
+    // Without `resolutions`, these would look in a registry for the packages that the tarballs need.
+    JSON.stringify({ dependencies: files(wanted), resolutions: files(names) }, undefined, 2),
+    `${names.length} packages are in ${shown}. With npm, run this in your project:`,
+    `  npm install ${quoted}/lolraft-*.tgz`,
+  ].join('\n\n');
+}
+
+const [target = path.join(root, 'dist/tarballs'), ...named] = process.argv.slice(2);
+if (target.startsWith('-') || packages.has(target)) refuse(`the first argument must be a folder, not ${target}`);
+for (const name of named) if (!packages.has(name)) refuse(`there is no package ${name}`);
+// npm runs a script in the folder of its package.json. A relative path is meant from where npm was called.
+const cwd = process.env.INIT_CWD ?? process.cwd();
+const folder = path.resolve(cwd, target);
+const wanted = named.length > 0 ? named : [...packages.keys()];
+const names = withDependencies(wanted);
+const workspace = stage(names);
 mkdirSync(folder, { recursive: true });
-const tarballs = () => readdirSync(folder).filter((name) => OURS.test(name));
-// Those of another version would be installed with them.
-for (const old of tarballs()) rmSync(path.join(folder, old));
-makeTarballs([...publishedPackages().keys()], folder);
-const files = tarballs();
-console.log(
-  `${files.length} packages are in ${folder}. In your project:\n\n  npm install ${path.join(folder, 'lolraft-*.tgz')}`,
-);
+// Tarballs of an earlier run would be installed with the new ones.
+for (const old of readdirSync(folder).filter((name) => OURS.test(name))) rmSync(path.join(folder, old));
+npm(['pack', '--workspaces', '--loglevel=error', '--pack-destination', folder], workspace);
+console.log(instructions(shownPath(folder, cwd), wanted, names));

@@ -22,7 +22,7 @@ import type { GroupLog } from './log/group-log.js';
 import { ALL_KEYS, STORE_KEY } from './log/keys.js';
 import { adopt, loadGroups } from './log/load.js';
 import { seal, unseal } from './log/sealed.js';
-import { Database } from './native/database.js';
+import { Database, loadNative } from './native/database.js';
 import { claim, release } from './open-here.js';
 
 const STORE_RECORD_VERSION = 1;
@@ -54,6 +54,8 @@ export async function openStore(
   create: boolean,
   origin?: StoreOrigin,
 ): Promise<OpenStore> {
+  // First, so that a missing RocksDB leaves no files behind that would mark the directory as one of RocksDB.
+  await loadNative();
   const directory = create ? await DataDirectory.at(path) : await existing(path);
   claim(directory.root);
   try {

@@ -69,6 +69,8 @@ const OTHERS = new Set([
   ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'umask', 'wait'],
   // Calls a node over gRPC.
   'buf',
+  // tools/packaging runs their commands.
+  ...['bun', 'pnpm', 'yarn'],
 ]);
 /** Those of `npx` that it fetches. */
 const FETCHED = new Set(['pino-pretty', 'tsx']);
@@ -79,6 +81,7 @@ const of = (...languages: string[]): Block[] => all.filter(({ language }) => lan
 
 interface Manifest {
   readonly scripts: Readonly<Record<string, string>>;
+  readonly bin?: Readonly<Record<string, string>>;
 }
 const manifestOf = (folder: string): Manifest =>
   JSON.parse(readFileSync(path.join(root, folder, 'package.json'), 'utf8')) as Manifest;
@@ -113,9 +116,21 @@ function faultOfNpm([command = '', ...words]: readonly string[]): string | undef
     );
     return missing === undefined ? undefined : `${name} has no ${missing}`;
   }
+  const isFromRegistry = command === 'install' && !words.includes('--registry');
+  if (isFromRegistry && words.some((word) => /^@?lolraft\b/.test(word))) return 'lol is in no public registry';
   if (command === 'start' || command === 'test')
     return scripts[command] === undefined ? `there is no script ${command} in ${folder}` : undefined;
-  return ['ci', 'install'].includes(command) ? undefined : `what is npm ${command}?`;
+  return ['ci', 'install', 'ls', 'publish', 'sbom'].includes(command) ? undefined : `what is npm ${command}?`;
+}
+
+/** Why `npx` would not run the command that is meant, if it would not. */
+function faultOfNpx(words: readonly string[]): string | undefined {
+  const isOffline = words[0] === '--offline';
+  const [command = ''] = words.slice(isOffline ? 1 : 0);
+  // lol owns no name in the public registry, from which npx fetches a command that is not installed.
+  if (command in (manifestOf('.').bin ?? {}) && !isOffline) return `npx ${command} needs --offline`;
+  const isInstalled = existsSync(path.join(root, 'node_modules/.bin', command));
+  return FETCHED.has(command) || isInstalled ? undefined : `no ${command}`;
 }
 
 function faultOfCommand(
@@ -128,8 +143,7 @@ function faultOfCommand(
   if (ours !== undefined) return faultOf(ours, words, isWhole);
   if (program === 'npm') return faultOfNpm(words);
   const [file = ''] = words;
-  if (program === 'npx')
-    return FETCHED.has(file) || existsSync(path.join(root, 'node_modules/.bin', file)) ? undefined : `no ${file}`;
+  if (program === 'npx') return faultOfNpx(words);
   if (program === 'node')
     return file.startsWith('-') || existsSync(path.join(root, file)) ? undefined : `there is no ${file}`;
   return OTHERS.has(program) || known.has(program) ? undefined : `what is ${program}?`;
@@ -209,6 +223,8 @@ describe('what the pages show', function () {
         ['until raftctl log verify; do sleep 1; done', /^verify takes 1 to 1 arguments, not 0$/],
         ['npm run bench -- --raeds 1', /^bench has no --raeds$/],
         ['npm run bnech', /no script bnech/],
+        ['npx lol-sim --seeds 1', /needs --offline/],
+        ['npm install @lolraft/raft-core', /no public registry/],
         ['kvz get a', /^what is kvz\?$/],
       ] as const)
         expect(

@@ -9,6 +9,8 @@ export interface Package {
   readonly version: string;
   readonly folder: string;
   readonly dependencies: readonly string[];
+  /** The subpaths of its `exports` that have types, such as `.` and `./client`. */
+  readonly entries: readonly string[];
   /** Its main module has types for users; undefined where it has none. */
   readonly types: string | undefined;
 }
@@ -37,6 +39,7 @@ export function publishedPackages(): Package[] {
           version: manifest.version,
           folder,
           dependencies: Object.keys(manifest.dependencies ?? {}),
+          entries: Object.entries(manifest.exports ?? {}).flatMap(([entry, target]) => (target.types ? [entry] : [])),
           types: types === undefined ? undefined : path.join(folder, types),
         },
       ];

@@ -1,48 +1,26 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
-import { freePortRange, freePorts } from '@lolraft/tool-process-kit';
+import { freePorts } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
-import { withoutNpm } from '../src/registry.js';
 import { publishedPackages, root } from '../src/workspace.js';
 import { cloneOfNow } from './support/clone.js';
 import { Counters } from './support/counters.js';
+import { programsOf, shellBlocks, withGitUrl } from './support/pages.js';
+import { Project, USER_ENV as env } from './support/project.js';
 import { isReady } from './support/ready.js';
+import { derivedFields } from './support/scripts.js';
 import { tarballs } from './support/tarballs.js';
 import { compileIn } from './support/types.js';
 
 const run = promisify(execFile);
 const COMMANDS = ['kvs', 'lock', 'raftctl'];
-const env = withoutNpm(process.env);
-const NPM = ['install', '--prefer-offline', '--no-audit', '--no-fund'];
-
-/** The programs of the README, as a reader would save them, at ports that are free. */
-async function programs(): Promise<Map<string, string>> {
-  const readme = readFileSync(path.join(root, 'README.md'), 'utf8');
-  const base = await freePortRange(3);
-  const blocks = [...readme.matchAll(/```ts\n\/\/ (\w+\.mts)\n([\s\S]*?)```/g)];
-  return new Map(
-    blocks.map(([, name = '', text = '']) => [
-      name,
-      text.replace(/\b700([1-3])\b/g, (_, digit) => String(base + Number(digit) - 1)),
-    ]),
-  );
-}
 
 describe('the front door', function () {
   // npm installs and compiles a whole clone: a minute on quiet cores.
@@ -56,20 +34,12 @@ describe('the front door', function () {
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  function project(name: string): string {
-    const where = path.join(folder, name);
-    mkdirSync(where);
-    writeFileSync(path.join(where, 'package.json'), '{ "private": true }\n');
-    return where;
-  }
-
   async function runsTheReadme(where: string): Promise<void> {
-    const found = await programs();
+    const found = await programsOf('README.md');
     expect([...found.keys()]).to.deep.equal(['counter.mts', 'client.mts']);
     for (const [name, text] of found) writeFileSync(path.join(where, name), text);
     const problems = compileIn(where, [...found.keys()], {
       ...{ target: ts.ScriptTarget.ES2022, rewriteRelativeImportExtensions: true },
-      typeRoots: [path.join(root, 'node_modules/@types')],
     });
     expect(problems).to.equal('');
     await using counters = new Counters(where, 'counter.mjs', env);
@@ -81,16 +51,18 @@ describe('the front door', function () {
     expect(read, stdout).to.be.at.least(written);
   }
 
-  /** Each package can be imported by its name. */
+  /** Each package can be imported by its name, with each of its subpaths. */
   async function hasPackages(where: string): Promise<void> {
-    const imports = publishedPackages().flatMap(({ name, types }) => (types === undefined ? [] : [name]));
+    const imports = publishedPackages().flatMap(({ name, entries }) =>
+      entries.map((entry) => path.posix.join(name, entry)),
+    );
     const script = `for (const name of ${JSON.stringify(imports)}) if (Object.keys(await import(name)).length === 0) throw new Error(name + ' exports nothing');`;
     await run(process.execPath, ['--input-type=module', '--eval', script], { cwd: where, env });
   }
 
-  async function hasCommands(where: string, names = COMMANDS): Promise<void> {
+  async function hasCommands(where: string): Promise<void> {
     const command = (name: string): string => path.join(where, 'node_modules/.bin', name);
-    for (const name of names) {
+    for (const name of [...COMMANDS, 'lol-sim']) {
       const { stdout } = await run(command(name), ['--version'], { env });
       expect(stdout, name).to.match(/^\d+\.\d+\.\d+\n$/);
     }
@@ -110,8 +82,10 @@ describe('the front door', function () {
   }
 
   it('opens by the URL of a clone: npm builds what it installs', async () => {
-    const where = project('by-git');
-    await run('npm', [...NPM, `git+file://${clone}`], { cwd: where, env, maxBuffer: 64 * 1024 * 1024 });
+    using project = new Project();
+    const where = project.folder;
+    await project.sh(withGitUrl(shellBlocks('lol', 'README.md')[0], clone));
+    expect(await project.components()).to.include('lolraft');
     const parts = readdirSync(path.join(where, 'node_modules/@lolraft')).map((name) => `@lolraft/${name}`);
     const names = publishedPackages().map(({ name }) => name);
     expect([...parts, 'lolraft']).to.have.members(names);
@@ -126,17 +100,27 @@ describe('the front door', function () {
       ).to.deep.equal([]);
       expect(existsSync(path.join(installed, 'test')), name).to.equal(false);
     }
+    await hasPackages(where);
     await runsTheReadme(where);
     await hasCommands(where);
   });
 
   it('opens by the tarballs that npm run pack makes, with the command that it prints', async () => {
-    const where = project('by-tarballs');
-    const [, files = ''] = /^ {2}npm install (.+)$/m.exec((await tarballs()).said) ?? [];
-    await run(`npm ${NPM.join(' ')} ${files}`, { cwd: where, env, shell: true, maxBuffer: 64 * 1024 * 1024 });
+    using project = new Project();
+    const where = project.folder;
+    await project.sh(/^ {2}(npm install .+)$/m.exec((await tarballs()).said)?.[1] ?? 'false');
+    expect(await project.components()).to.include.members(publishedPackages().map(({ name }) => name));
     await hasPackages(where);
     await runsTheReadme(where);
-    await hasCommands(where, [...COMMANDS, 'lol-sim']);
+    await hasCommands(where);
+  });
+
+  it('packs nothing for a wrong package or a missing folder, and says why', async () => {
+    using project = new Project();
+    const pack = (args: string) => project.sh(`npm run pack --prefix ../lol -- ${args}`).catch(String);
+    expect(await pack('vendor raft-kore')).to.include('there is no package raft-kore');
+    expect(await pack('lolraft')).to.include('the first argument must be a folder');
+    expect(readdirSync(project.folder)).to.deep.equal(['package.json']);
   });
 
   it('says in a line what is missing where nothing is built, and packs nothing', () => {
@@ -177,16 +161,7 @@ describe('the front door', function () {
   });
 
   it('has in its package.json what its packages need from elsewhere: npm reads it before there are packages', () => {
-    const read = (file: string) =>
-      JSON.parse(readFileSync(file, 'utf8')) as Readonly<Record<string, Readonly<Record<string, string>> | undefined>>;
-    const wanted: Record<string, string> = {};
-    for (const { name, folder: at } of publishedPackages()) {
-      const manifest = read(path.join(at, 'package.json'));
-      if (name !== 'lolraft') wanted[name] = `file:${path.relative(root, at)}`;
-      for (const [each, version] of Object.entries({ ...manifest.dependencies, ...manifest.optionalDependencies }))
-        if (!each.startsWith('@lolraft/')) wanted[each] = version;
-    }
-    const manifest = read(path.join(root, 'package.json'));
-    expect({ ...manifest.dependencies, ...manifest.optionalDependencies }).to.deep.equal(wanted);
+    const manifest: unknown = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
+    expect(manifest, 'run node tools/packaging/root-manifest.mjs').to.deep.include(derivedFields());
   });
 });

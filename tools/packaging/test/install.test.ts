@@ -1,81 +1,53 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { CreateBucketCommand, S3Client } from '@aws-sdk/client-s3';
-import { freePortRange } from '@lolraft/tool-process-kit';
+import { CreateBucketCommand, ListObjectsV2Command, S3Client } from '@aws-sdk/client-s3';
+import { freePortRange, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { startFauxqs, type FauxqsServer } from 'fauxqs';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
-import { Registry } from '../src/registry.js';
-import { type Package, publishedPackages } from '../src/workspace.js';
 import { type Composition, COMPOSITIONS, counterSource } from './support/compositions.js';
-import { copyPackages } from './support/copies.js';
 import { Counters } from './support/counters.js';
+import { programsOf, shellBlocks } from './support/pages.js';
+import { Project } from './support/project.js';
+import { copyPackages, withDependencies } from './support/scripts.js';
 import { compileIn } from './support/types.js';
 
 /** Milliseconds in which a counter that works has counted to 2, on however busy a machine. */
 const COUNT_TIMEOUT = 120_000;
 
-/** Puts packages into a folder that has none. */
-type Install = (names: readonly string[], where: string) => Promise<void>;
-
-/** As users would: those of this workspace are published before, and npm installs them. */
-const fromRegistry: Install = async (names, where) => {
-  await using registry = await Registry.start();
-  const needed = withDependencies(names);
-  await registry.publish(publishedPackages().filter(({ name }) => needed.includes(name)));
-  await registry.npm(['install', '--no-package-lock', ...names], where);
-};
-
-/** The same packages, and what their `package.json` ask for: in a moment, where npm takes ten seconds. */
-const copied: Install = async (names, where) => {
-  copyPackages(names, where);
-};
-
-/** Names of these packages, as far as they are of this workspace, and of those of it that they depend on. */
-function withDependencies(names: readonly string[]): string[] {
-  const found = new Map<string, Package>();
-  const add = (name: string): void => {
-    const item = publishedPackages().find((each) => each.name === name);
-    if (item === undefined || found.has(name)) return;
-    found.set(name, item);
-    item.dependencies.forEach(add);
-  };
-  names.forEach(add);
-  return [...found.keys()].sort();
-}
-
 describe('packages in an empty project', () => {
   let folder = '';
   let bucket: FauxqsServer | undefined;
+  let client: S3Client;
 
   before(async function () {
     this.timeout(300_000);
     folder = mkdtempSync(path.join(tmpdir(), 'lol-packaging-'));
     bucket = await startFauxqs({ port: 0, host: '127.0.0.1', logger: false });
-    const client = new S3Client({
+    client = new S3Client({
       endpoint: `http://127.0.0.1:${String(bucket.port)}`,
       region: 'us-east-1',
       forcePathStyle: true,
       credentials: { accessKeyId: 'testkey', secretAccessKey: 'testsecret' },
     });
-    await client.send(new CreateBucketCommand({ Bucket: 'lol' }));
-    client.destroy();
+    for (const name of ['lol', 'snapshots']) await client.send(new CreateBucketCommand({ Bucket: name }));
   });
 
   after(async function () {
     this.timeout(300_000);
+    client.destroy();
     await bucket?.stop();
     rmSync(folder, { recursive: true, force: true });
   });
 
-  async function counts(composition: Composition, install: Install): Promise<void> {
+  async function counts(composition: Composition): Promise<void> {
     const where = path.join(folder, composition.packages.join('-'));
     mkdirSync(where);
     writeFileSync(path.join(where, 'package.json'), '{ "private": true, "type": "module" }\n');
     const scoped = composition.packages.map((name) => `@lolraft/${name}`);
-    await install([...scoped, '@types/node'], where);
+    copyPackages([...scoped, '@types/node'], where);
     const installed = readdirSync(path.join(where, 'node_modules/@lolraft')).map((name) => `@lolraft/${name}`);
     expect(installed).to.have.members(withDependencies(scoped));
     const source = counterSource(composition, (await freePortRange(3)) - 1);
@@ -93,10 +65,37 @@ describe('packages in an empty project', () => {
     await counters.say('the counter is 2', AbortSignal.timeout(COUNT_TIMEOUT));
   }
 
-  for (const [i, composition] of COMPOSITIONS.entries()) {
-    // One shows that npm publishes and installs them; for what a package asks for itself, the rest need no npm.
-    const install = i === 0 ? fromRegistry : copied;
-    it(`${composition.packages.join(', ')}: the counter from its parts compiles and counts`, () =>
-      counts(composition, install)).timeout(300_000);
-  }
+  // Copies take a moment, and still show that each package declares what it imports.
+  for (const composition of COMPOSITIONS)
+    it(`${composition.packages.join(', ')}: the counter from its parts compiles and counts`, () => counts(composition));
+
+  it('the node of docs/packages.md keeps its snapshots in a bucket, and counts on after a restart', async () => {
+    using project = new Project({
+      S3_ENDPOINT: `http://127.0.0.1:${String(bucket?.port)}`,
+      AWS_ACCESS_KEY_ID: 'testkey',
+      AWS_SECRET_ACCESS_KEY: 'testsecret',
+      AWS_EC2_METADATA_DISABLED: 'true',
+    });
+    await project.sh(shellBlocks('Compose a node')[0]);
+    const installed = readdirSync(project.path('node_modules/@lolraft'));
+    expect(installed).to.include('snapshot-s3').and.not.include('storage-rocksdb').and.not.include('transport-grpc');
+    project.write('node.mts', (await programsOf('docs/packages.md')).get('node.mts') ?? '');
+    expect(compileIn(project.folder, ['node.mts'], { target: ts.ScriptTarget.ES2023 })).to.equal('');
+
+    const hasSnapshots = async (): Promise<boolean> => {
+      const { Contents = [] } = await client.send(new ListObjectsV2Command({ Bucket: 'snapshots' }));
+      return ['n1', 'n2', 'n3'].every((id) => Contents.some(({ Key }) => Key?.includes(`/${id}/`)));
+    };
+    const values = ({ output }: Counters): number[] => [...output.matchAll(/is (\d+)\n/g)].map(([, n]) => Number(n));
+    let acknowledged: number;
+    {
+      await using counters = new Counters(project.folder, 'node.mjs', project.env);
+      await counters.say('the counter is 8\n', AbortSignal.timeout(COUNT_TIMEOUT));
+      await until(hasSnapshots, 'each node has a snapshot in the bucket');
+      acknowledged = Math.max(...values(counters));
+    }
+    await using restarted = new Counters(project.folder, 'node.mjs', project.env);
+    await restarted.say('the counter is', AbortSignal.timeout(COUNT_TIMEOUT));
+    expect(values(restarted)[0]).to.be.above(acknowledged);
+  });
 });

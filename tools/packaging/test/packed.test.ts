@@ -6,7 +6,7 @@ import { before, describe, it } from 'mocha';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { type Package, publishedPackages, root } from '../src/workspace.js';
-import { publishedFiles } from './support/copies.js';
+import { publishedFiles } from './support/scripts.js';
 import { type Tarballs, tarballs } from './support/tarballs.js';
 
 /** What a package may contain. */
@@ -15,14 +15,16 @@ const ALLOWED = [
   /^bin\/[\w-]+\.[cm]js$/,
   /^dist\/program\/(\w+\.cjs(\.map)?|LICENSES\.txt)$/,
   /^dist\/program\/files\/[\w-]+\/.*\.proto$/,
-  /^dist\/src\/.*\.(c?js|d\.c?ts)(\.map)?$/,
+  /^dist\/src\/.*\.(c?js|d\.c?ts)$/,
   /^src\/generated\/[\w-]+\.(js|d\.ts)$/,
   /^proto\/.*\.proto$/,
   /^grafana\/.*\.json$/,
   /^prometheus\/.*\.yml$/,
   /^examples\/python\/\w+\.py$/,
 ];
-/** Packages are ESM: what CommonJS cannot load, or an old resolution cannot find, is as it should be. */
+/** Dependencies that come inside a package. Their browser builds are left out. */
+const BUNDLED = /^node_modules\/(protobufjs|long)\/(?!dist\/)/;
+/** Packages are ES modules. Each supported Node can `require` them, which this check does not know. */
 const ESM_ONLY: ReadonlySet<string> = new Set(['CJSResolvesToESM']);
 
 describe('packed packages', () => {
@@ -47,11 +49,9 @@ describe('packed packages', () => {
       .map((file) => file.replace(folder, ''));
   }
 
-  it('are built before they are packed: all of them are dependencies of this project', () => {
-    const manifest = JSON.parse(readFileSync(path.join(root, 'tools/packaging/package.json'), 'utf8')) as {
-      readonly nx: { readonly implicitDependencies: readonly string[] };
-    };
-    expect(manifest.nx.implicitDependencies).to.have.members(packages.map(({ name }) => name));
+  it('bring the licence of each dependency that is inside them', () => {
+    const files = packages.flatMap(contentsOf).filter((file) => /^node_modules\/[^/]+\/LICENSE$/.test(file));
+    expect(files).to.have.members(['node_modules/protobufjs/LICENSE', 'node_modules/long/LICENSE']);
   });
 
   it('of apps bring their commands in bundles, with the licences of what is in these', () => {
@@ -70,7 +70,7 @@ describe('packed packages', () => {
     const { name } = item;
 
     it(`${name} contains what users need, and nothing else`, () => {
-      const contents = contentsOf(item);
+      const contents = contentsOf(item).filter((file) => !BUNDLED.test(file));
       expect(contents.filter((file) => !ALLOWED.some((pattern) => pattern.test(file)))).to.deep.equal([]);
       expect(contents).to.include.members(['package.json', 'README.md', 'LICENSE']);
       expect(publishedFiles(name), 'what copies have').to.have.members(contents);
@@ -90,14 +90,9 @@ describe('packed packages', () => {
     if (item.types !== undefined)
       it(`${name} has types where its code is`, async () => {
         const data = createPackageFromTarballData(tarballOf(item));
-        const analysis = await checkPackage(data, { entrypoints: ['.'] });
+        const analysis = await checkPackage(data, { entrypoints: [...item.entries] });
         if (!analysis.types) throw new Error('no types');
-        // A resolution that knows no "exports" is not served.
-        const problems = analysis.problems.filter(
-          (problem) =>
-            !ESM_ONLY.has(problem.kind) && !('resolutionKind' in problem && problem.resolutionKind === 'node10'),
-        );
-        expect(problems).to.deep.equal([]);
+        expect(analysis.problems.filter(({ kind }) => !ESM_ONLY.has(kind))).to.deep.equal([]);
       }).timeout(300_000);
   }
 });

@@ -137,10 +137,18 @@ export class Database {
   }
 }
 
-async function loadNative(): Promise<(path: string) => Handle> {
+/** @throws {StorageFailedError} if the optional dependency is not installed, or has no binary for this platform. */
+export async function loadNative(): Promise<(path: string) => Handle> {
   try {
     return (await import('rocksdb')).default;
   } catch (error) {
+    if (error instanceof Error && 'code' in error && /MODULE_NOT_FOUND$/.test(String(error.code)))
+      throw new StorageFailedError(
+        'RocksDB needs the optional dependency `rocksdb` of @lolraft/storage-rocksdb, which is not installed: ' +
+          'install again with optional dependencies (`npm install --include=optional`), ' +
+          'or use storage wal for a new directory',
+        error,
+      );
     throw new StorageFailedError(
       `the native code of rocksdb does not load on ${process.platform}/${process.arch} with Node ${process.version}: ` +
         'it has binaries for Linux on x64 with glibc, macOS and Windows. There, install the package again; elsewhere, use another storage',

@@ -23,6 +23,11 @@ export class Counters implements AsyncDisposable {
     }
   }
 
+  /** All that they have printed. */
+  get output(): string {
+    return this.#output;
+  }
+
   /** Resolves when one of them has said this. @throws an error with all that they have said, where one ends or the signal aborts. */
   async say(goal: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => {

@@ -2,11 +2,10 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import process from 'node:process';
 import { promisify } from 'node:util';
 import { after } from 'mocha';
-import { withoutNpm } from '../../src/registry.js';
 import { type Package, root } from '../../src/workspace.js';
+import { USER_ENV } from './project.js';
 
 export interface Tarballs {
   /** What `npm run pack` has printed. */
@@ -27,8 +26,8 @@ export function tarballs(): Promise<Tarballs> {
 async function pack(): Promise<Tarballs> {
   const into = mkdtempSync(path.join(tmpdir(), 'lol-tarballs-'));
   folder = into;
-  const args = [path.join(root, 'tools/packaging/pack.mjs'), into];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { env: withoutNpm(process.env) });
+  const args = ['run', 'pack', '--', into];
+  const { stdout } = await promisify(execFile)('npm', args, { cwd: root, env: USER_ENV });
   return {
     said: stdout,
     of: ({ name, version }) =>

@@ -17,6 +17,8 @@ const ANOTHERS = /[\\/]node_modules[\\/](?!(@lolraft|lolraft)[\\/])/;
 export function compileIn(folder: string, files: readonly string[], options: ts.CompilerOptions): string {
   const all: ts.CompilerOptions = {
     ...{ strict: true, module: ts.ModuleKind.NodeNext, types: ['node'], skipDefaultLibCheck: true },
+    // A project's own types of Node, or else those of the checkout.
+    typeRoots: [folder, root].map((each) => path.join(each, 'node_modules/@types')),
     ...options,
   };
   const disk = ts.createCompilerHost(all);

@@ -1,0 +1,16 @@
+// npm run release -- --registry URL: builds every package, and publishes it there. Further options go to `npm publish`.
+import process from 'node:process';
+import { parseArgs } from 'node:util';
+import { npm, publishedPackages, withDependencies } from './packages.mjs';
+import { stage } from './stage.mjs';
+
+const args = process.argv.slice(2);
+const { registry } = parseArgs({ args, options: { registry: { type: 'string' } }, strict: false }).values;
+// A publication cannot be taken back, so no configured registry stands in for a missing one.
+if (!/^https?:\/\/./.test(registry) || !URL.canParse(registry)) {
+  console.error('usage: npm run release -- --registry URL [OPTIONS OF npm publish]');
+  process.exit(2);
+}
+const workspace = stage(withDependencies(publishedPackages().keys()));
+// A registry that .npmrc names for the scope would win over --registry.
+npm(['publish', '--workspaces', '--loglevel=warn', ...args, `--@lolraft:registry=${registry}`], workspace, 'inherit');
