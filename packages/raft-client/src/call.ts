@@ -1,5 +1,6 @@
 import {
   AbortedError,
+  AppError,
   type AnyRequest,
   InternalError,
   mayHaveEffect,
@@ -200,7 +201,11 @@ export class Call implements AttemptOwner {
   giveUp(error: RaftError): void {
     const { code, message, retryable, outcome } = error;
     const isKnown = outcome === 'unknown' || this.outcome === 'not_applied';
-    this.reject(isKnown ? error : new RaftError(code, message, { outcome: 'unknown', retryable, cause: error }));
+    const options = { outcome: 'unknown', retryable, cause: error } as const;
+    if (isKnown) this.reject(error);
+    else if (error instanceof AppError)
+      this.reject(new AppError(error.appCode, message, { ...options, details: error.details }));
+    else this.reject(new RaftError(code, message, options));
   }
 
   #settle(): boolean {

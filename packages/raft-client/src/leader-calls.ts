@@ -95,7 +95,8 @@ export class LeaderCalls {
     }
     const decision = isTooFarAhead(call, error) ? 'again' : this.#decide(call, link, error);
     if (decision === 'fail') {
-      if (isOfTheNode(error)) call.giveUp(error);
+      // A leader may refuse the retry of a write that a former leader has committed.
+      if (isOfTheNode(error) || call.request.type === 'write') call.giveUp(error);
       else call.reject(error);
       return;
     }

@@ -1,4 +1,5 @@
 import {
+  AppError,
   AppFailedError,
   ClosedError,
   EntryTooLargeError,
@@ -65,6 +66,18 @@ describe('what is tried again', () => {
     expect(heard.sort()).to.deep.equal(['a answers x', 'a answers x', 'not as expected', 'x']);
     client.writeThen(payload('y'), { timeout: 0 }, end());
     expect(heard.slice(4), 'at once').to.deep.equal(['the deadline has passed', 'y']);
+  });
+
+  it('and a refusal of the retry does not hide that the first attempt may be applied', async () => {
+    for (const refusal of [new InvalidArgumentError('test'), new AppError('INVALID_INPUT', 'test')]) {
+      const { clock, cluster, client } = start();
+      const errors = [new LeadershipLostError(), refusal];
+      failing(cluster.node('a'), () => errors.shift()!, 2);
+      const write = watch(client.write(payload('x'), { idempotent: true }));
+      await clock.advance(500);
+      expect(write.error).to.include({ code: refusal.code, outcome: 'unknown', cause: refusal });
+      expect((write.error as AppError).appCode).to.equal((refusal as AppError).appCode);
+    }
   });
 
   it('not a refusal that will always be the same', async () => {
