@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError, type AppErrorOptions } from '@lolraft/raft-core';
 
 /** The code of a call that has to wait for a deploy. A client repeats such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
@@ -6,8 +6,8 @@ export const VERSION_PENDING = 'VERSION_PENDING';
 /** Error messages are cut to this many characters, because they are stored and sent. */
 const MAX_MESSAGE = 2_000;
 
-export function versionPending(message: string): AppError {
-  return new AppError(VERSION_PENDING, message);
+export function versionPending(message: string, options?: AppErrorOptions): AppError {
+  return new AppError(VERSION_PENDING, message, options);
 }
 
 /** A value that the codec cannot restore, or that is too large. */

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
 import { AppError, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
@@ -5,7 +6,7 @@ import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
 import { encodeMessage, type Request, textOf } from '../machine/messages.js';
 import { decode, encode } from '../state/codec.js';
-import { watch, type WatchOptions } from './watch.js';
+import { watch, type WatchOptions, type WatchSource } from './watch.js';
 
 /** Brings the requests of a client to its cluster. `key` is the shard key, or undefined without shards. */
 export interface Route<K extends string | undefined> {
@@ -42,6 +43,8 @@ export class Caller<K extends string | undefined> {
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
     const { name, version } = versionOf(app).manifest;
+    // Each watch listens to it.
+    setMaxListeners(0, this.#closed.signal);
     this.#route = route;
     this.#names = { app: name, cluster: options.cluster ?? name, version };
     this.#timeout = options.timeout ?? 10_000;
@@ -71,12 +74,14 @@ export class Caller<K extends string | undefined> {
     options: CallerOptions = {},
   ): Promise<unknown> {
     const request = this.request(type, name, input, key);
-    return this.#call(options, async (each) => readAnswer((await this.#route.write(request, key, each)).value));
+    return decodeResult(
+      await this.#call(options, async (each) => readAnswer((await this.#route.write(request, key, each)).value)),
+    );
   }
 
   async read(type: Request['type'], name: string, input: unknown, key: K, options: ReadOptions = {}): Promise<unknown> {
     const request = this.request(type, name, input, key);
-    return this.#call(options, async (each) => (await this.#route.read(request, key, each)).value);
+    return decodeResult(await this.#call(options, async (each) => (await this.#route.read(request, key, each)).value));
   }
 
   /** Ends all watches. */
@@ -85,11 +90,11 @@ export class Caller<K extends string | undefined> {
   }
 
   /** Repeats a call that the cluster has refused because the client's version is not in force yet. */
-  async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<unknown> {
+  async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<Uint8Array> {
     const deadline = clock.now() + (options.timeout ?? this.#timeout);
     for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
       try {
-        return decodeResult(await send(attempt));
+        return await send(attempt);
       } catch (error) {
         const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
         if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 4 * PENDING_PAUSE) throw error;
@@ -101,8 +106,11 @@ export class Caller<K extends string | undefined> {
   #watch(name: string, input: unknown, options: WatchOptions = {}): AsyncGenerator<unknown, void, undefined> {
     const key = this.#route.keyOf(name, input);
     const request = this.request('query', name, input, key);
-    const open = (signal: AbortSignal): AsyncIterable<Uint8Array> => this.#route.stream(request, key, signal);
-    return watch(open, [this.#closed.signal, options.signal], this.#timeout);
+    const source: WatchSource = {
+      read: (signal) => this.#call({ signal }, async (each) => (await this.#route.read(request, key, each)).value),
+      stream: (signal) => this.#route.stream(request, key, signal),
+    };
+    return watch(source, [this.#closed.signal, options.signal]);
   }
 }
 

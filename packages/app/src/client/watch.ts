@@ -26,18 +26,22 @@ function isPermanent(error: unknown): boolean {
   return !(error instanceof RaftError) || PERMANENT.has(error.code);
 }
 
+export interface WatchSource {
+  /** Reads the first result, with the timeout and the errors of a query. */
+  read(signal: AbortSignal): Promise<Uint8Array>;
+  stream(signal: AbortSignal): AsyncIterable<Uint8Array>;
+}
+
 /**
- * Yields the latest result of a stream, across reconnects. Results that arrive while the caller is busy replace each
- * other. It ends when one of the signals fires.
- * @param timeout milliseconds for the first result. After it, the watch reconnects for as long as it takes.
+ * Yields the latest result of a query. Results that arrive while the caller is busy replace each other. After the first
+ * result it reconnects for as long as it takes. It ends when one of the signals fires.
  */
 export function watch(
-  open: (signal: AbortSignal) => AsyncIterable<Uint8Array>,
+  source: WatchSource,
   signals: readonly (AbortSignal | undefined)[],
-  timeout: number,
 ): AsyncGenerator<unknown, void, undefined> {
   const stop = new AbortController();
-  const results = latestResults(open, stop, signals, timeout);
+  const results = latestResults(source, stop, signals);
   // `return` of a generator waits for a pending `next`, which waits for a change that may never come.
   const leave = results.return.bind(results);
   results.return = (value) => {
@@ -48,10 +52,9 @@ export function watch(
 }
 
 async function* latestResults(
-  open: (signal: AbortSignal) => AsyncIterable<Uint8Array>,
+  source: WatchSource,
   stop: AbortController,
   signals: readonly (AbortSignal | undefined)[],
-  timeout: number,
 ): AsyncGenerator<unknown, void, undefined> {
   const { signal } = stop;
   const received: { text?: string; failure?: { readonly error: unknown } } = {};
@@ -63,25 +66,25 @@ async function* latestResults(
     each?.addEventListener('abort', end, { once: true, signal });
   }
 
+  const take = (bytes: Uint8Array): void => {
+    received.text = textOf(bytes);
+    wake?.();
+  };
   const receive = async (): Promise<void> => {
-    const deadline = clock.now() + timeout;
+    take(await source.read(signal));
     while (!signal.aborted) {
       try {
-        for await (const bytes of open(signal)) {
-          received.text = textOf(bytes);
-          wake?.();
-        }
+        for await (const bytes of source.stream(signal)) take(bytes);
       } catch (error) {
-        if (isPermanent(error) || (received.text === undefined && clock.now() >= deadline)) {
-          received.failure = { error };
-          wake?.();
-          return;
-        }
+        if (isPermanent(error)) throw error;
       }
       await waitFor(clock, RECONNECT_PAUSE * (1 + clock.random()), signal);
     }
   };
-  void receive();
+  receive().catch((error: unknown) => {
+    received.failure = { error };
+    wake?.();
+  });
 
   try {
     for (let last: string | undefined; !signal.aborted; ) {

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import {
   type AppHost,
   type AppliedCommand,
@@ -85,7 +86,7 @@ export class Replica {
       describe: () => Buffer.from(JSON.stringify(machine.latest.manifest)),
       attach: (host) => this.#attach(host),
       services: [watches.service],
-      comparison: { state: () => machine.snapshot(), format: COMPARISON_FORMAT, repair: true },
+      comparison: { state: () => machine.comparableState(), format: COMPARISON_FORMAT, repair: true },
     };
   }
 
@@ -116,6 +117,8 @@ export class Replica {
 
   #lead(leader: Leader, term: number): void {
     const { workers, serves, log } = this.#options;
+    // Each entry that waits for a retry listens to it.
+    setMaxListeners(0, leader.signal);
     const scheduler = new Scheduler(leader, workers, serves);
     this.scheduler = scheduler;
     this.#upgrader

@@ -10,6 +10,8 @@ const POLL_INTERVAL = 250;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
 const FIRST_RETRY = 5_000;
 const LAST_RETRY = 600_000;
+/** Lines about members that the upgrade waits for, in one term. */
+const MAX_LINES = 100;
 
 /**
  * Puts the version of the leader's code in force, once all members run it. One instance serves all terms of a node.
@@ -26,7 +28,7 @@ export class Upgrader {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
     if (machine.rules === undefined && machine.classApp === undefined) await writeEntry(leader, { type: 'init' });
-    let logged = '';
+    const logged = new Set<string>();
     let retryPause = FIRST_RETRY;
     while (!signal.aborted) {
       const { manifest, pausedFor } = machine.meta;
@@ -43,9 +45,12 @@ export class Upgrader {
         // Members may be built by different tools for good, so this is asked seldom.
         await waitFor(host.clock, FIRST_RETRY, signal);
       } else if (others.length > 0) {
+        // A member that restarts is absent for a moment, so each line is logged once.
         const line = `version ${target.version} of ${target.name} waits for ${others.map(describeMember).join(', ')}`;
-        if (line !== logged) log(line);
-        logged = line;
+        if (!logged.has(line) && logged.size < MAX_LINES) {
+          logged.add(line);
+          log(line);
+        }
         await waitFor(host.clock, POLL_INTERVAL, signal);
       } else if (manifest?.version === target.version) await this.#amend(leader, manifest);
       else if (!(await this.#migrate(leader))) {

@@ -95,6 +95,11 @@ export class Machine implements Contents {
     return this.meta.pausedFor === undefined ? source : writeSnapshot(this, source);
   }
 
+  /** The state for the comparison of replicas. The snapshots of a class app may differ between correct replicas. */
+  comparableState(): SnapshotSource {
+    return writeSnapshot(this, this.classApp?.comparison?.state?.());
+  }
+
   /** @throws {AppFailedError} if this code cannot apply the entry. A command that throws is a response. */
   apply(command: AppliedCommand): Uint8Array {
     try {
@@ -159,7 +164,9 @@ export class Machine implements Contents {
   /** Why a command cannot run now, although it may run later. `version` has checked its input. */
   refusal(name: string, version: number): AppError | undefined {
     const { manifest, pausedFor } = this.meta;
-    if (pausedFor !== undefined) return versionPending(`the cluster is migrating to version ${pausedFor.version}`);
+    // The Raft client repeats this one within its session, so it also learns the result of an earlier attempt.
+    if (pausedFor !== undefined)
+      return versionPending(`the cluster is migrating to version ${pausedFor.version}`, { retryable: true });
     if (manifest?.version !== version) return versionPending('the version of the app has just changed');
     if (!manifest.commands.includes(name))
       return versionPending(`the command ${name} is not in force until all members run code that has it`);
