@@ -40,6 +40,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'hex hello-reply': ['docs/protocol.md', 1],
   'hex call': ['docs/protocol.md', 1],
   'hex reply': ['docs/protocol.md', 1],
+  // guide.test.ts runs the rest of the page, with these packages from the checkout.
+  'sh packages': ['docs/guide.md', 1],
   // nginx.test.ts takes it as it is.
   nginx: ['docs/operations.md', 1],
 };

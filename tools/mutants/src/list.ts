@@ -2,6 +2,7 @@ import { AGREEMENT } from './list-agreement.js';
 import { ASKED } from './list-asked.js';
 import { DUPLEX } from './list-duplex.js';
 import { ELECTION, LEADER, LOG } from './list-core.js';
+import { DECLARED } from './list-declared.js';
 import { DIRECTORIES } from './list-directories.js';
 import { DRIVER } from './list-driver.js';
 import { LEADING } from './list-leading.js';
@@ -86,4 +87,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...COMPARISON,
   ...DIRECTORIES,
   ...WATCH,
+  ...DECLARED,
 ];
