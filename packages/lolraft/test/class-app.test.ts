@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { AppError, type App, type AppNode } from '../src/index.js';
-import { failure, testNodes, until } from './support/cluster.js';
+import { failure, freeMembers, testNodes, until } from './support/cluster.js';
 
 describe('a class app', function () {
   this.timeout(300_000);
@@ -219,6 +219,22 @@ describe('a class app', function () {
     expect(await node.write({ at: new Date(0) })).to.deep.equal({ at: '1970-01-01T00:00:00.000Z' });
     await node.write('map');
     expect(nodes.lines.join()).to.include('command.at is a Date').and.include('response is a Map');
+  });
+
+  it('logs that the state of a node differs, although all responses are equal', async () => {
+    const members = await freeMembers(['n1', 'n2', 'n3']);
+    const noting = (id: string) => ({
+      state: [] as boolean[],
+      apply(_: null): number {
+        return this.state.push(id === 'n3');
+      },
+    });
+    const started = await Promise.all(Object.keys(members).map((id) => nodes.start(noting(id), { id, members })));
+    const reports: string[] = [];
+    started[2]?.raft.events.on('diverged', ({ message }) => void reports.push(message));
+    await started[0]?.write(null);
+    await until('n3 has noticed', () => reports.length > 0);
+    expect(nodes.lines).to.include(reports[0]);
   });
 
   it('tells a client of a declared app to try again later', async () => {
