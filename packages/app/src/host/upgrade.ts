@@ -96,7 +96,7 @@ export class Upgrader {
 }
 
 /** Tries the migration. If it fails, logs the error and returns its message. */
-function findMigrationError({ machine, log }: Leader): string | undefined {
+export function findMigrationError({ machine, log }: Pick<Leader, 'machine' | 'log'>): string | undefined {
   const { latest, tasks } = machine;
   try {
     const removed = machine.meta.manifest?.commands.filter((name) => !latest.manifest.commands.includes(name)) ?? [];
