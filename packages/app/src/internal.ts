@@ -5,7 +5,7 @@ export { Workers } from './host/workers.js';
 // For lolraft/testing.
 export { errorMessage } from './errors.js';
 export type { AppClock } from './host/leader.js';
-export type { Machine } from './machine/machine.js';
+export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { queueOf } from './machine/tasks.js';

@@ -1,6 +1,17 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { errorMessage } from '@lolraft/app/internal';
 
+/** The command at which a replay differs. If only a digest is recorded: the first command that may differ. */
+export interface ReplayDifference {
+  readonly index: number;
+  readonly command: string;
+  readonly input: unknown;
+  /** The old result or `AppError`. Absent if it is not known, or if only the state differs. */
+  readonly recorded?: unknown;
+  /** The new result or `AppError`. */
+  readonly replayed?: unknown;
+}
+
 /** What a test cluster or a replay has found. */
 export class AppTestError extends Error {
   override readonly name = 'AppTestError';
@@ -18,13 +29,22 @@ export class AppTestError extends Error {
     /** A handler does not end, or timers never stop firing. */
     | 'TIMEOUT';
 
-  constructor(code: AppTestError['code'], message: string, cause?: unknown) {
-    super(message, cause === undefined ? {} : { cause });
+  /** With `REPLAY_DIFFERS`. */
+  readonly difference: ReplayDifference | undefined;
+
+  /** @internal */
+  constructor(
+    code: AppTestError['code'],
+    message: string,
+    { difference, ...options }: { readonly cause?: unknown; readonly difference?: ReplayDifference | undefined } = {},
+  ) {
+    super(message, options);
     this.code = code;
+    this.difference = difference;
   }
 }
 
 export function migrationFailed({ name, version }: DeclaredApp, cause: unknown): AppTestError {
   const message = `${name} cannot migrate to version ${version}: ${errorMessage(cause)}`;
-  return new AppTestError('MIGRATION_FAILED', message, cause);
+  return new AppTestError('MIGRATION_FAILED', message, { cause });
 }

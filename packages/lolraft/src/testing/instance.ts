@@ -3,12 +3,13 @@ import {
   decode,
   decodeMessage,
   type Entry,
+  isDeclaredApp,
   isMessage,
   Replica,
   type ReplicaOptions,
   textOf,
 } from '@lolraft/app/internal';
-import type { AppliedCommand, CodedApp, SnapshotSource } from '@lolraft/raft-core';
+import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { hosted } from '../class-app/hosted.js';
 import type { App } from '../class-app/types.js';
 import { show } from './difference.js';
@@ -31,6 +32,12 @@ export interface Step {
 export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
   /** Gets each use of a forbidden function, and the index of the entry that was being applied. */
   readonly report: (error: AppTestError, index?: number) => void;
+}
+
+/** @throws {InvalidArgumentError} */
+export function checkCode(subject: string, code: unknown): void {
+  if (typeof code === 'function' ? /^class\b/.test(String(code)) : !isDeclaredApp(code))
+    throw new InvalidArgumentError(`${subject} needs the result of defineApp, or a function such as () => new Bank()`);
 }
 
 export function describeStep({ index, kind, name, input }: Step): string {

@@ -179,7 +179,7 @@ export class Nodes {
       snapshots: new MemorySnapshots({ place: member.place }),
       clock: this.clock,
       compaction: { trailingEntries: 0 },
-      consensus: { commitNoticeDelay: 0, appendDelay: 0 },
+      consensus: { commitNoticeDelay: 0, appendDelay: 0, checkInterval: Infinity },
     });
     const raft = await this.run(
       starting.catch((error: unknown) => {
@@ -190,7 +190,7 @@ export class Nodes {
     else this.#nodes.set(member.id, { member, label, instance, raft, group: raft.host.group(DEFAULT_GROUP) });
   }
 
-  /** Without `comparison`, because a repair by the node would hide a difference from the test. */
+  /** Without the node's own comparison: it runs seldom, and its repair would hide a difference from the test. */
   #observed(label: string, instance: Instance): CodedApp<unknown, unknown> {
     const { applyInSteps: _steps, comparison: _comparison, ...app } = instance.app;
     return {
@@ -211,5 +211,5 @@ export class Nodes {
 }
 
 function nodeFailed({ id }: Member, error: unknown): AppTestError {
-  return new AppTestError('NODE_FAILED', `${id} has stopped: ${errorMessage(error)}`, error);
+  return new AppTestError('NODE_FAILED', `${id} has stopped: ${errorMessage(error)}`, { cause: error });
 }

@@ -5,7 +5,7 @@ import { AppClient } from '../class-app/client.js';
 import type { App } from '../class-app/types.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
-import type { Code } from './instance.js';
+import { checkCode, type Code } from './instance.js';
 
 export interface TestClusterOptions {
   /** The date at the start: 2030-01-01T00:00:00Z. A number is in milliseconds since 1970. */
@@ -39,8 +39,7 @@ export async function testCluster(
   code: Code,
   options: TestClusterOptions = {},
 ): Promise<TestCluster<DeclaredApp> | ClassTestCluster<App>> {
-  if (typeof code === 'function' ? /^class\b/.test(String(code)) : !isDeclaredApp(code))
-    throw new InvalidArgumentError('testCluster needs the result of defineApp, or a function such as () => new Bank()');
+  checkCode('testCluster', code);
   const cluster = new Cluster(code, settingsOf(options));
   await cluster.start();
   return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster);

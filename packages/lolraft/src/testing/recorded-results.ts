@@ -1,0 +1,160 @@
+import { type EntryBatch, type SessionTable, systemClock } from '@lolraft/raft-core';
+import {
+  areComparable,
+  checkAt,
+  comparedLength,
+  type Digest,
+  digestState,
+  hashBytes,
+  ResultDigest,
+} from '@lolraft/raft-core/internal';
+import { decode } from '@lolraft/app/internal';
+import { bytesOf, resultOf, show, stateDifference } from './difference.js';
+import { AppTestError, type ReplayDifference } from './errors.js';
+import { describeStep, type Instance, type Step } from './instance.js';
+import type { SnapshotData } from './stored-data.js';
+
+/** The commands between two marks of the log. */
+interface Span {
+  /** The first commands, with the responses of the replay. */
+  readonly first: { readonly step: Step; readonly response: Uint8Array }[];
+  count: number;
+  /** Those whose results are not compared yet. */
+  uncompared: number;
+  lastIndex: number;
+}
+
+const MAX_LISTED = 5;
+
+function newSpan(): Span {
+  return { first: [], count: 0, uncompared: 0, lastIndex: 0 };
+}
+
+export function isCommand({ kind }: Step): boolean {
+  return kind === 'command' || kind === 'timer';
+}
+
+/** Of an error only the code counts, because its message may differ between versions of Node. */
+export function isSameResponse(a: Uint8Array, b: Uint8Array): boolean {
+  return Buffer.compare(a.subarray(0, comparedLength(a)), b.subarray(0, comparedLength(b))) === 0;
+}
+
+export function differenceAt({ index, name, input }: Step): ReplayDifference {
+  return { index, command: name, input: decode(input) };
+}
+
+export function resultDiffers(step: Step, old: Uint8Array, response: Uint8Array, code = 'the new code'): AppTestError {
+  const [recorded, replayed] = [resultOf(old), resultOf(response)];
+  return new AppTestError(
+    'REPLAY_DIFFERS',
+    `at index ${step.index}, ${describeStep(step)} gave ${show(recorded)}, and ${code} gives ${show(replayed)}`,
+    { difference: { ...differenceAt(step), recorded, replayed } },
+  );
+}
+
+/**
+ * Compares a replay with what the data has recorded: the digests in the check entries of the log, and the state and the
+ * cached responses in the snapshot. Each method throws `REPLAY_DIFFERS`.
+ */
+export class RecordedResults {
+  /** The number of commands whose results were compared. */
+  compared = 0;
+  readonly #instance: Instance;
+  readonly #code: string;
+  readonly #format: number;
+  #results: ResultDigest;
+  #span = newSpan();
+  /** The last mark, whose report follows later in the log. */
+  #marked: { readonly index: number; readonly digests: readonly Digest[]; readonly span: Span } | undefined;
+  /** The commands since the state was last known to be equal. */
+  #sinceState = newSpan();
+
+  /** @param code names the code of `instance` in messages. @param after the index at which the replay begins. */
+  constructor(instance: Instance, code: string, after: number) {
+    this.#instance = instance;
+    this.#code = code;
+    this.#format = hashBytes(Buffer.from(instance.app.comparison?.format ?? ''));
+    this.#results = new ResultDigest(after);
+  }
+
+  /** @param cached what the session table of the snapshot knows of the response. */
+  applied(step: Step, response: Uint8Array, cached: ReturnType<SessionTable['answered']>): void {
+    this.#results.add(step.index, response);
+    if (!isCommand(step)) return;
+    const isCached = cached !== undefined && 'value' in cached && cached.index === step.index;
+    if (isCached && !isSameResponse(cached.value, response))
+      throw resultDiffers(step, cached.value, response, this.#code);
+    if (isCached) this.compared++;
+    else this.#span.uncompared++;
+    for (const span of [this.#span, this.#sinceState]) {
+      if (span.count++ < MAX_LISTED) span.first.push({ step, response });
+      span.lastIndex = step.index;
+    }
+  }
+
+  /** Takes an entry that is no command. */
+  async passed(batch: EntryBatch, index: number): Promise<void> {
+    const check = checkAt(batch, index);
+    if (check?.type === 'mark') await this.#mark(index, check.withState);
+    else if (check !== undefined && check.mark === this.#marked?.index) this.#report(check.digests);
+  }
+
+  /** The replay has reached the index of the snapshot. */
+  async reached(snapshot: SnapshotData): Promise<void> {
+    const state = this.#instance.state();
+    if (state === undefined) return;
+    const replayed = await bytesOf(state).finally(() => state.release?.());
+    const difference = await stateDifference(await bytesOf(snapshot), replayed);
+    if (difference === undefined) return;
+    const { path, values } = difference;
+    const what = `${path} is ${values[0]} in the snapshot of index ${snapshot.index}, and ${values[1]} with ${this.#code}`;
+    throw this.#differs(what, this.#sinceState);
+  }
+
+  async #mark(index: number, withState: boolean): Promise<void> {
+    const format = this.#format;
+    const digests = this.#results.digests(format);
+    const { comparison } = this.#instance.app;
+    const view = withState ? comparison?.state?.bind(comparison) : undefined;
+    const hash =
+      view && (await digestState(view, { clock: systemClock(), isUrgent: () => true, isCancelled: () => false }));
+    if (hash !== undefined)
+      digests.push({ kind: 'state', format, after: 0, value: hash.value, support: 'unconfirmed' });
+    this.#marked = { index, digests, span: this.#span };
+    this.#results = new ResultDigest(index);
+    this.#span = newSpan();
+  }
+
+  #report(recorded: readonly Digest[]): void {
+    const { index, digests = [], span = newSpan() } = this.#marked ?? {};
+    this.#marked = undefined;
+    for (const own of digests) {
+      const digest = recorded.find((each) => areComparable(each, own) && each.support !== 'disputed');
+      if (digest === undefined) continue;
+      if (digest.value !== own.value)
+        throw own.kind === 'results'
+          ? this.#differs(`${this.#code} gives another result than the log has recorded`, span)
+          : this.#differs(
+              `${this.#code} gives another state at index ${index} than the log has recorded`,
+              this.#sinceState,
+            );
+      if (own.kind === 'results') this.compared += span.uncompared;
+      else this.#sinceState = { ...this.#span, first: [...this.#span.first] };
+    }
+  }
+
+  #differs(what: string, { first, count, lastIndex }: Span): AppTestError {
+    const [earliest] = first;
+    if (earliest === undefined) return new AppTestError('REPLAY_DIFFERS', what);
+    const list = first.map(
+      ({ step, response }) => `\n  ${step.index}: ${describeStep(step)} gives ${show(resultOf(response))}`,
+    );
+    const which =
+      count === 1 ? 'this command' : `among the ${count} commands up to index ${lastIndex}, which begin with`;
+    return new AppTestError(
+      'REPLAY_DIFFERS',
+      `${what}. The cause is ${which}:${list.join('')}\nWith the old code as the option against, replay shows the exact command and both values`,
+      { difference: { ...differenceAt(earliest.step), replayed: resultOf(earliest.response) } },
+    );
+  }
+}

@@ -1,0 +1,222 @@
+import type { DeclaredApp } from '@lolraft/app';
+import { errorMessage, findMigrationError, Workers } from '@lolraft/app/internal';
+import {
+  AppError,
+  AppFailedError,
+  type AppliedCommand,
+  checkOptionNames,
+  decodeSessions,
+  InvalidArgumentError,
+  SessionTable,
+  settingsOf,
+} from '@lolraft/raft-core';
+import { judgeBatch } from '@lolraft/raft-core/internal';
+import type { App } from '../class-app/types.js';
+import { bytesOf, type Difference, stateDifference } from './difference.js';
+import { AppTestError, migrationFailed } from './errors.js';
+import { checkCode, type Code, describeStep, Instance, type Step } from './instance.js';
+import { differenceAt, isCommand, isSameResponse, RecordedResults, resultDiffers } from './recorded-results.js';
+import { openData, type SnapshotData, type StoredData } from './stored-data.js';
+
+export interface ReplayOptions {
+  /** The code that has written the data. With it, every command is compared, and a difference shows both values. */
+  readonly against?: DeclaredApp | (() => App) | undefined;
+}
+
+export interface ReplayResult {
+  /** The number of commands that were replayed, those of timers included. A backup has none. */
+  readonly commands: number;
+  /** How many of them had a known old result. The new code has given the same. */
+  readonly compared: number;
+  /** Whether the data has an older version, whose state was migrated. */
+  readonly migrated: boolean;
+}
+
+/**
+ * Replays the data directory of a node, or a backup file, with new code. Then it migrates the state, if the code has a
+ * newer version. It works on a temporary copy, so the node may be running.
+ * @param app the result of `defineApp`, or a function that creates a class app.
+ * @throws {AppTestError} `REPLAY_DIFFERS` at the first difference, `MIGRATION_FAILED`, `NONDETERMINISTIC`,
+ * `NODE_FAILED` if the code cannot run on this data, or `NOTHING_TO_COMPARE`.
+ * @throws {RaftError} if the data cannot be read.
+ */
+export async function replay(
+  app: DeclaredApp | (() => App),
+  source: string,
+  options: ReplayOptions = {},
+): Promise<ReplayResult> {
+  checkOptionNames('replay', options, { against: true }, { only: true });
+  const { against } = options;
+  checkCode('replay', app);
+  if (against !== undefined) checkCode('the option against', against);
+  if (typeof source !== 'string')
+    throw new InvalidArgumentError('replay needs the path of a data directory or a backup');
+  const data = await openData(source);
+  try {
+    const run = await replayAll(data, app, against);
+    await checkStates(run);
+    const result = { commands: run.commands, compared: run.compared, migrated: run.migrate() };
+    if (result.compared > 0 || (result.commands === 0 && result.migrated)) return result;
+    throw new AppTestError(
+      'NOTHING_TO_COMPARE',
+      result.commands === 0
+        ? `the code can load ${source}, but that has no command to replay and needs no migration. Replay the directory of a running node`
+        : `${source} records no result of its ${result.commands} commands: pass the old code as the option against`,
+    );
+  } finally {
+    await data.close();
+  }
+}
+
+/** Begins before the snapshot if the log still has all entries, and the code still has the rules for them. */
+async function replayAll(data: StoredData, app: Code, against: Code | undefined): Promise<Run> {
+  const { snapshot, isComplete, lastIndex } = data;
+  if (snapshot !== undefined && isComplete) {
+    try {
+      return await new Run(data, app, against, undefined).until(lastIndex);
+    } catch (error) {
+      const cause =
+        error instanceof AppTestError && error.cause instanceof AppFailedError ? error.cause.cause : undefined;
+      if (!(cause instanceof AppError && cause.appCode === 'WRONG_CODE')) throw error;
+    }
+  }
+  return new Run(data, app, against, snapshot).until(lastIndex);
+}
+
+/** If the old and the new code end with different states, finds the command by bisection. */
+async function checkStates(complete: Run): Promise<void> {
+  let difference = await complete.stateDifference();
+  let run = complete;
+  for (let equalAt = run.firstIndex; difference !== undefined && run.index - equalAt > 1; ) {
+    const shorter = await run.again().until(equalAt + Math.floor((run.index - equalAt) / 2));
+    const found = await shorter.stateDifference();
+    if (found === undefined) equalAt = shorter.index;
+    else [run, difference] = [shorter, found];
+  }
+  if (difference === undefined) return;
+  const { lastStep: step } = run;
+  const { path, values } = difference;
+  throw new AppTestError(
+    'REPLAY_DIFFERS',
+    `${step === undefined ? 'at the start' : `at index ${step.index}, after ${describeStep(step)}`}, ${path} was ${values[0]}, and with the new code it is ${values[1]}`,
+    { difference: step && differenceAt(step) },
+  );
+}
+
+/** One pass over the log, with the new code and, if it is given, with the old code. */
+class Run {
+  commands = 0;
+  /** Of the last entry that was applied. */
+  index: number;
+  lastStep: Step | undefined;
+  readonly firstIndex: number;
+  /** A new pass over the same data. */
+  readonly again: () => Run;
+  readonly #data: StoredData;
+  readonly #base: SnapshotData | undefined;
+  readonly #new: Instance;
+  readonly #old: Instance | undefined;
+  /** It checks the old code if there is one, which proves that it is the code that has written the data. */
+  readonly #recorded: RecordedResults;
+  #violation: AppTestError | undefined;
+
+  /** @param base the snapshot to begin with. */
+  constructor(data: StoredData, app: Code, against: Code | undefined, base: SnapshotData | undefined) {
+    this.#data = data;
+    this.#base = base;
+    this.firstIndex = base?.index ?? 0;
+    this.index = this.firstIndex;
+    this.again = () => new Run(data, app, against, base);
+    this.#new = this.#instanceOf(app);
+    this.#old = against && this.#instanceOf(against);
+    const name = against === undefined ? 'the new code' : 'the code in the option against';
+    this.#recorded = new RecordedResults(this.#old ?? this.#new, name, this.index);
+  }
+
+  get compared(): number {
+    return this.#old === undefined ? this.#recorded.compared : this.commands;
+  }
+
+  async until(lastIndex: number): Promise<this> {
+    const { snapshot } = this.#data;
+    for (const instance of [this.#new, this.#old])
+      await Promise.resolve()
+        .then(() => instance?.app.install(this.#base))
+        .catch(cannotRun);
+    const sessions = this.#sessionsOf(this.#base);
+    const cache = this.#sessionsOf(snapshot);
+    for await (const batch of this.#data.entries(this.index, lastIndex)) {
+      // Sessions decide which entries reach the app: a repeated command does not.
+      const commands = new Map(judgeBatch(sessions, batch).commands.map((command) => [command.index, command]));
+      sessions.forgo(batch.lastIndex);
+      for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
+        const command = commands.get(index);
+        if (command === undefined) await this.#recorded.passed(batch, index);
+        else this.#apply(command, cache.answered(batch.session(index), batch.sequence(index), Infinity));
+        if (index === snapshot?.index) await this.#recorded.reached(snapshot);
+        this.index = index;
+      }
+    }
+    return this;
+  }
+
+  /** Between the old and the new code. */
+  async stateDifference(): Promise<Difference | undefined> {
+    const [old, state] = this.#old === undefined ? [] : [this.#old.state(), this.#new.state()];
+    try {
+      return old && state && (await stateDifference(await bytesOf(old), await bytesOf(state)));
+    } finally {
+      old?.release?.();
+      state?.release?.();
+    }
+  }
+
+  /** Tries the migration as a leader does. Returns false if the data needs none. */
+  migrate(): boolean {
+    const { replica } = this.#new;
+    if (replica === undefined || replica.requests.status().version === replica.machine.latest.app.version) return false;
+    const { machine } = replica;
+    const message = findMigrationError({ machine, log: () => undefined });
+    this.#throwViolation();
+    if (message === undefined) return true;
+    throw migrationFailed(machine.latest.app, this.#new.migrationFailure(this.index)?.error ?? message);
+  }
+
+  #apply(command: AppliedCommand, cached: ReturnType<SessionTable['answered']>): void {
+    let old, applied;
+    try {
+      old = this.#old?.apply(command);
+      applied = this.#new.apply(command);
+    } catch (error) {
+      this.#throwViolation();
+      cannotRun(error);
+    }
+    this.#throwViolation();
+    const { step, response } = old ?? applied;
+    if (!isSameResponse(response, applied.response)) throw resultDiffers(step, response, applied.response);
+    this.#recorded.applied(step, response, cached);
+    this.lastStep = step;
+    if (isCommand(step)) this.commands++;
+  }
+
+  #sessionsOf(snapshot: SnapshotData | undefined): SessionTable {
+    const table = new SessionTable(settingsOf(this.#data.configuration));
+    if (snapshot !== undefined) for (const session of decodeSessions(snapshot.sessions)) table.restore(session);
+    return table;
+  }
+
+  #instanceOf(code: Code): Instance {
+    const report = (error: AppTestError): void => void (this.#violation ??= error);
+    const instance = new Instance(code, { workers: new Workers(code as DeclaredApp), log: () => undefined, report });
+    this.#throwViolation();
+    return instance;
+  }
+
+  #throwViolation(): void {
+    if (this.#violation !== undefined) throw this.#violation;
+  }
+}
+
+function cannotRun(cause: unknown): never {
+  throw new AppTestError('NODE_FAILED', `a node with this code would stop: ${errorMessage(cause)}`, { cause });
+}

@@ -1,0 +1,7 @@
+// For other packages of lol only. Nothing here is promised to stay.
+export { comparedLength } from './node/app-answers.js';
+export { areComparable, checkAt, type Digest } from './node/comparison/check-entry.js';
+export { hashBytes } from './node/comparison/hashes.js';
+export { ResultDigest } from './node/comparison/result-digest.js';
+export { digestState } from './node/comparison/state-digest.js';
+export { judgeBatch } from './node/judge-batch.js';
