@@ -160,6 +160,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     epochs.next();
     epochs.check();
     await checkLastValues(cluster, epochs.last);
+    cluster.checkNoDivergence();
     return {
       ...{
         seed,

@@ -504,7 +504,7 @@ const membership: fc.Arbitrary<MembershipStatus> = fc.oneof(
   }),
 );
 
-export const status: fc.Arbitrary<NodeStatus> = fc.record({
+const agreeingStatus: fc.Arbitrary<NodeStatus> = fc.record({
   group,
   id: node,
   clusterId: cluster,
@@ -541,6 +541,10 @@ export const status: fc.Arbitrary<NodeStatus> = fc.record({
     maxLength: 3,
   }),
 });
+
+export const status: fc.Arbitrary<NodeStatus> = fc
+  .tuple(agreeingStatus, optional(fc.record({ index: uint53, repairing: fc.boolean(), message: text })))
+  .map(([others, divergence]) => (divergence === undefined ? others : { ...others, divergence }));
 
 export const response: fc.Arbitrary<ServiceResponse> = fc.oneof(
   fc.record({ type: fc.constant('write' as const), index: uint53, value: optional(payload) }),

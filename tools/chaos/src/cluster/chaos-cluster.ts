@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_GROUP, groupId, type NodeStatus, RaftError } from '@lolraft/raft-core';
@@ -121,6 +122,14 @@ export class ChaosCluster implements AsyncDisposable {
   /** @throws where a node has ended by itself. */
   check(): void {
     for (const { server } of this.#nodes.values()) server?.check();
+  }
+
+  /** @throws if any node has ever reported that replicas differ, even if it was repaired. */
+  checkNoDivergence(): void {
+    for (const { log } of this.#nodes.values()) {
+      const alarm = /^.*"msg":"replicas differ".*$/m.exec(readFileSync(log, 'utf8'));
+      if (alarm !== null) throw new Error(`a node has reported that replicas differ: ${alarm[0]}`);
+    }
   }
 
   /** Everything works from here on: links are open, and every node runs. */

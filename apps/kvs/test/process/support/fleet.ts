@@ -23,6 +23,8 @@ export interface FleetNode {
   process: NodeProcess | undefined;
   /** What it is started as from now on. */
   build: 'this' | 'next';
+  /** Another program in place of that build. */
+  program?: string | undefined;
 }
 
 /** Real processes that found a cluster, join it and leave it, in a temporary folder. */
@@ -119,7 +121,7 @@ export class Fleet implements AsyncDisposable {
   /** Starts a node, whatever becomes of it. */
   async launch(id: string): Promise<NodeProcess> {
     const node = this.node(id);
-    const program = node.build === 'next' ? await (this.#next ??= nextBuild()) : PROGRAM;
+    const program = node.program ?? (node.build === 'next' ? await (this.#next ??= nextBuild()) : PROGRAM);
     node.process = await NodeProcess.start(program, [...node.args, ...this.flags], node.logFile);
     return node.process;
   }

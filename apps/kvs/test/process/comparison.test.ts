@@ -1,0 +1,72 @@
+import { existingFormat } from '@lolraft/data-directory';
+import { encodeCommand } from '@lolraft/kvs-client';
+import { DEFAULT_GROUP, EntryKind, nodeId } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
+import { put } from '../support/requests.js';
+import { Fleet } from './support/fleet.js';
+import { until } from './support/processes.js';
+import { RecordedLoad } from './support/recorded-load.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+const ALARM = '"msg":"replicas differ"';
+/** The `bin/kvs.cjs` of a built release without the comparison. By default this build stands in, with it turned off. */
+const RELEASED = process.env['LOL_RELEASED_KVS'];
+
+describe('the comparison of replicas', function () {
+  this.timeout(300_000);
+
+  it('finds and repairs a node that has skipped a command, and keeps its state', async () => {
+    await using fleet = await Fleet.found(IDS, 3);
+    const client = fleet.client(...IDS);
+    const { index } = await client.write(encodeCommand(put('lost', 'value')));
+    await fleet.says('n3', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
+    await fleet.terminate('n3');
+    const { dataDir } = fleet.node('n3');
+    const nothing = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
+    await (await existingFormat(dataDir)).replaceEntry(dataDir, DEFAULT_GROUP, index, () => nothing);
+    await fleet.start('n3');
+    await until(
+      () => fleet.log('n3').includes('"msg":"the replica agrees with the majority again"'),
+      () => `n3 is repaired:\n${fleet.log('n3').slice(-2_000)}`,
+    );
+    expect(IDS.filter((id) => fleet.log(id).includes(ALARM))).to.deep.equal(['n3']);
+    const { clusterId, divergence } = await fleet.says('n3', 'responds', () => true);
+    expect(divergence).to.equal(undefined);
+    const kept = path.join(dataDir, 'snapshots', clusterId, DEFAULT_GROUP, 'n3', '0'.repeat(32));
+    expect(readdirSync(kept)).to.have.length(1);
+  });
+
+  it('raises no alarm while members without it come and go, under load', async () => {
+    await using fleet = await Fleet.found(IDS, 3);
+    await using load = new RecordedLoad(fleet, IDS);
+    const writes = new NumberedWrites(fleet.client(...IDS));
+    const administrator = fleet.client(...IDS);
+    const checkEvery = (id: string, milliseconds: number): Promise<unknown> =>
+      administrator.tune(new Map([['consensus.checkInterval', milliseconds]]), { node: fleet.node(id).address });
+    for (const id of IDS) await checkEvery(id, 20);
+    const change = async (id: string, compares: boolean): Promise<void> => {
+      await fleet.terminate(id);
+      fleet.node(id).program = compares ? undefined : RELEASED;
+      await fleet.start(id);
+      if (RELEASED === undefined || compares) await checkEvery(id, compares ? 20 : Infinity);
+      await writes.many(8, 3);
+      await load.more(8);
+      // Each build leads once, and applies what the other one has written.
+      await until(async () => {
+        await Promise.allSettled([administrator.transferLeadership(nodeId(id))]);
+        return (await fleet.status(id))?.role === 'leader';
+      }, `${id} leads`);
+      await load.more(8);
+    };
+    for (const compares of [false, true]) for (const id of IDS) await change(id, compares);
+    await load.check();
+    for (const id of IDS) {
+      expect(await writes.problemOn(fleet.transport, fleet.node(id).address, false), id).to.equal(undefined);
+      expect(fleet.log(id), id).to.not.include(ALARM);
+    }
+  });
+});
