@@ -31,7 +31,8 @@ function isPublished(folder, file) {
 /** The published files of a package of this repository: their paths within it. */
 export function publishedFiles(name) {
   const { folder, files } = packages.get(name);
-  const all = [...ALWAYS, ...files.flatMap((entry) => matching(folder, entry))].flatMap((entry) => {
+  const present = ALWAYS.filter((file) => existsSync(path.join(folder, file)));
+  const all = [...present, ...files.flatMap((entry) => matching(folder, entry))].flatMap((entry) => {
     const at = path.join(folder, entry);
     if (!statSync(at).isDirectory()) return [entry];
     return readdirSync(at, { recursive: true, withFileTypes: true })

@@ -55,7 +55,8 @@ describe('package managers', () => {
     this.timeout(900_000);
     managers = new Managers();
     registry = await Registry.start();
-    await Promise.all([managers.install(), asPublisher(release, registry.url)]);
+    await managers.install();
+    await asPublisher(release, registry.url);
   });
   after(async () => {
     managers[Symbol.dispose]();
