@@ -42,7 +42,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
   readonly commands: Calls<A['commands'], A['input'], CallerOptions>;
-  /** A method for each query. Its result includes every write that was acknowledged before, unless `level` asks less. */
+  /** A method for each query. Its result includes all writes acknowledged before, unless `level` asks less. */
   readonly queries: Calls<A['queries'], A['input'], ReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */
   readonly watch: Watches<A['queries'], A['input']>;

@@ -25,6 +25,8 @@ const MAX_ERROR_BYTES = 128 * 1024;
 /** Upper bounds for the bytes of a head beside its strings. */
 const ROW_HEAD_BYTES = 16;
 const TASK_HEAD_BYTES = 160;
+/** A key counts as at least this many bytes. Each key takes time, and a piece is written and read in one step. */
+const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
 const CHARACTER_BYTES = 6;
 
@@ -90,7 +92,7 @@ export function writePiece(
     for (const [table, tree] of trees.entries())
       for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value);
     texts.push(text);
-    bytes += Buffer.byteLength(text);
+    bytes += Math.max(MIN_KEY_BYTES, Buffer.byteLength(text));
   }
   return { bytes: encodeMessage(header, texts.join('')) };
 }

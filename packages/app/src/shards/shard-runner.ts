@@ -143,20 +143,23 @@ function findTaskExcess({ tasks }: Contents, key: string, { scope: { changes } }
   if (size <= MAX_TASK_BYTES) return undefined;
   return new AppError(
     'KEY_TOO_LARGE',
-    `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, and the limit is 256 KiB: keep their input in rows, dismiss failures, or use more shard keys`,
+    `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +
+      'and the limit is 256 KiB: keep their input in rows, dismiss failures, or use more shard keys',
   );
 }
 
 function tooManyRows(key: string, size: number): AppError {
   return new AppError(
     'KEY_TOO_LARGE',
-    `the rows of the shard key ${JSON.stringify(key)} would take ${size} bytes, and the limit is 1 MiB: use more shard keys`,
+    `the rows of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +
+      'and the limit is 1 MiB: use more shard keys',
   );
 }
 
 function movedRow(what: string, key: string, table: string, row: string): AppError {
   return new AppError(
     'OTHER_SHARD',
-    `${what} has made the row ${JSON.stringify(decodeKey(row))} of state.${table} from the rows of the shard key ${JSON.stringify(key)}: on shards, rows must keep their shard key`,
+    `${what} has made the row ${JSON.stringify(decodeKey(row))} of state.${table} ` +
+      `from the rows of the shard key ${JSON.stringify(key)}: on shards, rows must keep their shard key`,
   );
 }

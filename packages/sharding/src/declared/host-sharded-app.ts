@@ -1,6 +1,6 @@
 import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { ShardReplica, Workers } from '@lolraft/app/internal';
-import { checkOptionNames } from '@lolraft/raft-core';
+import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
 import type { PartedApp } from '../group/parted-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
@@ -26,20 +26,20 @@ export function hostShardedApp<A extends DeclaredApp>(
   const { app } = checkSharded(sharded);
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const workers = new Workers(app);
-  const running = new Map<string, ShardReplica>();
+  const running = new Map<AppHost, ShardReplica>();
   const appOf = (group: string): PartedApp => {
-    const { shard, parted } = createGroup(app, workers as Workers, (line) => log(`group ${group}: ${line}`));
+    const { shard, parted } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
     return {
       ...parted,
       attach: (host) => {
-        running.set(group, shard);
-        host.signal.addEventListener('abort', () => running.get(group) === shard && running.delete(group));
+        running.set(host, shard);
+        host.signal.addEventListener('abort', () => running.delete(host), { once: true });
         parted.attach?.(host);
       },
     };
   };
   return Object.assign(appOf, {
-    services: [watchService((group) => running.get(group))],
+    services: [watchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
   });

@@ -10,6 +10,7 @@ import {
   WATCH_SERVICE,
   type Watches,
 } from '@lolraft/app/internal';
+import type { CallerOptions } from '@lolraft/raft-client';
 import { AppError } from '@lolraft/raft-core';
 import {
   type ShardCallOptions,
@@ -24,14 +25,14 @@ import { watchRequest } from './watch-service.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
 
-/** A typed client of a declared app on shards. It sends each call to the group of its key, and follows keys that move. */
+/** A typed client of a declared app on shards. It calls the group of each key, and follows keys that move. */
 export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable {
   /**
    * A method for each command. The command is applied once, also if its key moves meanwhile.
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
   readonly commands: Calls<A['commands'], A['input'], ShardCallOptions>;
-  /** A method for each query. Its result includes every write that was acknowledged before, unless `level` asks less. */
+  /** A method for each query. Its result includes all writes acknowledged before, unless `level` asks less. */
   readonly queries: Calls<A['queries'], A['input'], ShardReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */
   readonly watch: Watches<A['queries'], A['input']>;
@@ -51,7 +52,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
 
   /**
    * The lowest version in force on any shard, and the numbers of timers, effects and failures of all shards.
-   * The shards are asked one after the other, each with the whole `timeout`. So it is for the next three methods.
+   * The shards are asked one after the other, each with the whole `timeout`. The next three methods do the same.
    */
   async status(options?: ShardReadOptions): Promise<AppStatus> {
     const parts: AppStatus[] = [];
@@ -74,7 +75,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     return oldest;
   }
 
-  /** Runs a failed timer, effect or cron run again. `key` is that of the `Failure`. @throws {AppError} `UNKNOWN_FAILURE` */
+  /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
   retry(key: string, options?: ShardCallOptions): Promise<void> {
     return this.#changeFailure('retry', key, options);
   }
@@ -97,7 +98,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   async #changeFailure(type: 'retry' | 'dismiss', failure: string, options: ShardCallOptions = {}): Promise<void> {
     for await (const shardKey of this.#askEach<string | undefined>('locate', failure, options)) {
       if (shardKey === undefined) continue;
-      await this.#caller.write(type, failure, undefined, shardKey, options as Parameters<Route<string>['write']>[2]);
+      await this.#caller.write(type, failure, undefined, shardKey, options as CallerOptions);
       return;
     }
     throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(failure)}`);

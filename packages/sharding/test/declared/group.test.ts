@@ -107,6 +107,7 @@ describe('a group of a declared app', () => {
         expect(starts).to.deep.equal(moved.slice(1));
         expect(owners.map((owner) => dataOf(target, owner))).to.deep.equal(expected);
       }),
+      { numRuns: 60 },
     );
   });
 

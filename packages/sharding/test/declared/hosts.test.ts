@@ -182,9 +182,14 @@ describe('a declared app on shards', function () {
     expect(mailed).to.have.members(OWNERS.slice(1));
     expect(await client.failures()).to.deep.equal([]);
 
+    // The job moves with the first keys.
+    await cluster.admin.move({ from: '', to: 'b' }, (await cluster.admin.map()).shards[1]!.group);
     const before = runs.length;
     await until(() => runs.length >= before + 2, 'the job has run twice more');
-    expect(runs).to.deep.equal([...new Set(runs)]);
+    // A run that was under way during the move may be repeated.
+    const seconds = [...new Set(runs)].map((key) => Date.parse(key.slice('tick@'.length)) / 1_000);
+    expect(seconds).to.deep.equal(seconds.map((_, i) => seconds[0]! + i));
+    expect(runs.length).to.be.at.most(seconds.length + 1);
   });
 
   it('takes a deploy host by host under load, with a split and a step back in the middle', async () => {
