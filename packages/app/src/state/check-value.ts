@@ -75,7 +75,8 @@ export class ValueCheck {
       return;
     }
     const prototype = Object.getPrototypeOf(object) as { readonly constructor?: { readonly name?: string } } | null;
-    const kind = prototype?.constructor?.name;
+    // The fake timers of Vitest and Sinon replace `Date` by a subclass.
+    const kind = prototype === Date.prototype ? 'Date' : prototype?.constructor?.name;
     if (kind === 'Array' && Array.isArray(object)) {
       this.#visitArray(object);
       return;
