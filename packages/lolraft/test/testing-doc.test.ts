@@ -39,6 +39,22 @@ describe('docs/testing.md', () => {
     expect(output).to.include('# pass 3').and.include('1 of 1 commands were compared');
   });
 
+  it('describes code that a program which imports lolraft does not load', async () => {
+    const hooks = `export function load(url, context, next) {
+      if (url.includes('/src/testing/') || url.includes('/memory-kit/')) throw new Error('test code');
+      return next(url, context);
+    }`;
+    const output = await node(
+      '--input-type=module',
+      '--eval',
+      `import { register } from 'node:module';
+       register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(hooks)}`)});
+       await import('lolraft');
+       await import('lolraft/testing').catch(({ message }) => console.log(message));`,
+    );
+    expect(output).to.equal('test code\n');
+  });
+
   it('is right that fake timers and a forgotten close do no harm', async () => {
     const output = await node(
       '--input-type=module',

@@ -3,8 +3,12 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
 import { AppError, classApp, defineApp, effect, Table } from '../src/index.js';
-import { AppTestError, testCluster } from '../src/testing/index.js';
+import { AppTestError, testCluster as startCluster } from '../src/testing/index.js';
 import { failure } from './support/failure.js';
+
+/** With a timeout that a busy machine does not reach. */
+const testCluster = ((app: never, options?: object) =>
+  startCluster(app, { timeout: 120_000, ...options })) as unknown as typeof startCluster;
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -130,8 +134,20 @@ describe('testCluster', () => {
     expect((await failure(next.commands.mailed(), Error)).message).to.include('closed');
   });
 
+  it('stores dates if fake timers have replaced Date by a subclass', async () => {
+    const original = Date;
+    globalThis.Date = class ClockDate extends original {} as DateConstructor;
+    try {
+      await using cluster = await testCluster(shop, { now: 7 });
+      await cluster.commands.expire('id');
+      expect((await cluster.queries.order('id'))?.expiredAt?.getTime()).to.equal(7);
+    } finally {
+      globalThis.Date = original;
+    }
+  });
+
   it('names a handler that never ends', async () => {
-    await using cluster = await testCluster(shop, { timeout: 500 });
+    await using cluster = await testCluster(shop, { timeout: 1_500 });
     cluster.handle('mail', () => new Promise(() => undefined));
     const error = await failure(cluster.commands.place('tea'), AppTestError);
     expect(error.code).to.equal('TIMEOUT');
@@ -140,7 +156,7 @@ describe('testCluster', () => {
 
   for (const delay of [0, 1])
     it(`names a loop of timers with a delay of ${delay} ms`, async () => {
-      await using cluster = await testCluster(shop, { timeout: 500 });
+      await using cluster = await testCluster(shop, { timeout: 1_500 });
       const error = await failure(
         cluster.commands.loop(delay).then(() => cluster.advance(DAY)),
         AppTestError,

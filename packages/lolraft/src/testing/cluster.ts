@@ -57,11 +57,16 @@ export class Cluster {
     return this.#closing !== undefined;
   }
 
-  start(): Promise<void> {
-    return this.#exclusive('testCluster', async () => {
+  /** It has no timeout, because no handler is registered yet. */
+  async start(): Promise<void> {
+    try {
       await this.nodes.start();
       await this.#settle();
-    });
+      this.#throwViolation();
+    } catch (error) {
+      await this.#end(error);
+      throw error;
+    }
   }
 
   /** Sends a write, and waits for its background work and for the check of the nodes. */

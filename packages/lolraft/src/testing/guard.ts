@@ -79,7 +79,7 @@ function replace(owner: object, name: string, value: unknown): () => void {
     return () => void (properties[name] = before.value);
   }
   Reflect.defineProperty(owner, name, { value, configurable: true, writable: true });
-  return () => void (before ? Reflect.defineProperty(owner, name, before) : Reflect.deleteProperty(owner, name));
+  return () => (before ? Reflect.defineProperty(owner, name, before) : Reflect.deleteProperty(owner, name));
 }
 
 function trapFunctions(list: readonly Forbidden[]): (() => void)[] {

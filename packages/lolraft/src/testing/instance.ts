@@ -72,7 +72,7 @@ export class Instance {
     } else {
       guard('state()', report, code.state);
       this.replica = new Replica(code, { ...options, guard: (run) => this.#guard(run) });
-      this.app = this.replica.app as CodedApp<unknown, unknown>;
+      this.app = this.replica.app;
     }
   }
 

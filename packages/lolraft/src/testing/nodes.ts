@@ -153,15 +153,21 @@ export class Nodes {
   /** Whether all nodes that run have applied all of the leader's log. */
   #agree(): boolean {
     const last = this.#leader()?.group.consensusState.log.lastIndex;
-    const hasApplied = ({ instance, raft }: Node): boolean =>
-      this.#installed.has(instance) && raft.status().appliedIndex === last;
-    return last !== undefined && [...this.#nodes.values()].every(hasApplied);
+    const nodes = [...this.#nodes.values()];
+    return (
+      nodes.every(
+        ({ instance, group }) => this.#installed.has(instance) && group.consensusState.commitIndex === last,
+      ) &&
+      // `status` is slow, so it comes last.
+      nodes.every(({ raft }) => raft.status().appliedIndex === last)
+    );
   }
 
   async #restart(member: Member, how: string): Promise<void> {
     const node = this.#nodes.get(member.id);
+    const leads = node === this.#leader();
     this.#nodes.delete(member.id);
-    if (node !== undefined) await this.run(node.raft.shutdown());
+    if (node !== undefined) await this.run(leads ? node.raft.shutdown() : node.raft.close());
     await this.#start(member, `${member.id} (${how})`);
     await this.until(() => this.#agree());
   }
@@ -192,7 +198,9 @@ export class Nodes {
 
   /** Without the node's own comparison: it runs seldom, and its repair would hide a difference from the test. */
   #observed(label: string, instance: Instance): CodedApp<unknown, unknown> {
-    const { applyInSteps: _steps, comparison: _comparison, ...app } = instance.app;
+    const app = { ...instance.app };
+    delete app.applyInSteps;
+    delete app.comparison;
     return {
       ...app,
       install: async (snapshot) => {
