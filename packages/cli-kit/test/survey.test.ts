@@ -150,6 +150,13 @@ describe('asking every node', () => {
     ]);
   });
 
+  it('shows a replica that differs, and takes the cluster for unhealthy', async () => {
+    const divergence = { index: 5, repairing: true, message: 'its replica has another state' };
+    const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { divergence }) }), ['ws://n2:1']);
+    expect(statusTable(found).split('\n')[1]).to.match(/^n2 .* follower, in repair .* its replica has another state$/);
+    expect(isHealthy(found.answers)).to.equal(false);
+  });
+
   it('shows what is wrong with the files of a node, which runs all the same', async () => {
     const settings = [{ name: 'files', value: 'line 3 of the access file is not valid' }];
     const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { settings }) }), ['ws://n2:1']);

@@ -36,6 +36,8 @@ const DIRECTED = new Set(
     METRICS.applyLag,
     METRICS.membershipJoint,
     METRICS.failed,
+    METRICS.diverged,
+    METRICS.divergences,
     METRICS.writesFailed,
     METRICS.pendingWrites,
     METRICS.pendingWriteBytes,
@@ -212,6 +214,20 @@ describe('metrics in a registry of prom-client', function () {
 
     const missing = ALL_METRICS.map(({ name }) => name).filter((name) => !alive.has(name) && !DIRECTED.has(name));
     expect(missing, 'not produced, and without a test of its own').to.deep.equal([]);
+  });
+
+  it('show replicas that differ', async () => {
+    // Both nodes count in one app, so they get different results.
+    await using cluster = await Cluster.start({ size: 2, groups: { main: { app: new CountingApp() } } });
+    const { leader } = await watch(cluster);
+    const values = async (): Promise<number[]> => {
+      const scrape = await look(leader);
+      return ['replica_diverged', 'divergences_total'].map((name) => scrape.value(`lol_raft_${name}`, group));
+    };
+    expect(await values()).to.deep.equal([0, 0]);
+    await writes(leader.node, 1);
+    await until('the difference is found', () => leader.node.group().status().divergence);
+    expect(await values()).to.deep.equal([1, 1]);
   });
 
   it('show what waits, what lags and what is in flight', async () => {

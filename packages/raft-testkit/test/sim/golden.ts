@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
-  [5, '33a927df29e652f4'],
+  [5, 'a77984350214358f'],
   [3, '34c45d92cb3ed36e'],
   [11, '5fac2b42e498af0a'],
 ]);

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { runSeed } from '../../src/sim/index.js';
+import { drawScenario, runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
 import { GOLDEN } from './golden.js';
 
 /** Where the machine that proves a change has time for more: about so many milliseconds. */
@@ -21,6 +21,17 @@ async function pass(seed: number): Promise<number> {
   return committed;
 }
 
+/** As `pass`, for a seed that found a fault before replicas were compared: check entries would make it another run. */
+async function passAsFound(seed: number): Promise<void> {
+  const drawn = drawScenario(new SimRandom(seed));
+  const consensus = { ...drawn.consensus, checkInterval: Infinity };
+  const { violation } = await runScenario({
+    seed,
+    scenario: { ...drawn, consensus, faults: { ...drawn.faults, corrupt: 0 } },
+  });
+  expect(violation, `seed ${seed}`).to.equal(undefined);
+}
+
 describe('random clusters under random faults', () => {
   for (let from = 1; from < FIXED; from += AT_ONCE) {
     it(`seeds ${from} to ${from + AT_ONCE - 1}`, async () => {
@@ -32,27 +43,27 @@ describe('random clusters under random faults', () => {
   }
 
   it('those that have found faults', async () => {
-    for (const seed of FOUND) await pass(seed);
+    for (const seed of FOUND) await passAsFound(seed);
   }).timeout(300_000);
 
   it('lose no disk that a group needs since another voter has no seat', async () => {
-    await pass(5253);
+    await passAsFound(5253);
   }).timeout(300_000);
 
   it('keep no node down whose new disk a group has taken, and needs', async () => {
-    await pass(6355);
+    await passAsFound(6355);
   }).timeout(300_000);
 
   it('let a follower rest whose leader is busy whenever the check looks', async () => {
-    await pass(6811);
+    await passAsFound(6811);
   }).timeout(300_000);
 
   it('wake a follower that has missed the last beat of its leader, and hears other things of that host', async () => {
-    for (const seed of [25_400, 26_187]) await pass(seed);
+    for (const seed of [25_400, 26_187]) await passAsFound(seed);
   }).timeout(300_000);
 
   it('tell no removed member that its directory is the wrong one', async () => {
-    await pass(24_488);
+    await passAsFound(24_488);
   }).timeout(300_000);
 
   // By time and not by number, so that a slow machine does not take longer.

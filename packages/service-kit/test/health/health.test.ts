@@ -32,6 +32,18 @@ describe('health', () => {
     expect(failed(health.ready())).to.deep.equal(['started']);
   });
 
+  it('shows a replica that differs, which stays ready if it goes on serving', async () => {
+    await using cluster = await Cluster.start(3);
+    const healths = watched(cluster);
+    await until('all are ready', () => healths.every(isReady) && cluster.leader !== undefined);
+    for (const { app } of cluster.nodes.slice(0, 1)) app.count = 50;
+    await cluster.leader?.host.group(DEFAULT_GROUP).write(new Uint8Array(1));
+    const notes = (): (boolean | undefined)[] =>
+      healths.map((health) => health.ready().find(({ name }) => name === 'group/main/replica')?.isNote);
+    await until('the difference is found', () => notes()[0] !== undefined);
+    expect(notes()).to.deep.equal([true, undefined, undefined]);
+  });
+
   it('is ready once a leader is known and what it had committed is applied; a node in a minority is alive and not ready', async () => {
     await using cluster = await Cluster.start(3);
     const healths = watched(cluster);
