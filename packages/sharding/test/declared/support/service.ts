@@ -1,4 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
+import { expect } from 'chai';
 import {
   type HostedShardedApp,
   hostShardedApp,
@@ -14,6 +15,7 @@ export class DeclaredService implements AsyncDisposable {
   readonly admin = new ShardAdmin(this.#connection());
   /** What the app has logged. */
   readonly lines: string[] = [];
+  readonly #divergences: unknown[] = [];
   readonly #clients: AsyncDisposable[] = [this.admin];
 
   #connection() {
@@ -28,10 +30,11 @@ export class DeclaredService implements AsyncDisposable {
   ): Promise<this> {
     await Promise.all(ids.map((id) => this.service.stop(id)));
     await Promise.all(
-      ids.map((id) => {
+      ids.map(async (id) => {
         const app = hostShardedApp(sharded, { log: (line) => this.lines.push(line) });
         register?.(app);
-        return this.service.start([id], { app });
+        await this.service.start([id], { app });
+        this.service.hosts.get(id)?.host.events.on('diverged', (event) => this.#divergences.push(event));
       }),
     );
     await this.service.until('the hosts are known', ({ hosts }) => ids.every((id) => id in hosts));
@@ -52,6 +55,8 @@ export class DeclaredService implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     for (const client of this.#clients) await client[Symbol.asyncDispose]();
+    // A leader compares its replicas before it shuts down.
     await this.service[Symbol.asyncDispose]();
+    expect(this.#divergences, 'replicas that differ').to.deep.equal([]);
   }
 }
