@@ -224,7 +224,7 @@ export class Cluster {
     if (violation !== undefined) throw violation;
   }
 
-  /** Runs work after the work before it. If it fails or takes too long, the cluster ends: nothing can be trusted then. */
+  /** Runs work after the work before it. If it fails or takes too long, the cluster ends. */
   #exclusive(call: string, work: () => Promise<void>): Promise<void> {
     if (this.#inBackground.getStore() === true)
       return Promise.reject(new InvalidArgumentError(`call ${call} from the test, not from a handler`));
@@ -253,13 +253,16 @@ export class Cluster {
   #timeoutError(call: string): AppTestError {
     const names = [...new Set([...this.#running].map(({ name }) => name))];
     const { lastStep } = this.nodes.comparison;
+    const last = lastStep === undefined ? '' : `, last ${describeStep(lastStep)}`;
     const cause =
       names.length > 0
         ? `it waits for ${names.join(' and ')}. A handler must end without the help of the test, and of fake timers`
-        : `timers, effects or cron jobs keep running${lastStep ? `, last ${describeStep(lastStep)}` : ''}. Look for a loop`;
+        : `timers, effects or cron jobs keep running${last}. Look for a loop`;
+    const date = new Date(this.clock.now()).toISOString();
     return new AppTestError(
       'TIMEOUT',
-      `${call} has not ended within ${this.#settings.timeout} ms, at the date ${new Date(this.clock.now()).toISOString()}: ${cause}. If the work is just slow, raise the option timeout`,
+      `${call} has not ended within ${this.#settings.timeout} ms, at the date ${date}: ${cause}. ` +
+        'If the work is just slow, raise the option timeout',
     );
   }
 }

@@ -4,7 +4,8 @@ import { AppTestError } from './errors.js';
 import { describeStep, type Instance, type Step } from './instance.js';
 
 const ADVICE =
-  'A command may use only its state, its input and its context, and may keep nothing outside of the state. Changed behaviour needs a new version';
+  'A command may use only its state, its input and its context, and may keep nothing outside of the state. ' +
+  'Changed behaviour needs a new version';
 
 /** The states after one entry, by the label of the node. */
 type States = Map<string, SnapshotSource>;

@@ -133,7 +133,9 @@ function refuse(call: string, advice: string, trap: (...parameters: never) => un
     const frames = (trace.stack ?? '').split('\n').slice(1);
     // The console of a test runner reads the clock, which changes no result.
     if (frames.some((frame) => /^\s*at (\w*Console|console)\.|\(node:internal\/console\//.test(frame))) return;
-    const message = `${current.subject} used ${call} at ${callerIn(frames)}. Each node runs it, also after a restart, and must get the same result: ${advice}`;
+    const message =
+      `${current.subject} used ${call} at ${callerIn(frames)}. ` +
+      `Each node runs it, also after a restart, and must get the same result: ${advice}`;
     const error = new AppTestError('NONDETERMINISTIC', message);
     error.stack = [`${error.name}: ${message}`, ...frames].join('\n');
     current.report(error);
@@ -144,7 +146,7 @@ function refuse(call: string, advice: string, trap: (...parameters: never) => un
   }
 }
 
-/** The file, line and column of the app's code. If a library made the call, that is the line that called the library. */
+/** The file, line and column of the app's code. If a library made the call: where the app called that library. */
 function callerIn(frames: readonly string[]): string {
   const places = frames
     .flatMap((frame) => /^\s*at (?:.*? \()?(.+:\d+:\d+)\)?$/.exec(frame)?.[1] ?? [])

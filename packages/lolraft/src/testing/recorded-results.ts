@@ -107,7 +107,8 @@ export class RecordedResults {
     const difference = await stateDifference(await bytesOf(snapshot), replayed);
     if (difference === undefined) return;
     const { path, values } = difference;
-    const what = `${path} is ${values[0]} in the snapshot of index ${snapshot.index}, and ${values[1]} with ${this.#code}`;
+    const what =
+      `${path} is ${values[0]} in the snapshot of index ${snapshot.index}, ` + `and ${values[1]} with ${this.#code}`;
     throw this.#differs(what, this.#sinceState);
   }
 
@@ -153,7 +154,8 @@ export class RecordedResults {
       count === 1 ? 'this command' : `among the ${count} commands up to index ${lastIndex}, which begin with`;
     return new AppTestError(
       'REPLAY_DIFFERS',
-      `${what}. The cause is ${which}:${list.join('')}\nWith the old code as the option against, replay shows the exact command and both values`,
+      `${what}. The cause is ${which}:${list.join('')}\n` +
+        `With the old code as the option against, replay shows the exact command and both values`,
       { difference: { ...differenceAt(earliest.step), replayed: resultOf(earliest.response) } },
     );
   }

@@ -60,7 +60,8 @@ export async function replay(
     throw new AppTestError(
       'NOTHING_TO_COMPARE',
       result.commands === 0
-        ? `the code can load ${source}, but that has no command to replay and needs no migration. Replay the directory of a running node`
+        ? `the code can load ${source}, but that has no command to replay and needs no migration. ` +
+            `Replay the directory of a running node`
         : `${source} records no result of its ${result.commands} commands: pass the old code as the option against`,
     );
   } finally {
@@ -98,7 +99,8 @@ async function checkStates(complete: Run): Promise<void> {
   const { path, values } = difference;
   throw new AppTestError(
     'REPLAY_DIFFERS',
-    `${step === undefined ? 'at the start' : `at index ${step.index}, after ${describeStep(step)}`}, ${path} was ${values[0]}, and with the new code it is ${values[1]}`,
+    `${step === undefined ? 'at the start' : `at index ${step.index}, after ${describeStep(step)}`}, ` +
+      `${path} was ${values[0]}, and with the new code it is ${values[1]}`,
     { difference: step && differenceAt(step) },
   );
 }

@@ -28,8 +28,8 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
  * Starts three nodes in memory, with a clock that only `advance` moves.
  *
  * A write resolves when the effects and timers that are due have run. Then one node has restarted from a snapshot,
- * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ, or
- * if a command has used a function such as `Date.now()`.
+ * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ,
+ * or if a command has used a function such as `Date.now()`.
  * @throws {InvalidArgumentError | AppTestError}
  */
 export function testCluster<A extends DeclaredApp>(app: A, options?: TestClusterOptions): Promise<TestCluster<A>>;
