@@ -37,7 +37,7 @@ const PARTS: OptionNames<Definition> = {
 };
 
 export const NAME = /^[\w-]{1,63}$/;
-const MAX_NAME = 128;
+export const MAX_NAME = 128;
 const MAX_COMMANDS = 256;
 
 /** Kept beside the app, so that `{ ...shop, version: 3 }` does not inherit the migration to version 2. */

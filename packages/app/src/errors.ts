@@ -10,6 +10,10 @@ export function versionPending(message: string, options?: AppErrorOptions): AppE
   return new AppError(VERSION_PENDING, message, options);
 }
 
+export function migrating({ version }: { readonly version: number }, options?: AppErrorOptions): AppError {
+  return versionPending(`the cluster is migrating to version ${version}`, options);
+}
+
 /** A value that the codec cannot restore, or that is too large. */
 export function invalidValue(message: string): AppError {
   return new AppError('INVALID_VALUE', message);

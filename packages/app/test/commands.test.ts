@@ -226,7 +226,7 @@ describe('input', () => {
       Uint8Array.of(0xff, 0x4c),
       Uint8Array.of(0xff, 0x4c, 1, 0x7b),
       encodeMessage(request, '{"cents"'),
-      encodeMessage({ ...request, name: 'constructor' }),
+      encodeMessage({ ...request, name: 'constructor', version: 0 }),
       encodeMessage({ ...request, name: 7 }),
       encodeMessage({ ...request, app: 'bank' }, '{"cents":1}'),
       Uint8Array.from(log.replica.requests.entry({ type: 'resume' })),

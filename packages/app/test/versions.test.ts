@@ -44,7 +44,7 @@ describe('versions', () => {
   it('apply each entry by the rules in force at its index, at every replay', async () => {
     const log = deployed(v2);
     expect(log.call('pay', 100)).to.equal(697);
-    expect(thrown(() => log.prepare('fee')).appCode).to.equal('VERSION_PENDING');
+    expect(thrown(() => log.call('fee')).appCode).to.equal('VERSION_PENDING');
     expect(upgrade(log).call('pay', 100)).to.equal(577);
     expect(log.call('fee')).to.equal(4);
     const replayed = log.replay(v3);
@@ -111,7 +111,7 @@ describe('versions', () => {
 
   it('put a new command of the same version in force by an entry', () => {
     const log = deployed(defineApp({ ...v1, commands: { ...v1.commands, reset: (state) => (state.balance = 0) } }));
-    expect(thrown(() => log.prepare('reset')).appCode).to.equal('VERSION_PENDING');
+    expect(thrown(() => log.call('reset')).appCode).to.equal('VERSION_PENDING');
     log.operate({ type: 'upgrade', target: log.machine.latest.manifest });
     expect(log.call('reset')).to.equal(0);
     expect(() => log.replay(v1)).to.throw('has the commands reset, and this code lacks them');

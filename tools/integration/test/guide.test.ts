@@ -36,7 +36,7 @@ describe('the guide', function () {
         .and.match(/^order [\w-]+ is shipped$/m);
       expect(err)
         .to.include('version 2 of shop is in force')
-        .and.not.match(/differ|stopped|failed/);
+        .and.not.match(/replica|replay|stopped|failed/);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

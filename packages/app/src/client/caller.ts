@@ -25,8 +25,9 @@ export interface DeclaredClientOptions {
   readonly timeout?: number | undefined;
 }
 
-/** Milliseconds between two attempts of a call that waits for a deploy. */
-const PENDING_PAUSE = 50;
+/** Milliseconds between two attempts of a call that waits for a deploy: at first, and at most. */
+const FIRST_PAUSE = 25;
+const LAST_PAUSE = 400;
 const clock = systemClock();
 
 /** The calls of a typed client, with or without shards. */
@@ -92,13 +93,16 @@ export class Caller<K extends string | undefined> {
   /** Repeats a call that the cluster has refused because the client's version is not in force yet. */
   async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<Uint8Array> {
     const deadline = clock.now() + (options.timeout ?? this.#timeout);
+    let pause = FIRST_PAUSE;
     for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
       try {
         return await send(attempt);
       } catch (error) {
         const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
-        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 4 * PENDING_PAUSE) throw error;
-        await waitFor(clock, PENDING_PAUSE, options.signal);
+        // The last attempt gets enough time for a response, so that the caller learns the outcome.
+        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * LAST_PAUSE) throw error;
+        await waitFor(clock, pause, options.signal);
+        pause = Math.min(2 * pause, LAST_PAUSE);
       }
     }
   }

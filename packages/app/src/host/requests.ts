@@ -1,9 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { AppError, type RaftApp } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
-import { callerError, versionPending } from '../errors.js';
+import { MAX_NAME } from '../define-app.js';
+import { callerError, migrating, versionPending } from '../errors.js';
 import type { Machine } from '../machine/machine.js';
-import { decodeRequest, encodeMessage, isMessage, type Operation, type Request } from '../machine/messages.js';
+import {
+  decodeRequest,
+  encodeMessage,
+  isMessage,
+  type Operation,
+  type Request,
+  UNCHECKED,
+} from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
@@ -56,9 +64,14 @@ export class Requests {
     const { type, name, key } = request;
     const app = this.#rules(request);
     if (type === 'retry' || type === 'dismiss') return this.#stamp({ type, id: name, key });
-    if (!Object.hasOwn(app.commands, name)) throw unknownFunction('command', request, app);
-    const refusal = this.#machine.rules === undefined ? undefined : this.#machine.refusal(name, app.version);
-    if (refusal !== undefined) throw refusal;
+    const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
+    // The Raft client repeats the write within its session, and so learns the result of an earlier attempt.
+    if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
+    if (!manifest.commands.includes(name)) {
+      if (request.version < app.version) throw unknownFunction('command', request, app);
+      // The log refuses it. That response is final also for a retry, so the client may send the command anew.
+      return this.#stamp({ type: 'command', name: name.slice(0, MAX_NAME + 1), version: UNCHECKED, key });
+    }
     return this.#stamp({ type: 'command', name, version: app.version, key }, checkedInput(app, name, input));
   }
 
@@ -122,7 +135,9 @@ export class Requests {
     this.checkNames(request);
     const { rules, latest, classApp } = this.#machine;
     if (classApp !== undefined)
-      throw versionPending(`the class app is in force until all members run the declared app ${latest.app.name}`);
+      throw versionPending(`the class app is in force until all members run the declared app ${latest.app.name}`, {
+        retryable: true,
+      });
     return (rules ?? latest).app;
   }
 }

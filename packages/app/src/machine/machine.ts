@@ -11,7 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import type { ClassVersion } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { errorMessage, versionPending } from '../errors.js';
+import { errorMessage, migrating, versionPending } from '../errors.js';
 import { isSameVersion, type Manifest } from '../manifest.js';
 import { type StoredState, storeState } from '../state/transaction.js';
 import type { CommandInfo } from './context.js';
@@ -134,7 +134,7 @@ export class Machine implements Contents {
     const { tasks, meta } = this;
     switch (entry.type) {
       case 'command':
-        return this.refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info, false);
+        return this.#refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info, false);
       case 'fire':
         return this.#fire(entry.id, info);
       case 'settle':
@@ -162,14 +162,15 @@ export class Machine implements Contents {
   }
 
   /** Why a command cannot run now, although it may run later. `version` has checked its input. */
-  refusal(name: string, version: number): AppError | undefined {
-    const { manifest, pausedFor } = this.meta;
-    // The Raft client repeats this one within its session, so it also learns the result of an earlier attempt.
-    if (pausedFor !== undefined)
-      return versionPending(`the cluster is migrating to version ${pausedFor.version}`, { retryable: true });
-    if (manifest?.version !== version) return versionPending('the version of the app has just changed');
+  #refusal(name: string, version: number): AppError | undefined {
+    const { pausedFor } = this.meta;
+    if (pausedFor !== undefined) return migrating(pausedFor);
+    const manifest = this.meta.manifest as Manifest;
     if (!manifest.commands.includes(name))
-      return versionPending(`the command ${name} is not in force until all members run code that has it`);
+      return versionPending(
+        `version ${manifest.version} of ${manifest.name} is in force, without the command ${name}: deploy code that has it to all members`,
+      );
+    if (manifest.version !== version) return versionPending('the version of the app has just changed');
     return undefined;
   }
 

@@ -9,6 +9,9 @@ const MARK = [0xff, 0x4c] as const;
 const FORMAT = 1;
 const HEAD_BYTES = 3;
 
+/** The version of a command whose input no schema has checked. Such an entry is always refused. */
+export const UNCHECKED = 0;
+
 export interface Message<H> {
   readonly header: H;
   /** Encoded by the codec. */

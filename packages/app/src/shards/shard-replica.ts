@@ -4,7 +4,7 @@ import type { Version } from '../define-app.js';
 import { Replica } from '../host/replica.js';
 import type { Workers } from '../host/workers.js';
 import type { Machine } from '../machine/machine.js';
-import { decodeMessage, decodeRequest, type Entry, isMessage } from '../machine/messages.js';
+import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED } from '../machine/messages.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import type { StoredState } from '../state/transaction.js';
@@ -88,8 +88,8 @@ export class ShardReplica {
     if (type === 'call' || key !== '') checkRequestKey(key, name);
     if (this.#options.serves(key)) return requests.prepare(payload);
     // Only the log may refuse a key, because this may repeat a write that was applied before the key left. The version
-    // here says nothing about the key. If the key arrives meanwhile, version 0 makes the client repeat the call.
-    return requests.entry({ type: 'command', name, version: 0, key });
+    // here says nothing about the key. If the key arrives meanwhile, the client repeats the call.
+    return requests.entry({ type: 'command', name, version: UNCHECKED, key });
   }
 
   #onLeadership(host: AppHost, work: Parameters<AppHost['onLeadership']>[0]): void {

@@ -52,14 +52,5 @@ export class AppNode<A extends App> extends AppClient<A> {
 export async function startClassApp<A extends App>(options: StartOptions<A>): Promise<AppNode<A>> {
   const log = logOf(options);
   const app = hosted(options.app, log);
-  // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
-  let hasDiverged = false;
-  const node = await startNode(app, options, {
-    ...app,
-    wantsSnapshotOnClose: () => !hasDiverged && app.wantsSnapshotOnClose?.() === true,
-  });
-  node.raft.events.on('diverged', () => {
-    hasDiverged = true;
-  });
-  return new AppNode(node, log);
+  return new AppNode(await startNode(app, options, app), log);
 }

@@ -57,7 +57,16 @@ export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
 export async function decodeState(pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<DecodedState> {
   const copies: Buffer[] = [];
   for await (const piece of pieces) copies.push(Buffer.from(piece));
-  const { state, initialKeys, shared = [] } = parse(Buffer.concat(copies.splice(0)));
+  return decodeBytes(Buffer.concat(copies.splice(0)));
+}
+
+/** The state as a node has it after it has loaded a snapshot. @throws {InvalidArgumentError} as `encodeState`. */
+export function copyState(state: unknown): unknown {
+  return decodeBytes(Buffer.from(encodeState(state))).state;
+}
+
+function decodeBytes(bytes: Buffer): DecodedState {
+  const { state, initialKeys, shared = [] } = parse(bytes);
   for (const [path, first] of shared) replaceAt(state, path, valueAt(state, first));
   return { state, initialKeys };
 }

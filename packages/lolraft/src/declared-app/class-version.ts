@@ -1,6 +1,7 @@
 import type { ClassVersion } from '@lolraft/app';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { hosted } from '../class-app/hosted.js';
+import { copyState } from '../class-app/state.js';
 import type { App } from '../class-app/types.js';
 
 /**
@@ -19,10 +20,8 @@ export function classApp<A extends App & { readonly state: unknown }>(create: ()
       const app = hosted(instance, log);
       if (!('state' in instance) || app.snapshot === undefined)
         throw new InvalidArgumentError('classApp needs a class with state, and with snapshot() if it has install()');
-      // A node that has loaded a snapshot has the state as JSON restores it, so all nodes must migrate that.
-      const copy = (state: unknown): unknown =>
-        'install' in instance ? structuredClone(state) : (JSON.parse(JSON.stringify([state])) as unknown[])[0];
-      return { app, state: () => copy(instance.state) };
+      // All nodes must migrate the same state, whether they have loaded a snapshot or not.
+      return { app, state: () => copyState(instance.state) };
     },
   };
 }

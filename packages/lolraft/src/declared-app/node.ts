@@ -4,6 +4,7 @@ import { DEFAULT_GROUP, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/monitoring.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
+import { appMetrics } from './metrics.js';
 
 export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOptions, 'cluster'> {
   /** The result of `defineApp`. */
@@ -64,6 +65,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const app = hostApp(options.app, { log: logOf(options) });
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     wantsSnapshotOnClose: () => node.raft.status().appliedIndex > 0,
+    metrics: appMetrics(() => app.localStatus()),
   });
   try {
     await loaded(node.raft);
@@ -78,7 +80,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
 const LOAD_POLL_INTERVAL = 5;
 
 /**
- * Resolves once the node has applied what it had stored as committed, or waits for a snapshot of a peer.
+ * Resolves once the node has applied what it had stored as committed, or needs a snapshot of a peer.
  * @throws {RaftError} if the node has stopped, such as for code that is too old for its data.
  */
 async function loaded(raft: RaftNode<Uint8Array, Uint8Array>): Promise<void> {
@@ -86,7 +88,8 @@ async function loaded(raft: RaftNode<Uint8Array, Uint8Array>): Promise<void> {
   const { commitIndex } = group.status();
   for (;;) {
     if (group.failure !== undefined) throw group.failure;
-    const { appliedIndex, snapshot } = group.status();
+    const { appliedIndex, snapshot, divergence } = group.status();
+    if (divergence !== undefined) return;
     if (snapshot.activity === 'unreadable' || (snapshot.activity !== 'installing' && appliedIndex >= commitIndex))
       return;
     await setTimeout(LOAD_POLL_INTERVAL);

@@ -1,6 +1,6 @@
 import { Health, healthRoutes, HttpServer, isPassed, type Barrier } from '@lolraft/health-kit';
 import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@lolraft/raft-core';
-import { CountedMetrics, prometheusText } from '@lolraft/raft-metrics';
+import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import { errorMessage } from '../error-message.js';
 
@@ -34,6 +34,12 @@ export class Monitoring {
   readonly #health = new Health();
   #metrics: CountedMetrics | undefined;
   #http: HttpServer | undefined;
+  readonly #sources: readonly MetricSource[];
+
+  /** @param sources the metrics of the app. */
+  constructor(sources: readonly MetricSource[]) {
+    this.#sources = sources;
+  }
 
   /** @throws {RaftError} if the address is wrong or in use. */
   async listen(address: number | string, log: (line: string) => void): Promise<void> {
@@ -55,7 +61,7 @@ export class Monitoring {
   /** Begins to count, and returns the service to mount. */
   countMetrics(host: RaftHost): MountedService {
     this.#metrics = new CountedMetrics(host);
-    return new MetricsService(host, { metrics: this.#metrics }).mounted;
+    return new MetricsService(host, { metrics: this.#metrics, sources: this.#sources }).mounted;
   }
 
   /** Call it once the host has started. */
@@ -73,7 +79,7 @@ export class Monitoring {
   }
 
   metrics(): string {
-    return this.#metrics === undefined ? '' : prometheusText(this.#metrics);
+    return this.#metrics === undefined ? '' : [this.#metrics, ...this.#sources].map(prometheusText).join('');
   }
 
   /** From now on the node is not ready. */

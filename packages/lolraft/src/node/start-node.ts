@@ -1,5 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { RaftNode, type CodedApp, type MaybePromise, type StoredSnapshot } from '@lolraft/raft-core';
+import type { MetricSource } from '@lolraft/raft-metrics';
 import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
 import { errorMessage } from '../error-message.js';
 import { ClusterIdentity } from './identity.js';
@@ -32,6 +33,8 @@ export interface AppLifecycle {
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
   wantsSnapshotOnClose?(): boolean;
+  /** Metrics of the app, beside those of the node. */
+  readonly metrics?: MetricSource;
 }
 
 /**
@@ -46,7 +49,7 @@ export async function startNode<C, R, Q, A>(
   const log = logOf(options);
   const network = networkOf(options);
   const stores = await openStores(options, network.id);
-  const monitoring = new Monitoring();
+  const monitoring = new Monitoring(lifecycle.metrics === undefined ? [] : [lifecycle.metrics]);
   const identity = new ClusterIdentity(options, network, stores.name);
   let started: Started<C, R, Q, A>;
   try {
@@ -65,7 +68,12 @@ export async function startNode<C, R, Q, A>(
   const { raft, mayBootstrap } = started;
   monitoring.watchHealth(raft.host);
   const client = clientOf(raft, network, options);
-  const wantsSnapshot = (): boolean => options.storage !== 'memory' && lifecycle.wantsSnapshotOnClose?.() === true;
+  // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
+  let hasDiverged = raft.status().divergence !== undefined;
+  raft.events.on('diverged', () => (hasDiverged = true));
+  raft.events.on('repaired', () => (hasDiverged = false));
+  const wantsSnapshot = (): boolean =>
+    options.storage !== 'memory' && !hasDiverged && lifecycle.wantsSnapshotOnClose?.() === true;
   const shutdown = new Shutdown({ raft, client, monitoring, stores, wantsSnapshot, log });
   shutdown.after(logTroubles(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
   if (options.endOnSignals ?? true) shutdown.onSignals();

@@ -87,6 +87,9 @@ describe('effects', () => {
     expect(failure).to.include({ key, kind: 'effect', input: 'ann', attempts: 2 });
     expect(failure!.error).to.include('timeout of 20 ms');
     await service.logged('has failed for good');
+    expect(node.metrics())
+      .to.match(/^lol_app_failures 1$/m)
+      .and.match(/^lol_app_version 1$/m);
     await node.dismiss(key!);
     expect(await node.status()).to.include({ effects: 0, failures: 0 });
   });

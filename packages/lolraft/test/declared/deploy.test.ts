@@ -76,7 +76,7 @@ describe('the second deploy', () => {
       await using one = connect(v2, address, LONG);
       const state = await one.queries.all(undefined, { level: { type: 'local', minIndex } });
       expect(state).to.deep.equal({ balance, payments, migrated });
-      expect(readFileSync(logOf(id), 'utf8')).to.not.match(/differ|stopped/);
+      expect(readFileSync(logOf(id), 'utf8')).to.not.match(/replica|replay|stopped/);
     }
 
     await launch('n1', 1);
@@ -135,6 +135,42 @@ describe('the second deploy', () => {
     await service.logged('timers wait for the command remind');
   });
 
+  it('refuses to start code that is too old for its data, and leaves the data as it is', async () => {
+    await using service = await Service.of(v2, 1);
+    await service.node.commands.pay('a');
+    expect((await rejection(service.deploy(v1))).message).to.include('this code is version 1: deploy version 2');
+    await service.deploy(v2);
+    expect((await service.node.queries.all()).balance).to.equal(120);
+  });
+
+  it('repairs a node whose command gives other results without a new version', async () => {
+    await using service = await Service.of(v1, 3);
+    await service.node.commands.pay('a');
+    let fee = 5;
+    const pay: typeof v1.commands.pay = (state, id) => {
+      state.balance += fee;
+      fee = 0;
+      return v1.commands.pay(state, id);
+    };
+    await service.deploy(defineApp({ ...v1, commands: { pay } }), ['n3']);
+    const { raft } = service.nodes.get('n3')!;
+    const repaired = new Promise((resolve) => raft.events.on('repaired', resolve));
+    await service.node.commands.pay('b');
+    await repaired;
+    expect(
+      service.lines.filter((line) => line.includes('than the majority')).map((line) => line.slice(0, 2)),
+    ).to.include('n3');
+    await until(
+      () =>
+        service.node.client.transferLeadership(nodeId('n3')).then(
+          () => true,
+          () => false,
+        ),
+      'n3 leads',
+    );
+    expect((await service.node.queries.all()).balance).to.equal(202);
+  });
+
   it('reports code that has changed without a new version', async () => {
     await using service = await Service.of(v1, 1);
     await service.node.commands.pay('a');
@@ -180,7 +216,7 @@ describe('a class app becomes a declared app', () => {
     expect((await rejection(old.write({ id: 'e' }))).appCode).to.equal('WRONG_APP');
     await service.deploy(afterClass);
     expect([...(await bank.queries.all()).payments.keys()]).to.deep.equal([...'abcd']);
-    expect(service.lines.join('\n')).to.not.match(/differ|stopped/);
+    expect(service.lines.join('\n')).to.not.match(/replica|replay|stopped/);
   });
 
   it('and can go back to the class if the migration throws', async () => {
