@@ -425,8 +425,8 @@ export const LEADER: readonly Mutant[] = [
     'a-node-without-room-takes-over',
     'rule 17',
     'election',
-    's.unreadable || s.diskFull || !s.isElectable()',
-    's.unreadable || !s.isElectable()',
+    's.needsSnapshot || s.diskFull || !s.isElectable()',
+    's.needsSnapshot || !s.isElectable()',
   ),
   one(
     'a-vote-ahead-of-its-hard-state',

@@ -155,14 +155,14 @@ export const DRIVER: readonly Mutant[] = [
     'appended-writes-stay-open-when-a-group-stops',
     'design 5: every call settles',
     'node/group-writes',
-    'this.#proposals.failAppendedAbove(0, () => unknownOutcome(error));',
+    "this.#proposals.failAppendedAbove(0, () => error('unknown'));",
     '',
   ),
   one(
     'queued-writes-stay-open-when-a-group-stops',
     'design 5: every call settles',
     'node/group-writes',
-    'this.#proposals.failQueued(() => notApplied(error));',
+    "this.#proposals.failQueued(() => error('not_applied'));",
     '',
   ),
   one(
@@ -176,8 +176,8 @@ export const DRIVER: readonly Mutant[] = [
     'appended-writes-are-called-not-applied',
     'design 5, C1: a retry applies twice',
     'node/group-writes',
-    'this.#proposals.failAppendedAbove(0, () => unknownOutcome(error));',
-    'this.#proposals.failAppendedAbove(0, () => notApplied(error));',
+    "this.#proposals.failAppendedAbove(0, () => error('unknown'));",
+    "this.#proposals.failAppendedAbove(0, () => error('not_applied'));",
   ),
   one(
     'committed-writes-are-failed-too',
@@ -190,7 +190,7 @@ export const DRIVER: readonly Mutant[] = [
     'queries-look-into-the-middle-of-a-batch',
     'design 4: queries see only states between batches',
     'node/group-reads',
-    'if (!applier.busy) this.#askReady(',
+    'if (this.#mayAsk) this.#askReady(',
     'this.#askReady(',
   ),
   one(

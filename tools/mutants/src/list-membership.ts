@@ -322,8 +322,8 @@ const TRANSFER: readonly Mutant[] = [
     'timeout-now-of-a-former-term',
     'rule 12',
     'election',
-    'if (m.term < s.term || s.leadership !== undefined || s.unreadable || s.diskFull || !s.isElectable()) return;',
-    'if (s.leadership !== undefined || s.unreadable || s.diskFull || !s.isElectable()) return;',
+    'if (m.term < s.term || s.leadership !== undefined || s.needsSnapshot || s.diskFull || !s.isElectable()) return;',
+    'if (s.leadership !== undefined || s.needsSnapshot || s.diskFull || !s.isElectable()) return;',
   ),
   core(
     'timeout-now-of-anybody',
@@ -336,7 +336,7 @@ const TRANSFER: readonly Mutant[] = [
     'timeout-now-without-a-state',
     'rule 12',
     'election',
-    's.leadership !== undefined || s.unreadable || s.diskFull',
+    's.leadership !== undefined || s.needsSnapshot || s.diskFull',
     's.leadership !== undefined || s.diskFull',
   ),
   core(

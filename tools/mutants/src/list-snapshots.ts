@@ -85,8 +85,8 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'a-node-without-a-state-asks-for-none',
     'rule 14',
     'consensus/snapshots',
-    'if (!s.unreadable || s.installing',
-    'if (s.unreadable || s.installing',
+    'if (!isNeeded || s.installing',
+    'if (isNeeded || s.installing',
   ),
   one(
     'entries-are-applied-while-a-snapshot-is-installed',

@@ -341,9 +341,11 @@ export class LockSimulation {
   #faulty = true;
 
   constructor(seed: number, variant: Variant = 'right') {
+    // Check entries would change the run of the seed that is known to find the faulty machine.
+    const checkInterval = variant === 'right' ? 1_000 : Infinity;
     this.cluster = new SimCluster({
       seed,
-      consensus: { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 1_500 },
+      consensus: { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 1_500, checkInterval },
       network: { delayMin: 1, delayMax: 30 },
       compaction: { entries: 60, growth: 0, trailingEntries: 10 },
       app: (node) => this.#makeApp(node, variant),

@@ -105,6 +105,17 @@ describe('the comparison of replicas', () => {
     });
   }
 
+  it('rule 23: repairs from no snapshot that is older than the report', async () => {
+    const [leader, odd] = await three();
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(100);
+    await end(leader.group.takeSnapshot());
+    appOf(odd).sum = 50;
+    await cluster.until('the repair', () => repairs.length === 1);
+    const { snapshotIndex, lastIndex } = odd.group.status();
+    expect([snapshotIndex, appOf(odd).installs]).to.deep.equal([lastIndex, [undefined, lastIndex]]);
+  });
+
   it('rule 23: serves no read, snapshot or backup until the repair', async () => {
     const [leader, odd] = await three();
     loseOffers();
