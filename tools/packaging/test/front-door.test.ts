@@ -36,7 +36,13 @@ describe('the front door', function () {
 
   async function runsTheReadme(where: string): Promise<void> {
     const found = await programsOf('README.md');
-    expect([...found.keys()]).to.deep.equal(['counter.mts', 'client.mts']);
+    expect([...found.keys()]).to.deep.equal(['counter.mts']);
+    // A client with the same declaration and members.
+    const client = `const client = connect(counter, Object.values($1));
+      console.log(await client.commands.add(100), await client.commands.add(0));
+      await client.close();`;
+    const program = found.get('counter.mts')!.replace('defineApp, start', 'connect, defineApp');
+    found.set('client.mts', program.replace(/const node = .*?members: (\{.*?\}).*/s, client));
     for (const [name, text] of found) writeFileSync(path.join(where, name), text);
     const problems = compileIn(where, [...found.keys()], {
       ...{ target: ts.ScriptTarget.ES2022, rewriteRelativeImportExtensions: true },

@@ -1,4 +1,4 @@
-import btree from 'sorted-btree';
+import { newTree, type Tree } from '../state/tree.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
@@ -39,10 +39,10 @@ function byDueDate(a: Task, b: Task): number {
 /** The tasks of an app: part of its replicated state. */
 export class Tasks {
   /** By the encoded tuple of key and id. */
-  readonly byId = new btree.default<string, Task>(undefined, compareStrings);
+  readonly byId = newTree<string, Task>(compareStrings);
   /** Grows with each change on this node. */
   changes = 0;
-  readonly #queues = new Map<string, btree.default<Task, undefined>>();
+  readonly #queues = new Map<string, Tree<Task, undefined>>();
 
   get(key: string, id: string): Task | undefined {
     return this.byId.get(encodeKey([key, id]));
@@ -57,7 +57,7 @@ export class Tasks {
     this.byId.set(encodeKey([task.key, task.id]), task);
     if (!isQueued) return;
     const name = queueOf(task);
-    const queue = this.#queues.get(name) ?? new btree.default<Task, undefined>(undefined, byDueDate);
+    const queue = this.#queues.get(name) ?? newTree<Task, undefined>(byDueDate);
     this.#queues.set(name, queue);
     queue.set(task, undefined);
     this.changes++;

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import type btree from 'sorted-btree';
+import type { Tree } from '../state/tree.js';
 import { decodeKey, encodeKey, type Key, prefixEnd } from '../state/keys.js';
 
 /** Shard keys from `from`, included, to `to`, excluded. Without `to`, all from there on. */
@@ -7,9 +7,6 @@ export interface ShardKeyRange {
   readonly from: string;
   readonly to?: string | undefined;
 }
-
-/** The rows of a table, or the tasks by their key and id. */
-type Tree<V> = btree.default<string, V>;
 
 /** Characters. The limit keeps the bounds of the ranges in a piece of a move small. */
 const MAX_SHARD_KEY = 256;
@@ -34,7 +31,7 @@ export function isInRange({ from, to }: ShardKeyRange, key: string): boolean {
  * So each key takes two searches in each tree.
  */
 export function* shardKeysIn(
-  trees: readonly Tree<unknown>[],
+  trees: readonly Tree<string, unknown>[],
   range: ShardKeyRange,
 ): Generator<string, void, undefined> {
   // No row has the empty key, whose encoding sorts before the tuples.
@@ -60,7 +57,7 @@ export function shardKeyOf(key: Key): string | undefined {
 }
 
 /** The entries `K` and `[K, ...]` of a tree, with their encoded keys. */
-export function entriesOf<V>(tree: Tree<V>, key: string): [string, V][] {
+export function entriesOf<V>(tree: Tree<string, V>, key: string): [string, V][] {
   const prefix = encodeKey([key]);
   const entries = tree.getRange(prefix, prefixEnd(prefix) as string);
   const plain = encodeKey(key);

@@ -1,5 +1,4 @@
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
-import diff from 'sorted-btree/extended/diffAgainst.js';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
@@ -9,6 +8,7 @@ import { classVersionOf, historyOf } from '../machine/versions.js';
 import { decode } from '../state/codec.js';
 import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/rows.js';
+import { diffTrees } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/transaction.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
@@ -69,12 +69,12 @@ export class ShardRunner extends Runner {
     );
   }
 
-  /** Takes the time of the rows that have changed: `diff` skips the nodes that two trees share. */
+  /** Takes the time of the rows that have changed: `diffTrees` skips the nodes that two trees share. */
   #countRows(before: StoredState, after: StoredState, key: string): AppError | undefined {
     if (this.#sizesOf !== before) this.#sizes.clear();
     let growth = 0;
     for (const [name, tree] of before.tables)
-      diff.default(
+      diffTrees(
         tree,
         after.tables.get(name) as RowTree,
         (row, text) => void (growth -= rowBytes(row, text)),

@@ -1,14 +1,14 @@
 import { AppError } from '@lolraft/raft-core';
-import btree from 'sorted-btree';
+import { newTree, type Tree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { compareStrings, decodeKey, type Key } from './keys.js';
 
-/** Encoded rows by encoded key. `clone` takes constant time, and a copy does not see later changes. */
-export type RowTree = btree.default<string, string>;
+/** Encoded rows by encoded key. */
+export type RowTree = Tree<string, string>;
 
 export function newRowTree(): RowTree {
-  return new btree.default<string, string>(undefined, compareStrings);
+  return newTree<string, string>(compareStrings);
 }
 
 /** What a command or query may do with the tables of the state. */

@@ -1,0 +1,43 @@
+import btree from 'sorted-btree';
+import diff from 'sorted-btree/extended/diffAgainst.js';
+
+/**
+ * A sorted map. `clone` takes constant time, and a copy does not see later changes.
+ *
+ * These are the methods of sorted-btree that lol uses. The name of its class depends on the module resolution of the
+ * compiler, so published types must not mention it.
+ */
+export interface Tree<K, V> {
+  readonly size: number;
+  clone(): Tree<K, V>;
+  has(key: K): boolean;
+  get(key: K): V | undefined;
+  set(key: K, value: V): boolean;
+  setIfNotPresent(key: K, value: V): boolean;
+  setPairs(pairs: [K, V][]): number;
+  delete(key: K): boolean;
+  getPairOrNextHigher(key: K): [K, V] | undefined;
+  nextHigherKey(key: K | undefined): K | undefined;
+  nextLowerKey(key: K | undefined): K | undefined;
+  keys(from?: K): IterableIterator<K>;
+  values(from?: K): IterableIterator<V>;
+  entries(from?: K): IterableIterator<[K, V]>;
+  toArray(): [K, V][];
+  valuesArray(): V[];
+  minKey(): K | undefined;
+}
+
+export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
+  return new btree.default<K, V>(undefined, compare);
+}
+
+/** Calls back for each key that was removed, added or changed. It skips the nodes that the trees share. */
+export function diffTrees<K, V>(
+  before: Tree<K, V>,
+  after: Tree<K, V>,
+  removed: (key: K, value: V) => undefined,
+  added: (key: K, value: V) => undefined,
+  changed: (key: K, old: V, value: V) => undefined,
+): void {
+  diff.default(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
+}
