@@ -22,6 +22,7 @@ export interface Tree<K, V> {
   keys(from?: K): IterableIterator<K>;
   values(from?: K): IterableIterator<V>;
   entries(from?: K): IterableIterator<[K, V]>;
+  getRange(low: K, high: K, includeHigh?: boolean): [K, V][];
   toArray(): [K, V][];
   valuesArray(): V[];
   minKey(): K | undefined;
