@@ -24,7 +24,7 @@ describe('leases', function () {
       await cluster.clock.advance(2_900);
       expect(await cluster.done(client.leases.renew(id))).to.equal(3_000);
     }
-    expect(lastIndex(leader)).to.equal(before);
+    expect(lastIndex(leader), 'the two entries that compare the puts').to.equal(before + 2);
     const { store } = leader.app;
     const { revision } = store;
     await cluster.clock.advance(2_900);
