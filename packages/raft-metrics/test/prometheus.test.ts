@@ -220,6 +220,9 @@ describe('metrics in a registry of prom-client', function () {
     // Both nodes count in one app, so they get different results.
     await using cluster = await Cluster.start({ size: 2, groups: { main: { app: new CountingApp() } } });
     const { leader } = await watch(cluster);
+    await writes(leader.node, 1);
+    await rest(cluster);
+    for (const node of cluster.nodes) await node.group().tune(new Map([['consensus.checkInterval', 10]]));
     const values = async (): Promise<number[]> => {
       const scrape = await look(leader);
       return ['replica_diverged', 'divergences_total'].map((name) => scrape.value(`lol_raft_${name}`, group));

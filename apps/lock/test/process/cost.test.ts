@@ -75,7 +75,7 @@ describe('cost of the lock service, in three processes', function () {
 
       // Nothing is asked but signs of life, until each session has given one; again where an election falls into it.
       let quiet: { took: number; signs: number; busy: number[] } | undefined;
-      while (quiet === undefined) {
+      for (let attempt = 1; quiet === undefined; attempt++) {
         await until(
           async () => (await cluster.led()) !== undefined && (await isFull()),
           'all wait at a leader',
@@ -98,6 +98,8 @@ describe('cost of the lock service, in three processes', function () {
         const took = performance.now() - start;
         const now = await cluster.status(leader);
         if (now.term !== term) continue;
+        // The comparison of the last writes may fall into the first attempts.
+        if (now.lastIndex !== lastIndex && attempt < 3) continue;
         expect(now.lastIndex, 'no sign of life is an entry of the log').to.equal(lastIndex);
         const to = await cluster.metrics(CPU, SYSTEM);
         const busy = to.map(

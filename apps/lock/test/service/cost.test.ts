@@ -39,7 +39,7 @@ describe('cost of the lock service', () => {
     }
     const keptIn = performance.now() - begun;
     expect(leader.service.tally.keepAlives).to.equal(4 * SESSIONS);
-    expect(lastIndex()).to.equal(opened);
+    expect(lastIndex(), 'the two entries that compare the replicas').to.equal(opened + 2);
     // One read for each turn, whatever has come in.
     expect(leader.service.status().confirmations - confirmations).to.equal((4 * SESSIONS) / 1_000);
     expect(leader.service.status().sessions).to.equal(SESSIONS);

@@ -18,8 +18,8 @@ describe('sessions of the lock service', () => {
       await cluster.clock.advance(1_000);
       expect(await cluster.keep(leader, 1, 3)).to.deep.equal([3_000, 0]);
     }
-    // One entry: the end of the other one.
-    expect(lastIndex(leader)).to.equal(before + 1);
+    // One entry is the end of the other one. Two compare the replicas after the opening, and two after that end.
+    expect(lastIndex(leader)).to.equal(before + 1 + 4);
     expect([leader.app.session(sid(1)), leader.app.session(sid(2))].map((one) => one !== undefined)).to.deep.equal([
       true,
       false,

@@ -18,6 +18,8 @@ const CONSENSUS: Partial<ConsensusOptions> = {
   heartbeatInterval: 50,
   electionTimeoutMin: 400,
   electionTimeoutMax: 1200,
+  // The tests count entries, so no check entry may come in between.
+  checkInterval: Infinity,
 };
 
 /** Answers a command and a query with the number of commands so far. */

@@ -7,6 +7,9 @@ import { failureOf, settled } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
 import { ends, until } from '../support/wait.js';
 
+/** For tests that count entries: no check entry comes in between. */
+const WRITES_ONLY = { checkInterval: Infinity };
+
 const MIB = 1024 * 1024;
 
 /**
@@ -59,7 +62,11 @@ export function limits(surroundings: Surroundings): void {
   });
 
   it('a command over maxEntryBytes is refused before it is appended', async () => {
-    await using cluster = await Cluster.start(surroundings, { nodes: ['n1'], limits: { maxEntryBytes: 100 } });
+    await using cluster = await Cluster.start(surroundings, {
+      nodes: ['n1'],
+      limits: { maxEntryBytes: 100 },
+      consensus: WRITES_ONLY,
+    });
     const leader = await cluster.leader();
     await leader.group().write(new Uint8Array(100));
     const { lastIndex } = leader.status();
@@ -97,6 +104,7 @@ export function limits(surroundings: Surroundings): void {
         app,
         transport: world.transport('n1'),
         storage: await world.open('n1'),
+        consensus: WRITES_ONLY,
       });
       const group = node.host.group('main');
       const bound = (): boolean => group.consensusState.configuration.voters.every(({ store }) => store !== undefined);
