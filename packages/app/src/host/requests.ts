@@ -108,7 +108,8 @@ export class Requests {
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
-    return encodeMessage({ ...operation, now: this.#date(), seed: this.#seed, init }, input);
+    // V8 takes several microseconds to add properties after a spread.
+    return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init }), input);
   }
 
   #classApp(): RaftApp {

@@ -184,7 +184,7 @@ export class Machine implements Contents {
       this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
       return this.meta.sequence;
     });
-    return Buffer.from(result.response);
+    return result.response === '' ? NO_RESPONSE : Buffer.from(result.response);
   }
 
   #fire(id: string, info: CommandInfo): AppError | undefined {

@@ -80,5 +80,5 @@ export function prefixEnd(prefix: string): string | undefined {
 }
 
 export function compareStrings(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  return a < b ? -1 : a === b ? 0 : 1;
 }

@@ -21,14 +21,16 @@ export interface Access {
 /**
  * The rows of one table during one command or query.
  *
- * A command works on decoded copies, which are encoded again when it ends. The set of keys changes in the tree at
- * once, so that a scan sees it; an undo log restores it if the command fails.
+ * A command works on decoded copies, which are encoded again when it ends. A scan needs the command's keys in the
+ * tree, so the set of keys may change there earlier; an undo log restores it if the command fails.
  */
 export class Rows {
   #tree: RowTree;
   /** Undefined for a table that the app has created, which is not part of a stored state. */
   readonly #access: Access | undefined;
   readonly #decoded = new Map<string, unknown>();
+  /** Keys that were set and may not be in the tree yet. Most commands never scan, and save that search. */
+  #unplaced: string[] = [];
   #undo: [tree: RowTree, key: string, text: string | undefined][] = [];
 
   constructor(tree: RowTree = newRowTree(), access?: Access) {
@@ -36,8 +38,15 @@ export class Rows {
     this.#access = access;
   }
 
-  /** @throws {AppError} `OUTSIDE_COMMAND` after the command or query has ended. */
+  /** The tree with the present keys. Its values may be outdated. @throws {AppError} `OUTSIDE_COMMAND` */
   get tree(): RowTree {
+    const tree = this.#readable();
+    if (this.#unplaced.length === 0) return tree;
+    for (const key of this.#unplaced.splice(0)) if (tree.setIfNotPresent(key, '')) this.#logUndo(key, undefined);
+    return tree;
+  }
+
+  #readable(): RowTree {
     if (this.#access?.mode === 'ended')
       throw new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended');
     return this.#tree;
@@ -55,7 +64,7 @@ export class Rows {
   }
 
   get(key: string): unknown {
-    const { tree } = this;
+    const tree = this.#readable();
     if (this.#decoded.has(key)) return this.#decoded.get(key);
     const text = tree.get(key);
     if (text === undefined) return undefined;
@@ -66,13 +75,14 @@ export class Rows {
   }
 
   set(key: string, value: unknown): void {
-    const tree = this.#writable();
-    if (!this.#decoded.has(key) && tree.setIfNotPresent(key, '')) this.#logUndo(key, undefined);
+    this.#checkWritable();
+    if (!this.#decoded.has(key)) this.#unplaced.push(key);
     this.#decoded.set(key, value);
   }
 
   delete(key: string): boolean {
-    const tree = this.#writable();
+    this.#checkWritable();
+    const { tree } = this;
     const text = tree.get(key);
     if (text === undefined) return false;
     this.#logUndo(key, text);
@@ -81,15 +91,16 @@ export class Rows {
   }
 
   clear(): void {
-    this.#writable();
+    this.#checkWritable();
     this.#tree = newRowTree();
+    this.#unplaced = [];
     this.#decoded.clear();
   }
 
-  #writable(): RowTree {
+  #checkWritable(): void {
     if (this.#access?.mode === 'read')
       throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
-    return this.tree;
+    this.#readable();
   }
 
   #logUndo(key: string, text: string | undefined): void {
@@ -102,7 +113,7 @@ export class Rows {
    */
   prepare(field: string, owners: Owners): () => RowTree {
     // The app may keep a table that it has created, so the state gets a copy.
-    const tree = this.#access === undefined ? this.#tree.clone() : this.tree;
+    const tree = this.#access === undefined ? this.#tree.clone() : this.#readable();
     const texts: [string, string][] = [];
     for (const [key, value] of this.#decoded)
       texts.push([key, encode(value, () => `state.${field}.get(${JSON.stringify(decodeKey(key))})`, owners)]);
