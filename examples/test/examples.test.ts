@@ -102,7 +102,8 @@ describe('the examples', function () {
     expect(await (await fetch(url(8001))).text()).to.include('<form>');
     expect((await fetch(`${url(8001)}/lines`, { method: 'POST', body: 'hello' })).status).to.equal(204);
     let events = '';
-    for await (const piece of (await fetch(`${url(8003)}/lines`)).body!.pipeThrough(new TextDecoderStream()))
+    const { body } = await fetch(`${url(8003)}/lines`);
+    for await (const piece of body?.pipeThrough(new TextDecoderStream()) ?? [])
       if ((events += piece).endsWith('\n\n')) break;
     expect(events).to.equal('data: ["hello"]\n\n');
   });

@@ -40,6 +40,10 @@ export const NAME = /^[\w-]{1,63}$/;
 export const MAX_NAME = 128;
 const MAX_COMMANDS = 256;
 
+/** The type of a part that is left out. It has no keys, so no name is valid. */
+// eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type
+type None = Record<never, never>;
+
 /** Kept beside the app, so that `{ ...shop, version: 3 }` does not inherit the migration to version 2. */
 const versions = new WeakMap<object, Version>();
 
@@ -62,10 +66,10 @@ export function defineApp<
   S extends object,
   C,
   Name extends string,
-  Q = Record<never, never>,
+  Q = None,
   QueryName extends string = never,
-  I extends Schemas = Record<never, never>,
-  E extends Schemas = Record<never, never>,
+  I extends Schemas = None,
+  E extends Schemas = None,
   Old = never,
 >(definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old>): DeclaredApp<S, C, Q, I, E> {
   return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
@@ -91,7 +95,7 @@ function declare(definition: Definition): DeclaredApp {
     queries: checkedFunctions('queries', definition.queries),
   });
   checkNames(app);
-  const manifest = manifestOf(app);
+  const manifest = manifestOf(app, migrate);
   versions.set(app, { app, manifest, previous: checkedPrevious(manifest, definition), migrate });
   return app;
 }
@@ -153,8 +157,12 @@ function isClassVersion(value: unknown): value is ClassVersion {
 
 function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition): Version['previous'] {
   const { name, version } = manifest;
-  if (migrate !== undefined && (typeof migrate !== 'function' || previous === undefined))
-    throw new InvalidArgumentError(`migrate of ${name} must be one function, beside previous: the version before`);
+  if (migrate !== undefined && typeof migrate !== 'function')
+    throw new InvalidArgumentError(`migrate of ${name} must be one function, from the state of previous`);
+  if (migrate !== undefined && previous === undefined)
+    throw new InvalidArgumentError(
+      `migrate of ${name} needs previous beside it: a spread of an app does not copy that`,
+    );
   if (previous === undefined) return undefined;
   if (isClassVersion(previous)) {
     if (migrate === undefined) throw new InvalidArgumentError(`${name} follows a class app, so it needs migrate`);

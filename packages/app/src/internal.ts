@@ -20,3 +20,4 @@ export { checkShardKey } from './shards/shard-keys.js';
 export { ShardReplica } from './shards/shard-replica.js';
 export { checkShardable } from './shards/shard-runner.js';
 export { WATCH_METHOD, WATCH_SERVICE } from './watch-protocol.js';
+export { decodeFailure, type EncodedFailure } from './status.js';

@@ -11,7 +11,7 @@ export interface Manifest {
   readonly commands: readonly string[];
   /** Sorted paths of the fields of the initial state: see `fieldsOf`. */
   readonly fields: readonly string[];
-  /** A hash of the source text of the commands. A build tool may change it, so a change is only reported. */
+  /** A hash of the source text of the commands and of `migrate`. A build tool may change it, so no node stops for it. */
   readonly source: string;
 }
 
@@ -37,10 +37,11 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
   return fields.sort();
 }
 
-export function manifestOf({ name, version, state, commands }: DeclaredApp): Manifest {
+export function manifestOf({ name, version, state, commands }: DeclaredApp, migrate: unknown): Manifest {
   const names = Object.keys(commands).sort();
   const hash = createHash('sha256');
-  for (const each of names) hash.update(String(commands[each]).replaceAll(/\s+/g, ''));
+  for (const each of [...names.map((command) => commands[command]), migrate])
+    hash.update(String(each).replaceAll(/\s+/g, ''));
   return { name, version, commands: names, fields: fieldsOf(state()), source: hash.digest('hex').slice(0, 16) };
 }
 
@@ -57,5 +58,11 @@ export function changedFields(a: Manifest, b: Manifest): string[] {
 
 /** Whether two manifests describe the same version, apart from the source text. */
 export function isSameVersion(a: Manifest, b: Manifest): boolean {
-  return JSON.stringify({ ...a, source: '' }) === JSON.stringify({ ...b, source: '' });
+  const partsOf = ({ name, version, commands, fields }: Manifest): string =>
+    JSON.stringify([name, version, commands, fields]);
+  return partsOf(a) === partsOf(b);
+}
+
+export function isSameCode(a: Manifest, b: Manifest): boolean {
+  return a.source === b.source && isSameVersion(a, b);
 }

@@ -1,7 +1,7 @@
 import { AppError } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
-import { errorMessage, synchronous } from './errors.js';
+import { errorMessage } from './errors.js';
 
 /** Issues that an error message lists. */
 const MAX_ISSUES = 5;
@@ -22,12 +22,17 @@ export function own<T>(record: Readonly<Record<string, T>>, name: string): T | u
 
 /**
  * Returns the output of the schema of that name, or the input if there is no such schema.
- * @throws {AppError} `INVALID_INPUT`, or `ASYNC_FUNCTION` for an asynchronous schema.
+ * @throws {AppError} `INVALID_INPUT`
  */
 export function checkInput(schemas: Schemas, name: string, input: unknown): unknown {
   const schema = own(schemas, name);
   if (schema === undefined) return input;
-  const result = synchronous(schema['~standard'].validate(input), 'the schema of', name);
+  const result = schema['~standard'].validate(input);
+  if (result instanceof Promise) {
+    // Zod also returns a promise if a transform throws. Without a handler, its rejection would end the process.
+    result.catch(() => undefined);
+    throw new AppError('INVALID_INPUT', `the schema of ${name} has thrown for this input, or is asynchronous`);
+  }
   if (result.issues === undefined) return result.value;
   const issues = result.issues.slice(0, MAX_ISSUES).map(({ path = [], message }) => {
     const steps = path.map((step) => String(typeof step === 'object' ? step.key : step));

@@ -1,3 +1,5 @@
+import { decode } from './state/codec.js';
+
 /** The replicated facts about a declared app. */
 export interface AppStatus {
   readonly name: string;
@@ -21,7 +23,15 @@ export interface Failure {
   readonly name: string;
   readonly input: unknown;
   readonly attempts: number;
-  /** The message of the last error. For a timer, its code: the leader's log has the message. */
+  /** The message of the last error. If the command of a timer has thrown, its code: the leader's log has the message. */
   readonly error: string;
   readonly failedAt: Date;
+}
+
+/** A failure as a node sends it. Its input is still encoded, so that each input has the limits of a value for itself. */
+export type EncodedFailure = Failure & { readonly input: string };
+
+export function decodeFailure(failure: EncodedFailure): Failure {
+  const { kind, input } = failure;
+  return { ...failure, input: kind === 'cron' ? new Date(Number(input)) : decode(input) };
 }

@@ -36,6 +36,8 @@ describe('a command that fails changes nothing', () => {
     ['an AppError', () => raise(new AppError('POOR', 'no money', { outcome: 'unknown' })), 'POOR', 'no money'],
     ['an Error', () => raise(new Error('sold out')), 'COMMAND_FAILED', 'sold out'],
     ['a value without a text', () => raise(Object.create(null)), 'COMMAND_FAILED', 'no text'],
+    ['a table used as an object', (state) => Object.assign(state.rows, { c: 1 }), 'COMMAND_FAILED', 'not extensible'],
+    ['a copy of a table', (state) => structuredClone(state), 'COMMAND_FAILED', 'a Table is no plain object'],
     ['a bug', (state) => state.rows.get('none').n, 'COMMAND_FAILED', 'undefined'],
     [
       'endless recursion',
@@ -208,7 +210,7 @@ describe('input', () => {
     const log = new TestLog(app);
     expect(thrown(() => log.prepare('zod', { cents: 0.5 })).message).to.match(/input of zod is not valid: cents: /);
     expect(thrown(() => log.prepare('valibot', { name: 1 })).message).to.match(/input of valibot is not valid: name: /);
-    expect(thrown(() => log.prepare('later', 'x')).appCode).to.equal('ASYNC_FUNCTION');
+    expect(thrown(() => log.prepare('later', 'x')).message).to.include('has thrown for this input, or is asynchronous');
     expect(thrown(() => log.query('find', 1)).appCode).to.equal('INVALID_INPUT');
   });
 

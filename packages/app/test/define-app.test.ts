@@ -20,7 +20,7 @@ describe('defineApp', () => {
     [{ input: { ad: z.number() } }, 'input.ad checks nothing'],
     [{ input: { add: { cents: z.number() } } }, 'input.add must be a Standard Schema'],
     [{ effects: { mail: () => 1 } }, 'effect<T>()'],
-    [{ version: 2, migrate: () => ({}) }, 'beside previous'],
+    [{ version: 2, migrate: () => ({}) }, 'needs previous'],
     [{ version: 2, previous: first, migrate: { 2: () => ({}) } }, 'must be one function'],
     [{ version: 2, previous: parts }, 'must be the result of defineApp'],
     [{ version: 2, previous: 1 }, 'must be the result of defineApp'],

@@ -55,7 +55,9 @@ describe('a table', () => {
         const { from, to, after, prefix, reverse, limit } = bounds;
         const expected = keys
           .filter((key) => key >= (from ?? '') && key.startsWith(prefix ?? ''))
-          .filter((key) => (to === undefined || key < to) && (after === undefined || key > after))
+          .filter(
+            (key) => (to === undefined || key < to) && (after === undefined || (reverse ? key < after : key > after)),
+          )
           .sort();
         const table = new Table(keys.map((key) => [key, 0]));
         expect([...table.keys(bounds)]).to.deep.equal((reverse ? expected.reverse() : expected).slice(0, limit));

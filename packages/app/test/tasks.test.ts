@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { z } from 'zod';
 import { defineApp, effect } from '../src/index.js';
 import { cronId } from '../src/machine/task-entries.js';
 import { FAILED, TIMERS } from '../src/machine/tasks.js';
@@ -25,7 +26,7 @@ describe('the entries of tasks', () => {
   it('fire a timer once, however often the entry is written, and never before its date', () => {
     const log = new TestLog(app);
     const id = log.call('set', 'a');
-    for (let i = 0; i < 2; i++) log.operate({ type: 'fire', id });
+    for (let i = 0; i < 2; i++) log.operate({ type: 'fire', id, version: 1 });
     expect(log.query('fired')).to.deep.equal([['a', 1_000]]);
     expect(log.call('cancel', id)).to.equal(false);
   });
@@ -34,14 +35,14 @@ describe('the entries of tasks', () => {
     const log = new TestLog(app);
     const id = log.call('set', 'a');
     expect([log.call('cancel', id), log.call('setAndCancel')]).to.deep.equal([true, true]);
-    log.operate({ type: 'fire', id });
+    log.operate({ type: 'fire', id, version: 1 });
     expect(log.query('fired')).to.deep.equal([]);
     expect(log.machine.tasks.size(TIMERS)).to.equal(0);
   });
 
   it('keep timers with one date in the order of their creation, also in a snapshot', async () => {
     const log = new TestLog(app);
-    const ids = [...'abcdefgh'].map((name) => log.call('set', name));
+    const ids = 'a b c d e f g h'.split(' ').map((name) => log.call('set', name));
     const restored = await log.restore(app);
     expect([...restored.machine.tasks.inOrder(TIMERS)].map(({ id }) => id)).to.deep.equal(ids);
   });
@@ -49,8 +50,8 @@ describe('the entries of tasks', () => {
   it('keep a timer whose command throws as a failure', () => {
     const log = new TestLog(app);
     const id = log.call('set', 'bad');
-    expect(thrown(() => log.operate({ type: 'fire', id })).message).to.equal('no');
-    log.operate({ type: 'fire', id });
+    expect(thrown(() => log.operate({ type: 'fire', id, version: 1 })).message).to.equal('no');
+    log.operate({ type: 'fire', id, version: 1 });
     expect([...log.machine.tasks.inOrder(FAILED)]).to.have.lengthOf(1);
     expect(log.machine.tasks.get('', id)).to.include({ error: 'COMMAND_FAILED', attempts: 1 });
   });
@@ -69,6 +70,31 @@ describe('the entries of tasks', () => {
     log.operate({ type: 'settle', id: cronId('job'), due: START, error: 'down', next: START + 60_000 });
     expect(log.machine.tasks.get('', 'job@2030-01-01T00:00:00.000Z')).to.include({ error: 'down' });
     expect(log.machine.tasks.get('', cronId('job'))).to.include({ due: START + 60_000, attempts: 0 });
+  });
+
+  it('keep only the last failed runs of a cron job', () => {
+    const log = new TestLog(app);
+    log.operate({ type: 'schedule', name: 'job', schedule: 'a', next: START });
+    for (let due = START; due < START + 105; due++)
+      log.operate({ type: 'settle', id: cronId('job'), due, error: 'down', next: due + 1 });
+    const ids = [...log.machine.tasks.inOrder(FAILED)].map(({ id }) => id);
+    expect(ids).to.have.lengthOf(100).and.include('job@2030-01-01T00:00:00.104Z');
+    log.append(log.replica.requests.prepare(log.request('dismiss', cronId('job'))));
+    expect(log.machine.tasks.get('', cronId('job'))).to.equal(undefined);
+  });
+
+  it('do not fire a timer whose input another version has checked', () => {
+    const log = new TestLog(app);
+    log.operate({ type: 'fire', id: log.call('set', 'a'), version: 2 });
+    expect(log.machine.tasks.size(TIMERS)).to.equal(1);
+  });
+
+  it('run no schema, so a replay with other schemas gives the same results', async () => {
+    const log = new TestLog(app);
+    log.operate({ type: 'fire', id: log.call('set', 'a'), version: 1 });
+    log.call('mail');
+    const strict = defineApp({ ...app, input: { fire: z.never() }, effects: { mail: z.never() } } as never);
+    expect(await log.replay(strict as typeof app).snapshot()).to.deep.equal(await log.snapshot());
   });
 
   it('keep a cron run that is due when the schedule changes', () => {

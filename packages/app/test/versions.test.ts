@@ -100,6 +100,8 @@ describe('versions', () => {
   const migrations: [string, (old: object) => unknown, string][] = [
     ['returns nothing', () => undefined, 'must return the new state'],
     ['forgets a new field', (old) => old, 'returned a state without fees'],
+    ['forgets an old field', () => ({ fees: 0 }), 'without balance, payments (Table), settings'],
+    ['turns a table into an object', (old) => ({ ...old, fees: 0, payments: {} }), 'without payments (Table)'],
     ['is asynchronous', async (old) => old, 'must be synchronous'],
     ['stores a function', (old) => ({ ...old, fees: () => 1 }), 'state.fees is a function'],
   ];

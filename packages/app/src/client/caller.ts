@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
-import { AppError, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
+import { AppError, checkOptionNames, InvalidArgumentError, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
@@ -122,10 +122,29 @@ export function decodeResult(bytes: Uint8Array): unknown {
   return decode(textOf(bytes));
 }
 
+const CALL_OPTIONS = {
+  signal: true,
+  timeout: true,
+  level: true,
+  idempotent: true,
+  traceparent: true,
+  tracestate: true,
+};
+
+/** In JavaScript, a second input would be dropped in silence. */
+function checkCallOptions(name: string, options: unknown): void {
+  if (typeof options !== 'object' || options === null)
+    throw new InvalidArgumentError(`${name} takes one input, and then options: pass several values as one object`);
+  checkOptionNames<Partial<typeof CALL_OPTIONS>>(`a call of ${name}`, options, CALL_OPTIONS, { only: true });
+}
+
 function methods(functions: object, call: (name: string, input: unknown, options?: object) => unknown): unknown {
   const entries = Object.keys(functions).map((name) => [
     name,
-    (input: unknown, options?: object) => call(name, input, options),
+    (input: unknown, options?: object) => {
+      if (options !== undefined) checkCallOptions(name, options);
+      return call(name, input, options);
+    },
   ]);
   return Object.freeze(Object.fromEntries(entries));
 }

@@ -2,7 +2,7 @@ import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-clien
 import { checkOptionNames } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
-import type { AppStatus, Failure } from '../status.js';
+import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
 import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
 import { Caller, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
@@ -66,8 +66,9 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   }
 
   /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
-  failures(options?: ReadOptions): Promise<Failure[]> {
-    return this.#caller.read('failures', '', undefined, undefined, options) as Promise<Failure[]>;
+  async failures(options?: ReadOptions): Promise<Failure[]> {
+    const failures = await this.#caller.read('failures', '', undefined, undefined, options);
+    return (failures as EncodedFailure[]).map(decodeFailure);
   }
 
   /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */

@@ -11,6 +11,7 @@ export interface WatchOptions {
 /** Errors that another connection would bring again. */
 const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'APP_ERROR',
+  'IDENTITY_MISMATCH',
   'INVALID_ARGUMENT',
   'METHOD_NOT_FOUND',
   'PERMISSION_DENIED',

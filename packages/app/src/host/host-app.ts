@@ -23,7 +23,7 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions =
   checkOptionNames('hostApp', options, { log: true }, { only: true });
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const workers = new Workers(app);
-  const replica = new Replica(app, { log, workers: workers as Workers });
+  const replica = new Replica(app, { log, workers });
   return {
     ...replica.app,
     localStatus: () => replica.requests.status(),

@@ -30,9 +30,13 @@ const RETRY_PAUSE = 100;
  * Resolves with false if the term has ended.
  * @throws {AppError} if the entry was applied, and its response is an error.
  */
-export async function writeEntry({ host, requests, signal }: Leader, operation: Operation): Promise<boolean> {
+export async function writeEntry(
+  { host, requests, signal }: Leader,
+  operation: Operation,
+  input?: string,
+): Promise<boolean> {
   while (!signal.aborted) {
-    const response = await host.write(requests.entry(operation)).catch((error: unknown) => {
+    const response = await host.write(requests.entry(operation, input)).catch((error: unknown) => {
       // Backpressure, a full disk, or the end of the term. The node reports these itself.
       if (error instanceof RaftError) return undefined;
       throw error;

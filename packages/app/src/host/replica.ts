@@ -15,6 +15,7 @@ import { isMessage } from '../machine/messages.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
+import { newDescription } from './members.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
 import { Upgrader } from './upgrade.js';
@@ -48,6 +49,9 @@ export class Replica {
   scheduler: Scheduler | undefined;
   readonly #options: ReplicaOptions;
   readonly #clock: AppClock;
+  /** Milliseconds since 1970. */
+  readonly #startedAt: number;
+  #hasCheckedSource = false;
   readonly #upgrader = new Upgrader();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
@@ -55,13 +59,16 @@ export class Replica {
     const runner = options.runner ?? new Runner(options.log, options.guard);
     this.#options = options;
     this.#clock = options.clock ?? systemAppClock();
+    this.#startedAt = this.#clock.date();
     this.machine = new Machine(versionOf(declared), runner);
     this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
+    this.requests.classError = () => this.#upgrader.classError;
     this.app = this.#port();
   }
 
   #port(): CodedApp<Uint8Array, Uint8Array> {
     const { machine, requests, watches } = this;
+    const description = newDescription(machine.latest.manifest);
     return {
       codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
       apply: (commands) => {
@@ -83,7 +90,7 @@ export class Replica {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
       prepare: (payload) => requests.prepare(payload),
-      describe: () => Buffer.from(JSON.stringify(machine.latest.manifest)),
+      describe: () => description,
       attach: (host) => this.#attach(host),
       services: [watches.service],
       comparison: { state: () => machine.comparableState(), format: COMPARISON_FORMAT, repair: true },
@@ -102,7 +109,19 @@ export class Replica {
     const { tasks, meta } = machine;
     if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor) this.scheduler?.wake();
     this.watches.changed();
+    this.#warnOfOtherSource();
     return responses;
+  }
+
+  /** Once for each start. A replay may pass older texts, so only an entry from after the start counts. */
+  #warnOfOtherSource(): void {
+    const { meta, rules, latest } = this.machine;
+    if (this.#hasCheckedSource || meta.now < this.#startedAt) return;
+    this.#hasCheckedSource = true;
+    if (rules === latest && meta.manifest?.source !== latest.manifest.source)
+      this.#options.log(
+        `this node runs version ${latest.app.version} with another source text than the cluster has recorded. If a command behaves differently, go back and declare a new version: the nodes would differ, and their majority would win`,
+      );
   }
 
   #attach(host: AppHost): void {

@@ -17,7 +17,7 @@ import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { storeState } from '../state/transaction.js';
-import type { AppStatus, Failure } from '../status.js';
+import type { AppStatus, EncodedFailure } from '../status.js';
 
 /** One response lists at most this many failures, and stops after this many bytes of their inputs. */
 export const MAX_FAILURES = 100;
@@ -27,6 +27,8 @@ const MAX_FAILURE_BYTES = 256 * 1024;
 export class Requests {
   /** Known once the group has started. */
   clusterName: string | undefined;
+  /** Why this node could not migrate its class app. The log of a class app cannot record that. */
+  classError: () => string | undefined = () => undefined;
   readonly #machine: Machine;
   readonly #runner: Runner;
   readonly #date: () => number;
@@ -43,8 +45,8 @@ export class Requests {
   }
 
   /** An entry of the leader's own background work. */
-  entry(operation: Operation): Uint8Array {
-    const payload = this.#stamp(operation);
+  entry(operation: Operation, input?: string): Uint8Array {
+    const payload = this.#stamp(operation, input);
     this.#ownEntries.add(payload);
     return payload;
   }
@@ -98,7 +100,7 @@ export class Requests {
     return {
       name: latest.app.name,
       version: meta.manifest?.version ?? (classApp === undefined ? latest.app.version : 0),
-      upgradeError: meta.upgradeError,
+      upgradeError: meta.upgradeFailure?.error ?? (classApp && this.classError()),
       timers: tasks.size(TIMERS),
       effects: effects.reduce((sum, queue) => sum + tasks.size(queue), 0),
       failures: tasks.size(FAILED),
@@ -144,12 +146,11 @@ export class Requests {
 }
 
 /** The first of these failed tasks, as many as one response lists. */
-export function listFailures(tasks: Iterable<Task>): Failure[] {
-  const failures: Failure[] = [];
+export function listFailures(tasks: Iterable<Task>): EncodedFailure[] {
+  const failures: EncodedFailure[] = [];
   let bytes = 0;
   for (const { id, kind, name, input, attempts, error = '', due } of tasks) {
-    const value = kind === 'cron' ? new Date(Number(input)) : decode(input);
-    failures.push({ key: id, kind, name, input: value, attempts, error, failedAt: new Date(due) });
+    failures.push({ key: id, kind, name, input, attempts, error, failedAt: new Date(due) });
     bytes += input.length;
     if (failures.length >= MAX_FAILURES || bytes >= MAX_FAILURE_BYTES) break;
   }

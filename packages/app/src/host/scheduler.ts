@@ -1,8 +1,11 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
+import type { Version } from '../define-app.js';
 import { errorMessage, errorStack } from '../errors.js';
 import type { Settlement } from '../machine/messages.js';
 import { cronId, runKey } from '../machine/task-entries.js';
-import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
+import { encodeTaskInput, FAILED, type Task, TIMERS } from '../machine/tasks.js';
+import { checkInput } from '../schema.js';
+import { decode } from '../state/codec.js';
 import { type Leader, writeEntry } from './leader.js';
 import type { Handler, Workers } from './workers.js';
 
@@ -111,11 +114,13 @@ export class Scheduler {
     return next;
   }
 
-  #warnOfMissingHandler(queue: string, { kind, name }: Task, now: number): number {
+  #warnOfMissingHandler(queue: string, { id, kind, name }: Task, now: number): number {
     if (now < this.#startedAt + HANDLER_GRACE) return this.#startedAt + HANDLER_GRACE;
     if (!this.#warned.has(queue))
       this.#leader.log(
-        `the ${kind === 'cron' ? 'cron job' : 'effect'} ${name} is due, and this leader has no handler for it: call ${kind === 'cron' ? 'cron' : 'handle'}('${name}', ...) on every node`,
+        kind === 'cron'
+          ? `the cron job ${name} is due, and this leader lacks it: call cron('${name}', ...) on every node, or dismiss('${id}') to delete it`
+          : `the effect ${name} is due, and this leader has no handler for it: call handle('${name}', ...) on every node`,
       );
     this.#warned.add(queue);
     return Infinity;
@@ -141,8 +146,18 @@ export class Scheduler {
       });
   }
 
-  #fire({ id, key }: Task): Promise<unknown> {
-    return writeEntry(this.#leader, { type: 'fire', id, key: this.#serves && key });
+  /** The leader checks the input, as it does for a client, so that no schema runs on the other nodes. */
+  #fire({ id, key, name, input }: Task): Promise<unknown> {
+    const { version, input: schemas } = (this.#leader.machine.rules as Version).app;
+    const entry = { type: 'fire', id, version, key: this.#serves && key } as const;
+    if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);
+    let output: string;
+    try {
+      output = encodeTaskInput(checkInput(schemas, name, decode(input)), `the timer for ${name}`);
+    } catch (error) {
+      return writeEntry(this.#leader, { ...entry, error: errorMessage(error) });
+    }
+    return writeEntry(this.#leader, { ...entry, hasInput: true }, output);
   }
 
   async #run(task: Task, handler: Handler): Promise<void> {

@@ -1,27 +1,50 @@
 import { waitFor } from '@lolraft/raft-core';
 import { errorMessage, errorStack } from '../errors.js';
-import { textOf } from '../machine/messages.js';
+import type { UpgradeFailure } from '../machine/messages.js';
 import { TIMERS } from '../machine/tasks.js';
-import { isSameVersion, type Manifest } from '../manifest.js';
+import { isSameCode, isSameVersion, type Manifest } from '../manifest.js';
 import { type Leader, writeEntry } from './leader.js';
+import { describeMembers, type Member } from './members.js';
 
 /** Milliseconds between two rounds that ask the members for their code. */
 const POLL_INTERVAL = 250;
+/** The same if no deploy seems to be under way. */
+const SLOW_POLL_INTERVAL = 5_000;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
-const FIRST_RETRY = 5_000;
-const LAST_RETRY = 600_000;
+const FIRST_RETRY = 60_000;
+const LAST_RETRY = 3_600_000;
+/** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
+const MEMBER_GRACE = 2_000;
+/** Trials in one pause. Each member needs one at most, unless its process ends. */
+const MAX_TRIALS = 9;
 /** Lines about members that the upgrade waits for, in one term. */
 const MAX_LINES = 100;
+
+/** The result of a migration on a copy of the state. */
+interface Trial {
+  /** The index of the entry that began the pause. The state does not change during a pause. */
+  readonly pause: number | undefined;
+  readonly error: string | undefined;
+  readonly milliseconds: number;
+}
 
 /**
  * Puts the version of the leader's code in force, once all members run it. One instance serves all terms of a node.
  *
  * An `upgrade` entry must never fail: a later release with a corrected `migrate` would replay it with another result.
- * So the leader first pauses commands by an entry, and tries the migration on a copy. The pause is in the log because
- * a long migration may cost the leader its term. The next leader then finds the same state.
+ * So the leader first pauses commands by an entry, and tries the migration on a copy. A long trial may cost the leader
+ * its term. The pause is in the log, and each node remembers its trial, so some later leader can end the pause at once.
  */
 export class Upgrader {
+  #trial: Trial | undefined;
+  /** The code of a class app cannot read a pause in the log. So its migration is tried before the pause too. */
   #hasClassPassed = false;
+  #classFailure: UpgradeFailure | undefined;
+
+  /** Why the last migration of a class app has failed on this node. */
+  get classError(): string | undefined {
+    return this.#classFailure?.error;
+  }
 
   /** Resolves when the leader's code is in force, or the term has ended. */
   async run(leader: Leader): Promise<void> {
@@ -29,70 +52,129 @@ export class Upgrader {
     const target = machine.latest.manifest;
     if (machine.rules === undefined && machine.classApp === undefined) await writeEntry(leader, { type: 'init' });
     const logged = new Set<string>();
-    let retryPause = FIRST_RETRY;
     while (!signal.aborted) {
-      const { manifest, pausedFor } = machine.meta;
-      const isPaused = pausedFor !== undefined && isSameVersion(pausedFor, target);
-      if (pausedFor !== undefined && !isPaused) {
-        await writeEntry(leader, { type: 'resume' });
+      const { manifest, pausedFor, upgradeFailure } = machine.meta;
+      if (pausedFor !== undefined) {
+        await (isSameCode(pausedFor, target) ? this.#endPause(leader) : writeEntry(leader, { type: 'resume' }));
         continue;
       }
-      if (manifest !== undefined && isSameVersion(manifest, target) && manifest.source === target.source) return;
-      const members = isPaused ? [] : await describeMembers(leader);
-      const others = members.filter(([, code]) => code === undefined || !isSameVersion(code, target));
-      const isSourceOnly = manifest !== undefined && isSameVersion(manifest, target);
-      if (isSourceOnly && members.some(([, code]) => code?.source !== target.source)) {
-        // Members may be built by different tools for good, so this is asked seldom.
-        await waitFor(host.clock, FIRST_RETRY, signal);
-      } else if (others.length > 0) {
+      if (manifest !== undefined && isSameCode(manifest, target) && upgradeFailure === undefined) return;
+      const members = await describeMembers(host);
+      const failure = manifest?.version === target.version ? undefined : (upgradeFailure ?? this.#classFailure);
+      const awaited = awaitedMembers(members, target, failure);
+      if (manifest !== undefined && isSameVersion(manifest, target) && awaited.length > 0)
+        await waitFor(host.clock, SLOW_POLL_INTERVAL, signal);
+      else if (awaited.length > 0 || (failure !== undefined && !mayRetry(failure, members, leader.clock.date()))) {
         // A member that restarts is absent for a moment, so each line is logged once.
-        const line = `version ${target.version} of ${target.name} waits for ${others.map(describeMember).join(', ')}`;
-        if (!logged.has(line) && logged.size < MAX_LINES) {
+        const line = `version ${target.version} of ${target.name} waits for ${awaited.join(', ')}`;
+        if (awaited.length > 0 && !logged.has(line) && logged.size < MAX_LINES) {
           logged.add(line);
           log(line);
         }
         await waitFor(host.clock, POLL_INTERVAL, signal);
-      } else if (manifest?.version === target.version) await this.#amend(leader, manifest);
-      else if (!(await this.#migrate(leader))) {
-        await waitFor(leader.clock, retryPause, signal);
-        retryPause = Math.min(2 * retryPause, LAST_RETRY);
-      }
+      } else if (manifest?.version === target.version) await amend(leader, manifest);
+      else await this.#pause(leader, members);
     }
   }
 
-  /** The same version has more commands, or another source text. */
-  async #amend(leader: Leader, inForce: Manifest): Promise<void> {
-    const target = leader.machine.latest.manifest;
-    if (!(await writeEntry(leader, { type: 'upgrade', target }))) return;
-    const added = target.commands.filter((name) => !inForce.commands.includes(name));
-    leader.log(
-      `the code of the commands of ${target.name} has changed, and its version is still ${target.version}` +
-        (added.length > 0 ? `; these commands are new: ${added.join(', ')}` : '') +
-        '. If an existing command behaves differently now, that needs a new version: a replay would give other results',
-    );
+  async #pause(leader: Leader, members: readonly Member[]): Promise<void> {
+    if (leader.machine.classApp !== undefined && !this.#hasClassPassed) {
+      if (!leader.machine.hasClassData)
+        leader.log(
+          'this cluster has no data of the class app, so it begins empty. If the class has data, stop the nodes, and start them with its cluster and folder',
+        );
+      const error = findMigrationError(leader);
+      this.#classFailure = error === undefined ? undefined : newFailure(leader, error, members, this.#classFailure);
+      this.#hasClassPassed = error === undefined;
+      if (error !== undefined) return;
+    }
+    await writeEntry(leader, { type: 'pause', target: leader.machine.latest.manifest });
   }
 
-  /** Resolves with false if the migration has failed. */
-  async #migrate(leader: Leader): Promise<boolean> {
-    const { machine, log } = leader;
+  /** Ends a pause for the leader's own code: by the upgrade, or else the old version goes on. */
+  async #endPause(leader: Leader): Promise<void> {
+    const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
-    // The code of a class app cannot read a pause in the log, so a migration that fails should leave no entry.
-    if (machine.classApp !== undefined && machine.meta.pausedFor === undefined && !this.#hasClassPassed) {
-      if (findMigrationError(leader) !== undefined) return false;
-      this.#hasClassPassed = true;
+    const trial = await this.#try(leader);
+    if (trial === undefined) return;
+    // Members may have gone back since the pause began, or may be busy with a trial of their own.
+    const deadline = host.clock.now() + MEMBER_GRACE + 2 * trial.milliseconds;
+    let members = await describeMembers(host);
+    while (members.some(([, code]) => code === undefined) && host.clock.now() < deadline && !signal.aborted) {
+      await waitFor(host.clock, POLL_INTERVAL, signal);
+      members = await describeMembers(host);
     }
-    if (machine.meta.pausedFor === undefined && !(await writeEntry(leader, { type: 'pause', target }))) return true;
-    const error = findMigrationError(leader);
-    if (error !== undefined) {
+    if (signal.aborted || machine.meta.pausedFor === undefined) return;
+    if (trial.error !== undefined) {
       this.#hasClassPassed = false;
-      await writeEntry(leader, { type: 'resume', error });
-      return false;
-    }
+      const failure = newFailure(leader, trial.error, members, machine.meta.upgradeFailure ?? this.#classFailure);
+      if (machine.classApp !== undefined) this.#classFailure = failure;
+      await writeEntry(leader, { type: 'resume', failure });
+    } else if (awaitedMembers(members, target, undefined).length > 0) await writeEntry(leader, { type: 'resume' });
     // On shards, keys that arrive end the pause, and the entry has no effect.
-    if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
+    else if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
       log(`version ${target.version} of ${target.name} is in force`);
-    return true;
   }
+
+  /** Undefined if the term has ended before the trial began. */
+  async #try(leader: Leader): Promise<Trial | undefined> {
+    const { machine, host } = leader;
+    if (this.#trial !== undefined && this.#trial.pause === machine.meta.pause?.index) return this.#trial;
+    // A migration that ends the process leaves only this entry behind.
+    if (!(await writeEntry(leader, { type: 'trial' }))) return undefined;
+    const { pause } = machine.meta;
+    const begun = host.clock.now();
+    const isHopeless = (pause?.trials ?? 0) > MAX_TRIALS;
+    const error = isHopeless ? `${MAX_TRIALS} attempts of migrate did not end` : findMigrationError(leader);
+    this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - begun };
+    return this.#trial;
+  }
+}
+
+/**
+ * The members that keep `target` from being tried, each with the reason.
+ *
+ * After a failure, a member that has restarted may have a corrected `migrate`, on which the others would stop. So all
+ * members must have restarted since, or none.
+ */
+function awaitedMembers(members: readonly Member[], target: Manifest, failure: UpgradeFailure | undefined): string[] {
+  const hasRestarted = ([, code]: Member): boolean =>
+    failure !== undefined && !failure.starts.includes(code?.start ?? '');
+  const isMixed = members.some(hasRestarted);
+  return members.flatMap((member) => {
+    const [id, code] = member;
+    if (code === undefined) return `${id} (does not respond, or runs no declared app)`;
+    if (code.version !== target.version) return `${id} (runs version ${code.version})`;
+    if (!isSameCode(code, target)) return `${id} (runs another build of version ${code.version})`;
+    return isMixed && !hasRestarted(member) ? `${id} (has not restarted since the migration failed)` : [];
+  });
+}
+
+function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Member[], now: number): boolean {
+  const isNewCode = members.every(([, code]) => !starts.includes(code?.start ?? ''));
+  return isNewCode || now >= date + Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(count - 1, 10));
+}
+
+function newFailure(
+  { clock }: Leader,
+  error: string,
+  members: readonly Member[],
+  previous: UpgradeFailure | undefined,
+): UpgradeFailure {
+  const starts = members.flatMap(([, code]) => code?.start ?? []);
+  return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts };
+}
+
+/** All members run the version in force. It has more commands or another source text, or a deploy was taken back. */
+async function amend(leader: Leader, inForce: Manifest): Promise<void> {
+  const target = leader.machine.latest.manifest;
+  if (!(await writeEntry(leader, { type: 'upgrade', target })) || isSameCode(inForce, target)) return;
+  const added = target.commands.filter((name) => !inForce.commands.includes(name));
+  leader.log(
+    `the code of the commands of ${target.name} has changed, and its version is still ${target.version}` +
+      (added.length > 0 ? `; these commands are new: ${added.join(', ')}` : '') +
+      '. If an existing command behaves differently now, that needs a new version: a replay would give other results',
+  );
 }
 
 /** Tries the migration. If it fails, logs the error and returns its message. */
@@ -109,24 +191,4 @@ export function findMigrationError({ machine, log }: Pick<Leader, 'machine' | 'l
     log(`${name} cannot migrate to version ${version}, so the old version stays in force: ${errorStack(error)}`);
     return errorMessage(error);
   }
-}
-
-type Member = readonly [id: string, code: Manifest | undefined];
-
-export async function describeMembers({ host }: Pick<Leader, 'host'>): Promise<Member[]> {
-  return [...(await host.describeMembers())].map(([id, bytes]) => [id, bytes && parseManifest(bytes)]);
-}
-
-/** Undefined for the description of another kind of app. */
-function parseManifest(bytes: Uint8Array): Manifest | undefined {
-  try {
-    return (JSON.parse(textOf(bytes)) as Manifest | null) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function describeMember([id, code]: Member): string {
-  if (code === undefined) return `${id} (does not respond, or runs no declared app)`;
-  return `${id} (runs other code, of version ${code.version})`;
 }

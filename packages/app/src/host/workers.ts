@@ -6,6 +6,7 @@ import { NAME, versionOf } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { queueOf } from '../machine/tasks.js';
 import { historyOf } from '../machine/versions.js';
+import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
 
 /** One attempt of an effect or of a cron run. */
@@ -114,10 +115,12 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   ): void {
     checkOptionNames('handle', options, EFFECT_OPTIONS, { only: true });
     checkFunction(`the handler of ${name}`, handler);
-    if (!historyOf(versionOf(this.#app)).some(({ app }) => Object.hasOwn(app.effects, name)))
+    const version = historyOf(versionOf(this.#app)).findLast(({ app }) => Object.hasOwn(app.effects, name));
+    if (version === undefined)
       throw new InvalidArgumentError(`${this.#app.name} has no effect ${name}: add it to the effects of the app`);
     const { attempts = 10, timeout = 30_000, concurrency = 16 } = options;
-    const run = (input: string, attempt: Run): unknown => handler(decode(input) as EffectInput<A, N>, attempt);
+    const run = (input: string, attempt: Run): unknown =>
+      handler(checkInput(version.app.effects, name, decode(input)) as EffectInput<A, N>, attempt);
     this.#add('effect', { name, run, attempts, timeout, concurrency });
   }
 

@@ -1,9 +1,7 @@
 import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
 import type { Context, DeclaredApp } from '../declaration.js';
-import { checkInput } from '../schema.js';
-import { decode, encode } from '../state/codec.js';
-import type { Task, Tasks } from './tasks.js';
+import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;
@@ -97,17 +95,13 @@ export class CommandScope {
       throw new AppError('UNKNOWN_COMMAND', `a timer needs the name of a command, and there is no command ${name}`);
     if (!(Math.abs(due) <= MAX_DATE))
       throw new AppError('INVALID_TIMER', `the timer for ${name} needs a number of milliseconds, or a valid Date`);
-    // The schema runs again when the timer fires, by the version that is in force then.
-    const text = encode(input, () => `the input of the timer for ${name}`);
-    checkInput(this.#app.input, name, decode(text));
-    return this.#add('timer', name, text, due);
+    return this.#add('timer', name, encodeTaskInput(input, `the timer for ${name}`), due);
   }
 
   #emit(name: string, input: unknown): string {
     if (!Object.hasOwn(this.#app.effects, name))
       throw new AppError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
-    const text = encode(checkInput(this.#app.effects, name, input), () => `the input of the effect ${name}`);
-    return this.#add('effect', name, text, this.#info.now);
+    return this.#add('effect', name, encodeTaskInput(input, `the effect ${name}`), this.#info.now);
   }
 
   #add(kind: Task['kind'], name: string, input: string, due: number): string {

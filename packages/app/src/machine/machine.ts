@@ -15,7 +15,7 @@ import { errorMessage, migrating, versionPending } from '../errors.js';
 import { isSameVersion, type Manifest } from '../manifest.js';
 import { type StoredState, storeState } from '../state/transaction.js';
 import type { CommandInfo } from './context.js';
-import { decodeMessage, type Entry, isMessage } from './messages.js';
+import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { dismiss, retry, schedule, settle } from './task-entries.js';
@@ -42,6 +42,8 @@ export class Machine implements Contents {
   rules: Version | undefined;
   /** Set by an upgrade: a snapshot spares the next start the migration. */
   wantsSnapshot = false;
+  /** Whether this node has loaded or applied any data of a class app. */
+  hasClassData = false;
   readonly #runner: Runner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
   /** The same, as long as the rules of the class app are in force. */
@@ -69,7 +71,7 @@ export class Machine implements Contents {
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const isDeclared = snapshot !== undefined && (await beginsWithMessage(snapshot));
     const contents = isDeclared
-      ? await readSnapshot(snapshot.read(), ({ manifest }) => void (manifest && rulesFor(this.latest, manifest)))
+      ? await readSnapshot(snapshot.read(), ({ manifest }) => manifest && rulesFor(this.latest, manifest))
       : { meta: NO_META, state: NO_STATE, tasks: new Tasks(), classSnapshot: [] };
     const { meta, classSnapshot } = contents;
     const hosted = meta.manifest === undefined ? this.#classHost : undefined;
@@ -81,6 +83,7 @@ export class Machine implements Contents {
     if (hosted === undefined && ofClass !== undefined) throw wrongCode(CLASS_DATA);
     await hosted?.app.install(ofClass);
     this.#class = hosted;
+    this.hasClassData = ofClass !== undefined;
     ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
     this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
     this.#migrated = undefined;
@@ -113,6 +116,7 @@ export class Machine implements Contents {
     if (this.meta.manifest !== undefined || this.meta.pausedFor !== undefined)
       return encodeError(new AppError('WRONG_APP', 'the class app is being replaced by a declared app'));
     if (this.classApp === undefined) throw wrongCode(CLASS_DATA);
+    this.hasClassData = true;
     return (this.classApp.apply([command]) as readonly Uint8Array[])[0] as Uint8Array;
   }
 
@@ -134,13 +138,15 @@ export class Machine implements Contents {
     const { tasks, meta } = this;
     switch (entry.type) {
       case 'command':
-        return this.#refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info, false);
+        return this.#refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info);
       case 'fire':
-        return this.#fire(entry.id, info);
+        return this.#fire(entry, input, info);
       case 'settle':
-        return settle(tasks, entry, info);
+        settle(tasks, entry, info);
+        return undefined;
       case 'schedule':
-        return schedule(tasks, entry, info);
+        schedule(tasks, entry, info);
+        return undefined;
       case 'retry':
         return retry(tasks, entry.id, info);
       case 'dismiss':
@@ -148,10 +154,14 @@ export class Machine implements Contents {
       case 'init':
         return undefined;
       case 'pause':
-        if (entry.target.version > (meta.manifest?.version ?? 0)) this.#setPause(entry.target, meta.upgradeError);
+        if (meta.pausedFor === undefined && entry.target.version > (meta.manifest?.version ?? 0))
+          this.meta = { ...meta, pausedFor: entry.target, pause: { index: info.index, trials: 0 } };
+        return undefined;
+      case 'trial':
+        if (meta.pause !== undefined) this.meta = { ...meta, pause: { ...meta.pause, trials: meta.pause.trials + 1 } };
         return undefined;
       case 'resume':
-        this.#setPause(undefined, entry.error);
+        this.#endPause(entry.failure ?? meta.upgradeFailure);
         return undefined;
       case 'upgrade':
         this.#upgrade(entry.target);
@@ -174,10 +184,10 @@ export class Machine implements Contents {
     return undefined;
   }
 
-  #run(name: string, input: string, info: CommandInfo, isTimer: boolean): Uint8Array | AppError {
+  #run(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
     const { app } = this.rules as Version;
     const { commands } = this.meta.manifest as Manifest;
-    const result = this.#runner.command({ app, commands, name, input, isTimer, info }, this);
+    const result = this.#runner.command({ app, commands, name, input, info }, this);
     if (result instanceof AppError) return result;
     this.state = result.state;
     result.scope.commit(() => {
@@ -187,14 +197,23 @@ export class Machine implements Contents {
     return result.response === '' ? NO_RESPONSE : Buffer.from(result.response);
   }
 
-  #fire(id: string, info: CommandInfo): AppError | undefined {
-    const task = this.tasks.get(info.key ?? '', id);
-    if (task?.kind !== 'timer' || task.error !== undefined || this.meta.pausedFor !== undefined) return undefined;
-    this.tasks.delete(task.key, id);
-    const result = this.#run(task.name, task.input, { ...info, now: Math.max(info.now, task.due) }, true);
+  /** An entry that another version has prepared has no effect, and the leader writes it again. */
+  #fire(entry: Extract<Entry, { type: 'fire' }>, input: string, info: CommandInfo): AppError | undefined {
+    const { manifest, pausedFor } = this.meta;
+    const task = this.tasks.get(info.key ?? '', entry.id);
+    if (task?.kind !== 'timer' || task.error !== undefined) return undefined;
+    if (pausedFor !== undefined || manifest?.version !== entry.version) return undefined;
+    this.tasks.delete(task.key, task.id);
+    const result =
+      entry.error === undefined
+        ? this.#run(task.name, entry.hasInput === true ? input : task.input, {
+            ...info,
+            now: Math.max(info.now, task.due),
+          })
+        : new AppError('INVALID_INPUT', entry.error);
     if (!(result instanceof AppError)) return undefined;
-    // Only the code is stored: the message may differ between versions of Node.
-    this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: result.appCode });
+    // Of an error in the command only the code is stored: the message may differ between versions of Node.
+    this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: entry.error ?? result.appCode });
     return result;
   }
 
@@ -212,8 +231,8 @@ export class Machine implements Contents {
     this.#class = undefined;
   }
 
-  #setPause(pausedFor: Manifest | undefined, upgradeError: string | undefined): void {
-    this.meta = { ...this.meta, pausedFor, upgradeError };
+  #endPause(upgradeFailure: UpgradeFailure | undefined): void {
+    this.meta = { ...this.meta, pausedFor: undefined, pause: undefined, upgradeFailure };
     this.#migrated = undefined;
   }
 
@@ -221,7 +240,9 @@ export class Machine implements Contents {
   #upgrade(target: Manifest): void {
     const { manifest, pausedFor } = this.meta;
     if (manifest?.version === target.version) {
-      if (manifest.commands.every((name) => target.commands.includes(name))) this.#putInForce(target, this.state);
+      if (pausedFor !== undefined || !manifest.commands.every((name) => target.commands.includes(name))) return;
+      this.#putInForce(target, this.state);
+      this.#endPause(undefined);
     } else if (pausedFor !== undefined && isSameVersion(pausedFor, target)) this.upgradeTo(target);
   }
 
@@ -237,7 +258,7 @@ export class Machine implements Contents {
       );
     }
     this.#putInForce(target, state);
-    this.#setPause(undefined, undefined);
+    this.#endPause(undefined);
     this.wantsSnapshot = true;
   }
 

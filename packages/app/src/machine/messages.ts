@@ -53,6 +53,17 @@ export interface Settlement {
   readonly next?: number | undefined;
 }
 
+/** The last migration that has failed. */
+export interface UpgradeFailure {
+  readonly error: string;
+  /** Milliseconds since 1970. */
+  readonly date: number;
+  /** Failures in a row. */
+  readonly count: number;
+  /** The starts of the members at that time: see `Description`. */
+  readonly starts: readonly string[];
+}
+
 export type Operation = { readonly key?: string | undefined } & (
   | {
       readonly type: 'command';
@@ -62,9 +73,21 @@ export type Operation = { readonly key?: string | undefined } & (
   | { readonly type: 'init' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
   | { readonly type: 'pause'; readonly target: Manifest }
-  | { readonly type: 'resume'; readonly error?: string | undefined }
+  /** The leader begins to try the migration. */
+  | { readonly type: 'trial' }
+  | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
   | { readonly type: 'upgrade'; readonly target: Manifest }
-  | { readonly type: 'fire' | 'retry' | 'dismiss'; readonly id: string }
+  | {
+      readonly type: 'fire';
+      readonly id: string;
+      /** Its schemas have checked the timer's input. */
+      readonly version: number;
+      /** Whether the entry has the output of a schema, which replaces the timer's input. */
+      readonly hasInput?: boolean | undefined;
+      /** Why the schema has refused the input. */
+      readonly error?: string | undefined;
+    }
+  | { readonly type: 'retry' | 'dismiss'; readonly id: string }
   | { readonly type: 'schedule'; readonly name: string; readonly schedule: string; readonly next: number }
   | Settlement
 );

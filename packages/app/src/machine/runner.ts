@@ -21,9 +21,8 @@ export interface CommandCall {
   /** The names of the commands in force. The code may have more. */
   readonly commands: readonly string[];
   readonly name: string;
+  /** The leader has checked it. Schemas never run here, because they may change without a new version. */
   readonly input: string;
-  /** The leader has checked the input of a client, but not that of a timer. */
-  readonly isTimer: boolean;
   readonly info: CommandInfo;
 }
 
@@ -47,16 +46,14 @@ export class Runner {
 
   /** Returns the error for the caller if the command fails. Then nothing has changed. */
   command(call: CommandCall, { state: stored, tasks }: Contents): CommandResult | AppError {
-    const { app, commands, name, isTimer, info } = call;
+    const { app, commands, name, info } = call;
     const run = commands.includes(name) ? own(app.commands, name) : undefined;
     if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
     const transaction = new Transaction(stored, 'write', info.key);
     const scope = new CommandScope(app, commands, tasks, info);
     try {
-      const result = this.guard(() => {
-        const input = isTimer ? checkInput(app.input, name, decode(call.input)) : decode(call.input);
-        return run(transaction.state as never, input as never, scope.context as never);
-      });
+      const input = decode(call.input);
+      const result = this.guard(() => run(transaction.state as never, input as never, scope.context as never));
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
       const state = transaction.commit();
       this.#warnIfLarge(state);

@@ -2,7 +2,7 @@ import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
 import { newRowTree, type RowTree } from '../state/rows.js';
 import { cloneState, type StoredState } from '../state/transaction.js';
-import { decodeMessage, encodeMessage, textOf } from './messages.js';
+import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { type Task, Tasks } from './tasks.js';
 
 /** The small part of the replicated state. */
@@ -11,8 +11,9 @@ export interface Meta {
   readonly manifest?: Manifest | undefined;
   /** The version for which commands are paused. */
   readonly pausedFor?: Manifest | undefined;
-  /** Why the last upgrade was given up. */
-  readonly upgradeError?: string | undefined;
+  /** During a pause: the index of its entry, and the number of trials of the migration that have begun. */
+  readonly pause?: { readonly index: number; readonly trials: number } | undefined;
+  readonly upgradeFailure?: UpgradeFailure | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
   /** The sequence number of the last task. */
@@ -47,9 +48,18 @@ const LINE_FEED = 0x0a;
  * @param classSnapshot the state of a class app, while its upgrade is under way.
  */
 export function writeSnapshot({ meta, state, tasks }: Contents, classSnapshot?: SnapshotSource): SnapshotSource {
-  const { manifest, pausedFor, upgradeError, now, sequence } = meta;
+  const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = meta;
   const { fields, tables } = cloneState(state);
-  const header: Header = { manifest, pausedFor, upgradeError, now, sequence, fields, tables: [...tables.keys()] };
+  const header: Header = {
+    manifest,
+    pausedFor,
+    pause,
+    upgradeFailure,
+    now,
+    sequence,
+    fields,
+    tables: [...tables.keys()],
+  };
   const taskView = tasks.byId.clone();
   return {
     async *read() {
@@ -109,7 +119,7 @@ async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
-  check: (meta: Meta) => void,
+  check: (meta: Meta) => unknown,
 ): Promise<Contents & { readonly classSnapshot: readonly Uint8Array[] }> {
   let header: Header | undefined;
   let trees: RowTree[] = [];

@@ -1,7 +1,11 @@
 import { AppError } from '@lolraft/raft-core';
+import { encodeKey } from '../state/keys.js';
 import type { CommandInfo } from './context.js';
 import type { Operation, Settlement } from './messages.js';
 import type { Task, Tasks } from './tasks.js';
+
+/** Failed runs that are kept for each cron job. */
+const MAX_FAILED_RUNS = 100;
 
 /** The key that a handler gets. It is the same for all attempts of one effect, or of one run of a cron job. */
 export function runKey({ id, name, input, schedule }: Task): string {
@@ -14,7 +18,7 @@ export function cronId(name: string): string {
 }
 
 /** Records the result of a handler: the task is done, is tried again, or has failed for good. */
-export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settlement, info: CommandInfo): undefined {
+export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settlement, info: CommandInfo): void {
   const task = tasks.get(info.key ?? '', id);
   if (task?.due !== due || task.error !== undefined) return;
   const attempts = task.attempts + 1;
@@ -23,13 +27,21 @@ export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settleme
     return;
   }
   tasks.delete(task.key, id);
-  if (error !== undefined)
+  if (error !== undefined) {
     tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error });
+    if (task.kind === 'cron') pruneFailedRuns(tasks, task);
+  }
   if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0 });
 }
 
+/** A job that always fails would fill the state. The ids of its runs sort by date, so the oldest go. */
+function pruneFailedRuns(tasks: Tasks, { key, name }: Task): void {
+  const runs = tasks.byId.getRange(encodeKey([key, `${name}@`]), encodeKey([key, `${name}@\uffff`]));
+  for (const [, { id }] of runs.slice(0, -MAX_FAILED_RUNS)) tasks.delete(key, id);
+}
+
 /** Creates a cron job, or changes its schedule. A run that is due already stays due. */
-export function schedule(tasks: Tasks, entry: Extract<Operation, { type: 'schedule' }>, info: CommandInfo): undefined {
+export function schedule(tasks: Tasks, entry: Extract<Operation, { type: 'schedule' }>, info: CommandInfo): void {
   const { name, schedule, next, key = '' } = entry;
   const id = cronId(name);
   const old = tasks.get(key, id);
@@ -49,9 +61,10 @@ export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | u
   return undefined;
 }
 
+/** Deletes a failure, or a cron job. A leader that has the job schedules it anew. */
 export function dismiss(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
   const task = tasks.get(info.key ?? '', id);
-  if (task?.error === undefined) return noFailure(id);
+  if (task === undefined || (task.error === undefined && task.schedule === undefined)) return noFailure(id);
   tasks.delete(task.key, id);
   return undefined;
 }

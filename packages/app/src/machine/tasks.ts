@@ -1,4 +1,6 @@
 import { newTree, type Tree } from '../state/tree.js';
+import { invalidValue } from '../errors.js';
+import { encode } from '../state/codec.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
@@ -32,6 +34,18 @@ export function queueOf({ kind, name, error }: Pick<Task, 'kind' | 'name' | 'err
   return kind === 'timer' ? TIMERS : `${kind} ${name}`;
 }
 
+/** Characters. The input of a timer must fit in a log entry. */
+const MAX_TASK_INPUT = 256 * 1024;
+
+/** @param what names the task. @throws {AppError} `INVALID_VALUE` */
+export function encodeTaskInput(input: unknown, what: string): string {
+  const text = encode(input, () => `the input of ${what}`);
+  if (text.length <= MAX_TASK_INPUT) return text;
+  throw invalidValue(
+    `the input of ${what} takes ${text.length} bytes, and the limit is 256 KiB: pass the key of a row`,
+  );
+}
+
 function byDueDate(a: Task, b: Task): number {
   return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
 }
@@ -55,11 +69,17 @@ export class Tasks {
   put(task: Task, isQueued = true): void {
     this.delete(task.key, task.id);
     this.byId.set(encodeKey([task.key, task.id]), task);
-    if (!isQueued) return;
+    this.setQueued(task, isQueued);
+  }
+
+  /** Adds a stored task to its queue, or takes it out. The queues are no part of the replicated state. */
+  setQueued(task: Task, isQueued: boolean): void {
     const name = queueOf(task);
     const queue = this.#queues.get(name) ?? newTree<Task, undefined>(byDueDate);
-    this.#queues.set(name, queue);
-    queue.set(task, undefined);
+    if (isQueued) queue.set(task, undefined);
+    else queue.delete(task);
+    if (queue.size === 0) this.#queues.delete(name);
+    else this.#queues.set(name, queue);
     this.changes++;
   }
 
@@ -67,10 +87,7 @@ export class Tasks {
     const task = this.get(key, id);
     if (task === undefined) return;
     this.byId.delete(encodeKey([key, id]));
-    const queue = this.#queues.get(queueOf(task));
-    queue?.delete(task);
-    if (queue?.size === 0) this.#queues.delete(queueOf(task));
-    this.changes++;
+    this.setQueued(task, false);
   }
 
   /** The names of the queues that are not empty. */

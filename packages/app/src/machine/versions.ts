@@ -72,8 +72,9 @@ export function migrate(
     const transaction = stored === undefined ? undefined : new Transaction(stored, 'write');
     try {
       const input = 'classState' in old && transaction === undefined ? old.classState : transaction?.state;
+      const before = isPlainObject(input) ? Object.keys(input) : [];
       const state = synchronous(step.migrate(input as never), 'migrate of', step.manifest.name);
-      checkMigrated(step, state);
+      checkMigrated(step, before, state);
       stored = transaction === undefined ? storeState(state) : transaction.commit(state);
     } finally {
       transaction?.end();
@@ -82,14 +83,18 @@ export function migrate(
   return stored as StoredState;
 }
 
-/** A field that a version adds to the initial state must also be in the migrated state. */
-function checkMigrated({ manifest, previous }: Version, state: unknown): void {
+/**
+ * The migrated state must have the fields that its version adds to the initial state, and must keep those that stay.
+ * @param before the fields of the old state.
+ */
+function checkMigrated({ manifest, previous }: Version, before: readonly string[], state: unknown): void {
   const what = `migrate to version ${manifest.version}`;
   if (!isPlainObject(state)) throw new AppError('INVALID_VALUE', `${what} must return the new state`);
   const added =
     previous !== undefined && 'app' in previous
       ? missingFrom(previous.manifest.fields, manifest.fields)
       : manifest.fields.filter((path) => !path.includes('.'));
-  const lacking = missingFrom(fieldsOf(state, Infinity), added);
+  const kept = manifest.fields.filter((path) => before.includes(path.replace(/ \(Table\)$/, '')));
+  const lacking = missingFrom(fieldsOf(state, Infinity), [...new Set([...added, ...kept])]);
   if (lacking.length > 0) throw new AppError('INVALID_VALUE', `${what} returned a state without ${lacking.join(', ')}`);
 }

@@ -1,6 +1,6 @@
 import { type AppHost, waitFor } from '@lolraft/raft-core';
 import { errorMessage, versionPending } from '../errors.js';
-import { describeMembers } from '../host/upgrade.js';
+import { describeMembers } from '../host/members.js';
 import type { Machine } from '../machine/machine.js';
 import { rulesFor } from '../machine/versions.js';
 import { type Manifest, missingFrom } from '../manifest.js';
@@ -34,7 +34,7 @@ export class ImportGate {
     this.#leadership = signal;
     this.#members = undefined;
     while (!signal.aborted && isNew()) {
-      const members = await describeMembers({ host });
+      const members = await describeMembers(host);
       const counted = host.clock.now() < waitsUntil ? members : members.filter(([, code]) => code !== undefined);
       if (this.#leadership === signal) this.#members = counted;
       await waitFor(host.clock, POLL_INTERVAL, signal);

@@ -25,6 +25,9 @@ export interface ShardReplicaOptions {
 
 const UNSHARDED_DATA = 'the data was written without shards: start the shards on new folders, and copy it by commands';
 
+/** Tasks whose queue is updated in one turn of the event loop. */
+const TASKS_PER_TURN = 500;
+
 /** What an entry without a key is about. */
 const NO_KEYS: readonly ShardKeyRange[] = [];
 
@@ -37,6 +40,9 @@ export class ShardReplica {
   readonly #machine: Machine;
   readonly #runner: ShardRunner;
   readonly #gate: ImportGate;
+  /** Ranges whose tasks may be in the queues although they are not served, or the other way round. */
+  readonly #staleRanges: ShardKeyRange[] = [];
+  #host: AppHost | undefined;
 
   constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
     const { log, workers, serves, held } = options;
@@ -58,7 +64,10 @@ export class ShardReplica {
         if (request === undefined || request.header.type === 'query') return app.query(payload);
         return report(this.replica, request, held());
       },
-      attach: (host) => app.attach?.({ ...host, onLeadership: (work) => this.#onLeadership(host, work) }),
+      attach: (host) => {
+        this.#host = host;
+        app.attach?.({ ...host, onLeadership: (work) => this.#onLeadership(host, work) });
+      },
     };
   }
 
@@ -101,12 +110,29 @@ export class ShardReplica {
 
   /** The group has begun or ended to serve these ranges. */
   servingChanged(ranges: readonly ShardKeyRange[]): void {
-    const { tasks } = this.#machine;
-    for (const range of ranges)
-      for (const key of shardKeysIn([tasks.byId], range))
-        for (const [, task] of entriesOf(tasks.byId, key)) tasks.put(task, this.#options.serves(key));
-    this.replica.scheduler?.wake();
+    this.#staleRanges.push(...ranges);
+    this.#updateQueues();
     this.replica.watches.changed();
+  }
+
+  /** Brings the queues of tasks up to date, in slices. Meanwhile the scheduler skips the keys that are not served. */
+  #updateQueues(): void {
+    const { tasks } = this.#machine;
+    this.replica.scheduler?.wake();
+    let left = TASKS_PER_TURN;
+    for (let range = this.#staleRanges.shift(); range !== undefined; range = this.#staleRanges.shift())
+      for (const key of shardKeysIn([tasks.byId], range)) {
+        if (left <= 0 && this.#host !== undefined) {
+          this.#staleRanges.unshift({ from: key, to: range.to });
+          this.#host.clock.defer(() => this.#updateQueues());
+          return;
+        }
+        const isServed = this.#options.serves(key);
+        for (const [, task] of entriesOf(tasks.byId, key)) {
+          tasks.setQueued(task, isServed);
+          left--;
+        }
+      }
   }
 
   exportKeys(range: ShardKeyRange, maxBytes: number): ReturnType<typeof writePiece> {
@@ -149,6 +175,7 @@ export class ShardReplica {
       sequence: Math.max(meta.sequence, sequence),
       // The leader's trial of a migration has not seen these rows, so the upgrade must begin again.
       pausedFor: undefined,
+      pause: undefined,
     };
     if (meta.pausedFor !== undefined) this.replica.scheduler?.wake();
   }

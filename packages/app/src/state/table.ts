@@ -11,7 +11,7 @@ export interface Range<K extends Key> {
   readonly from?: K | KeyPrefix<K> | undefined;
   /** The upper bound, excluded. */
   readonly to?: K | KeyPrefix<K> | undefined;
-  /** Only keys above this one: the last key of the previous page. */
+  /** Only keys that come after this one in the direction of the scan: the last key of the previous page. */
   readonly after?: K | undefined;
   readonly prefix?: KeyPrefix<K> | undefined;
   /** Begins at the largest key. */
@@ -21,6 +21,12 @@ export interface Range<K extends Key> {
 }
 
 const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
+
+function refuseObjectUse(): never {
+  throw new TypeError('a Table is no plain object: use get, set, values() or [...table], as with a Map');
+}
+
+const NO_PROPERTIES: PropertyDescriptor = { enumerable: true, get: refuseObjectUse };
 
 let getRows: (table: Table<Key>) => Rows;
 /** Hands the rows of a stored table to the constructor. */
@@ -39,6 +45,8 @@ export class Table<K extends Key = string, V = unknown> implements Iterable<[K, 
   }
 
   constructor(entries?: Iterable<readonly [K, V]>) {
+    // `table[key] = row`, `Object.values(table)` and `structuredClone(table)` would lose rows in silence.
+    Object.preventExtensions(Object.defineProperty(this, 'rows', NO_PROPERTIES));
     if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -85,6 +93,10 @@ export class Table<K extends Key = string, V = unknown> implements Iterable<[K, 
     for (const key of this.#scan(range)) yield [decodeKey(key) as K, this.#rows.get(key) as V];
   }
 
+  forEach(visit: (value: V, key: K) => void): void {
+    for (const [key, value] of this.entries()) visit(value, key);
+  }
+
   [Symbol.iterator](): Generator<[K, V], void, undefined> {
     return this.entries();
   }
@@ -98,7 +110,7 @@ export class Table<K extends Key = string, V = unknown> implements Iterable<[K, 
   /** Searches anew for each key, because the caller may change the tree between two keys. */
   *#scan(range: Range<K> = {}): Generator<string, void, undefined> {
     const rows = this.#rows;
-    const { low, high, reverse, limit } = boundsOf(range as Range<Key>);
+    const { low, high, reverse, limit } = boundsOf(range);
     rows.checkShard(typeof range.prefix === 'object' ? (range.prefix as Key) : undefined);
     let key = reverse ? rows.tree.nextLowerKey(high) : rows.tree.getPairOrNextHigher(low)?.[0];
     for (let left = limit; left > 0 && key !== undefined; left--) {
@@ -118,8 +130,8 @@ function boundsOf(range: Range<Key>): { low: string; high: string | undefined; r
   const [from, to, after, prefix] = [range.from, range.to, range.after, range.prefix].map((key) =>
     key === undefined ? undefined : encodeKey(key as Key),
   );
-  const lows = [from ?? '', after === undefined ? '' : `${after}\0`, prefix ?? ''];
-  const highs = [to, prefixEnd(prefix ?? '')].filter((bound) => bound !== undefined);
+  const lows = [from ?? '', after === undefined || reverse ? '' : `${after}\0`, prefix ?? ''];
+  const highs = [to, reverse ? after : undefined, prefixEnd(prefix ?? '')].filter((bound) => bound !== undefined);
   return { low: lows.sort().at(-1) as string, high: highs.sort()[0], reverse, limit };
 }
 

@@ -40,5 +40,7 @@ export function diffTrees<K, V>(
   added: (key: K, value: V) => undefined,
   changed: (key: K, old: V, value: V) => undefined,
 ): void {
-  diff.default(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
+  if (!(before instanceof btree.default && after instanceof btree.default))
+    throw new TypeError('not a tree of newTree');
+  diff.default(before, after, removed, added, changed);
 }

@@ -30,6 +30,8 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
     this.cron = background.cron.bind(background);
     this.lead = background.lead.bind(background);
     this.#node = node;
+    // This ends the watches. The node awaits the same promise of its client.
+    node.onClose(() => void super.close());
   }
 
   get id(): string {
@@ -52,9 +54,8 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
   }
 
   /** Hands leadership to another node if this one leads, takes a snapshot, and stops this node. */
-  override async close(): Promise<void> {
-    await this.#node.close();
-    await super.close();
+  override close(): Promise<void> {
+    return this.#node.close();
   }
 }
 

@@ -23,6 +23,7 @@ export interface ShutdownDeps {
 export class Shutdown {
   readonly #deps: ShutdownDeps;
   readonly #cleanups: (() => void)[] = [];
+  readonly #clientCleanups: (() => void)[] = [];
   #stopping: Promise<void> | undefined;
 
   constructor(deps: ShutdownDeps) {
@@ -32,6 +33,11 @@ export class Shutdown {
   /** Runs `cleanup` once the node has stopped. */
   after(cleanup: () => void): void {
     this.#cleanups.push(cleanup);
+  }
+
+  /** Runs `cleanup` before the client closes. */
+  onClose(cleanup: () => void): void {
+    this.#clientCleanups.push(cleanup);
   }
 
   onSignals(): void {
@@ -45,6 +51,7 @@ export class Shutdown {
     try {
       await this.#stop();
     } finally {
+      for (const cleanup of this.#clientCleanups.splice(0)) cleanup();
       await this.#deps.client.close();
     }
   }

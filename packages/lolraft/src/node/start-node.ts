@@ -25,6 +25,8 @@ export interface RunningNode<C, R, Q = C, A = R> {
   readonly httpUrl: string | undefined;
   /** Hands leadership to another node if this one leads, stops the node, and closes the client. */
   readonly close: () => Promise<void>;
+  /** Calls `cleanup` when the node closes its client, also if it closes by itself. */
+  readonly onClose: (cleanup: () => void) => void;
 }
 
 /** What a form of app may add to the start and the shutdown of its node. */
@@ -104,6 +106,7 @@ export async function startNode<C, R, Q, A>(
     metrics: () => monitoring.metrics(),
     httpUrl: monitoring.url,
     close: () => shutdown.close(),
+    onClose: (cleanup) => shutdown.onClose(cleanup),
   };
 }
 

@@ -113,7 +113,7 @@ export class Instance {
   #stepOf({ index, payload }: AppliedCommand): Step {
     if (!isMessage(payload)) return { index, kind: 'command', name: 'apply', input: textOf(payload) };
     const { header: entry, input } = decodeMessage<Entry>(payload);
-    if (entry.type === 'resume' && entry.error !== undefined) this.#refusal = { index, error: entry.error };
+    if (entry.type === 'resume' && entry.failure !== undefined) this.#refusal = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
     if (entry.type === 'upgrade') return { index, kind: 'migration', name: `version ${entry.target.version}`, input };
     const timer = entry.type === 'fire' ? this.replica?.machine.tasks.get(entry.key ?? '', entry.id) : undefined;

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import { z } from 'zod';
 import { defineApp, effect, type Lead, type Run } from '../../src/index.js';
 import { rejection, Service } from './support/service.js';
 
@@ -37,6 +38,21 @@ describe('timers', () => {
     await service.deploy(app);
     expect(await fired(service, 2)).to.deep.equal(['first', 'second']);
     expect(await service.node.status()).to.include({ timers: 1, failures: 0 });
+  });
+
+  it('get the output of their schema, which only the leader runs, or fail by it', async () => {
+    let ids = 0;
+    const input = {
+      fire: z
+        .string()
+        .min(1)
+        .transform((name) => `${name} ${++ids}`),
+    };
+    await using service = await Service.of(defineApp({ ...app, input }) as unknown as typeof app, 3);
+    await service.node.commands.set({ name: '', delay: 0 });
+    await service.node.commands.set({ name: 'a', delay: 0 });
+    expect(await fired(service, 1)).to.deep.equal([`a ${ids}`]);
+    expect((await service.node.failures())[0]!.error).to.include('the input of fire is not valid');
   });
 
   it('whose command throws are logged and listed, and can be retried', async () => {

@@ -36,6 +36,8 @@ describe('a client of a declared app', () => {
     deepStrictEqual(await client.commands.echo(value), value);
     expect(await rejection(client.commands.add(-1))).to.include({ appCode: 'NEGATIVE', outcome: 'not_applied' });
     expect(await rejection(client.commands.echo(() => 1))).to.include({ appCode: 'INVALID_VALUE' });
+    expect(() => client.commands.add(1, 5 as never)).to.throw('takes one input');
+    expect(() => client.commands.add(1, { amount: 5 } as never)).to.throw('has no option "amount"');
     expect(await service.node.queries.count()).to.equal(0);
   });
 
@@ -108,7 +110,11 @@ describe('watch', () => {
     await using service = await Service.of(counter, 1);
     const client = connect(counter, service.addresses);
     const stop = new AbortController();
-    const watches = [client.watch.count(undefined, stop), client.watch.count(), client.watch.count()];
+    const watches = [
+      client.watch.count(undefined, { signal: stop.signal }),
+      client.watch.count(),
+      client.watch.count(),
+    ];
     const small = client.watch.small();
     await Promise.all([...watches, small].map((each) => each.next()));
     const waiting = watches.map((each) => each.next());

@@ -19,8 +19,9 @@ describe('the second deploy', () => {
     await using bank = connect(v2, Object.values(members), LONG);
     const processes = new Map<string, ServerProcess>();
     await using _stop = {
-      [Symbol.asyncDispose]: async () =>
-        void (await Promise.all([...processes.values()].map((each) => each.stop('SIGKILL')))),
+      [Symbol.asyncDispose]: async () => {
+        await Promise.all([...processes.values()].map((each) => each.stop('SIGKILL')));
+      },
     };
     const logOf = (id: string) => path.join(service.folder, `${id}.log`);
     const launch = async (id: string, version: number, signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL') => {
@@ -43,8 +44,8 @@ describe('the second deploy', () => {
     acknowledged.set('first', await bank.commands.pay('first'));
     let isOver = false;
     const load = Promise.all(
-      [...'abcd'].map(async (caller) => {
-        for (let i = 0; !isOver; i++) acknowledged.set(caller + i, await bank.commands.pay(caller + i));
+      ['a', 'b', 'c', 'd'].map(async (caller) => {
+        for (let i = 0; !isOver; i++) acknowledged.set(`${caller}${i}`, await bank.commands.pay(`${caller}${i}`));
       }),
     );
     const deploys = (async () => {
@@ -98,7 +99,7 @@ describe('the second deploy', () => {
         ),
       'n1 leads',
     );
-    await service.logged('version 2 of bank waits for n2 (runs other code, of version 1)');
+    await service.logged('version 2 of bank waits for n2 (runs version 1)');
     const error = await rejection(bank.commands.migrated(undefined, { timeout: 3_000 }));
     expect(error).to.include({ appCode: 'VERSION_PENDING', outcome: 'not_applied' });
     const waiting = bank.commands.migrated();
@@ -118,10 +119,48 @@ describe('the second deploy', () => {
     expect(await service.node.commands.pay('b')).to.deep.equal({ version: 1, balance: 202 });
     await service.deploy(v1);
     await service.node.commands.pay('c');
+    await until(async () => (await service.node.status()).upgradeError === undefined, 'the end of the error');
     await service.deploy(v2);
     await using bank = connect(v2, service.addresses, LONG);
     expect(await bank.commands.migrated()).to.equal(3);
     expect(await bank.status()).to.include({ version: 2, upgradeError: undefined });
+  });
+
+  it('tries a corrected migration only after all members have restarted with it', async () => {
+    await using service = await Service.of(v1, 2);
+    await service.node.commands.pay('a');
+    // The same source text, as if a function that migrate calls were corrected.
+    const withFees = (fees: number) =>
+      defineApp({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: Number(BigInt(fees)) }) });
+    await service.deploy(withFees(0.5));
+    await until(async () => (await service.node.status()).upgradeError !== undefined, 'the error');
+    await service.deploy(withFees(7), ['n1']);
+    await service.logged('waits for n2 (has not restarted since the migration failed)');
+    expect((await service.node.commands.pay('b')).version).to.equal(1);
+    await service.deploy(withFees(7), ['n2']);
+    await using bank = connect(v2, service.addresses, LONG);
+    expect(await bank.commands.migrated()).to.equal(7);
+    expect(service.lines.join('\n')).to.not.include('stopped');
+  });
+
+  it('goes on with the old version if a migration fails after it has cost the leader its term', async () => {
+    await using service = await Service.of(v1, 3);
+    await service.node.commands.pay('a');
+    let trials = 0;
+    const migrate = (): never => {
+      trials++;
+      const leader = [...service.nodes.values()].find(({ raft }) => raft.status().role === 'leader');
+      // The lead moves before the leader can write the result, as after a long migration.
+      handOvers.push(leader!.raft.host.handOver());
+      throw new Error('too slow');
+    };
+    const handOvers: Promise<void>[] = [];
+    await service.deploy(defineApp({ ...v2, previous: v1, migrate }));
+    await using bank = connect(v1, service.addresses, LONG);
+    await until(async () => (await bank.status()).upgradeError === 'too slow', 'the error');
+    expect((await bank.commands.pay('b')).version).to.equal(1);
+    expect(trials).to.be.at.most(3);
+    await Promise.all(handOvers);
   });
 
   it('does not remove a command for which timers wait', async () => {
@@ -215,7 +254,7 @@ describe('a class app becomes a declared app', () => {
     expect(await bank.commands.pay('d')).to.deep.equal({ version: 1, balance: 401 });
     expect((await rejection(old.write({ id: 'e' }))).appCode).to.equal('WRONG_APP');
     await service.deploy(afterClass);
-    expect([...(await bank.queries.all()).payments.keys()]).to.deep.equal([...'abcd']);
+    expect([...(await bank.queries.all()).payments.keys()]).to.deep.equal(['a', 'b', 'c', 'd']);
     expect(service.lines.join('\n')).to.not.match(/replica|replay|stopped/);
   });
 

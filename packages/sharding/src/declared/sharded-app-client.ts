@@ -4,6 +4,8 @@ import {
   type Calls,
   checkShardKey,
   decodeResult,
+  decodeFailure,
+  type EncodedFailure,
   MAX_FAILURES,
   type Route,
   WATCH_METHOD,
@@ -70,8 +72,10 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
     let oldest: Failure[] = [];
-    for await (const part of this.#askEach<Failure[]>('failures', '', options))
-      oldest = [...oldest, ...part].sort((a, b) => Number(a.failedAt) - Number(b.failedAt)).slice(0, MAX_FAILURES);
+    for await (const part of this.#askEach<EncodedFailure[]>('failures', '', options))
+      oldest = [...oldest, ...part.map(decodeFailure)]
+        .sort((a, b) => Number(a.failedAt) - Number(b.failedAt))
+        .slice(0, MAX_FAILURES);
     return oldest;
   }
 

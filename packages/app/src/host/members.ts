@@ -1,0 +1,31 @@
+import { randomUUID } from 'node:crypto';
+import type { AppHost } from '@lolraft/raft-core';
+import { textOf } from '../machine/messages.js';
+import type { Manifest } from '../manifest.js';
+
+/** What a member tells the leader about its code. */
+export interface Description extends Manifest {
+  /** Differs at each start of the member. */
+  readonly start: string;
+}
+
+/** The description is undefined if the member does not respond, or runs another kind of app. */
+export type Member = readonly [id: string, code: Description | undefined];
+
+/** See `RaftApp.describe`. Call it once for each start. */
+export function newDescription(manifest: Manifest): Uint8Array {
+  return Buffer.from(JSON.stringify({ ...manifest, start: randomUUID() } satisfies Description));
+}
+
+export async function describeMembers(host: AppHost): Promise<Member[]> {
+  return [...(await host.describeMembers())].map(([id, bytes]) => [id, bytes && parseDescription(bytes)]);
+}
+
+function parseDescription(bytes: Uint8Array): Description | undefined {
+  try {
+    return (JSON.parse(textOf(bytes)) as Description | null) ?? undefined;
+  } catch {
+    // Another kind of app describes itself in a format of its own.
+    return undefined;
+  }
+}
