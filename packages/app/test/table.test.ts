@@ -134,6 +134,25 @@ describe('a transaction', () => {
     );
   });
 
+  it('stores each change of a state that has no objects', () => {
+    const changes: ((state: any) => unknown)[] = [
+      (state) => (state.a = -0),
+      (state) => (state.c = undefined),
+      (state) => delete state.b,
+      (state) => delete state.a && (state.a = 0),
+      (state) => (state.rows = new Table([[1, 1]])),
+      (state) => state.rows.set(1, 1),
+    ];
+    for (const change of changes) {
+      const initial = () => ({ a: 0, b: 'x', rows: new Table() });
+      const transaction = new Transaction(storeState(initial()), 'write');
+      const expected = initial();
+      for (const state of [transaction.state, expected]) change(state);
+      const [stored, fresh] = [transaction.commit(), storeState(expected)];
+      expect([stored.fields, rowsIn(stored)]).to.deep.equal([fresh.fields, rowsIn(fresh)]);
+    }
+  });
+
   it('does not share rows with a table that the app keeps', () => {
     const kept = new Table<number, Row>([[1, { n: 1 }]]);
     const stored = storeState({ rows: kept });

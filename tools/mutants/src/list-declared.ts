@@ -12,7 +12,7 @@ export const DECLARED: readonly Mutant[] = [
     'failed-command-keeps-its-rows',
     ATOMIC,
     'state/transaction',
-    'for (const rows of this.#rows) rows.rollBack()',
+    'for (const [, rows] of this.#rows) rows.rollBack()',
     'void this.#rows',
   ),
   app('table-outlives-its-command', ATOMIC, 'state/transaction', "this.#access.mode = 'ended';", ''),

@@ -45,30 +45,54 @@ export function storeState(state: unknown): StoredState {
     } else fields[name] = value;
   }
   const text = encode(fields, stateName, owners);
-  const commits: [string, () => RowTree][] = [];
-  for (const [table, name] of names) commits.push([name, rowsOf(table).prepare(name, owners)]);
+  const tables = [...names].map(([table, name]): [string, Rows] => [name, rowsOf(table)]);
+  return { fields: text, tables: storeTables(tables, owners, state) };
+}
+
+/** Encodes the changed rows of all tables, and only then stores them. @throws {AppError} `INVALID_VALUE` */
+function storeTables(tables: readonly [string, Rows][], owners: Owners, state: object): Map<string, RowTree> {
+  const commits = tables.map(([name, rows]) => [name, rows.prepare(name, owners)] as const);
   if (owners.has(state)) throw invalidValue('the state contains itself, which cannot be stored');
-  const tables = new Map<string, RowTree>();
-  for (const [name, commit] of commits) tables.set(name, commit());
-  return { fields: text, tables };
+  const trees = new Map<string, RowTree>();
+  for (const [name, commit] of commits) trees.set(name, commit());
+  return trees;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * The last fields that were decoded, if none of them is an object. Most commands change only rows, and neither decode
+ * nor encode the fields then. That saves a quarter of their time: see `npm run bench -- --app`.
+ */
+let lastFlat: { readonly text: string; readonly fields: Fields } | undefined;
+
+function isFlat(fields: Fields): boolean {
+  return Object.values(fields).every((value) => typeof value !== 'object' || value === null);
 }
 
 /** One command, query or migration on a stored state. It must end with `end`. */
 export class Transaction {
   /** A decoded copy, for the app. */
   readonly state: Record<string, unknown>;
+  readonly #stored: StoredState;
   readonly #access: Access;
-  readonly #rows: Rows[] = [];
+  readonly #rows: [name: string, rows: Rows][] = [];
+  /** The state as the app got it, if it has no objects but tables. */
+  readonly #flat: Fields | undefined;
   #isCommitted = false;
 
   constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string) {
+    const text = stored.fields;
+    this.#stored = stored;
     this.#access = { mode, shardKey };
-    this.state = decode(stored.fields) as Record<string, unknown>;
+    this.state = text === lastFlat?.text ? { ...lastFlat.fields } : (decode(text) as Record<string, unknown>);
+    if (text !== lastFlat?.text && isFlat(this.state)) lastFlat = { text, fields: { ...this.state } };
     for (const [name, tree] of stored.tables) {
       const rows = new Rows(tree, this.#access);
-      this.#rows.push(rows);
+      this.#rows.push([name, rows]);
       this.state[name] = tableOver(rows);
     }
+    if (text === lastFlat?.text && mode === 'write') this.#flat = { ...this.state };
   }
 
   /**
@@ -76,14 +100,29 @@ export class Transaction {
    * @throws {AppError} as `storeState`.
    */
   commit(state: unknown = this.state): StoredState {
-    const stored = storeState(state);
+    const stored =
+      state === this.state && this.#hasSameFields()
+        ? { fields: this.#stored.fields, tables: storeTables(this.#rows, new Map(), this.state) }
+        : storeState(state);
     this.#isCommitted = true;
     return stored;
   }
 
+  #hasSameFields(): boolean {
+    const flat = this.#flat;
+    if (flat === undefined) return false;
+    const names = Object.keys(flat);
+    const present = Reflect.ownKeys(this.state);
+    return (
+      names.length === present.length &&
+      Object.getPrototypeOf(this.state) === Object.prototype &&
+      names.every((name, i) => name === present[i] && Object.is(flat[name], this.state[name]))
+    );
+  }
+
   /** Undoes all changes unless they are committed. */
   end(): void {
-    if (!this.#isCommitted) for (const rows of this.#rows) rows.rollBack();
+    if (!this.#isCommitted) for (const [, rows] of this.#rows) rows.rollBack();
     this.#access.mode = 'ended';
   }
 }
