@@ -8,6 +8,7 @@ import {
   type ClientConnection,
   type ClientTransport,
   type MountedService,
+  type NodeStatus,
 } from '@lolraft/raft-core';
 
 const SERVICE = 'lol.cluster.v1.Cluster';
@@ -38,10 +39,10 @@ export async function askClusterName(connection: ClientConnection, options: Call
 }
 
 /** @throws {RaftError} */
-export async function askClusterId(connection: ClientConnection, options: CallOptions): Promise<string> {
+export async function askStatus(connection: ClientConnection, options: CallOptions): Promise<NodeStatus> {
   const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, options);
   if (response.type !== 'status') throw new ProtocolError('a node gave no status when it was asked for it');
-  return response.status.clusterId;
+  return response.status;
 }
 
 /** A transport that connects only to nodes of the cluster with this name. */
@@ -58,7 +59,7 @@ export function onlyClusterNamed(name: string, transport: ClientTransport, crede
 /** A transport that connects only to nodes of the cluster with this id. Nodes of every build give their id. */
 export function onlyClusterWithId(id: string, transport: ClientTransport, credential?: string): ClientTransport {
   return checked(transport, credential, async (connection, options) =>
-    (await askClusterId(connection, options)) === id ? undefined : 'belongs to another cluster than this node',
+    (await askStatus(connection, options)).clusterId === id ? undefined : 'belongs to another cluster than this node',
   );
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
@@ -187,6 +187,45 @@ describe('the option restore', function () {
     expect(await (await nodes.start(new Counter(), { id: 'm1', members })).write(1)).to.equal(7);
     const m3 = await nodes.start(new Counter(), { id: 'm3', members, address: all['m3'] ?? '', join: true });
     expect(m3.raft.clusterId).to.equal(m1.raft.clusterId);
+  });
+
+  it('on one node only lets no other node bootstrap, whichever starts first', async () => {
+    const old = await nodes.start(new Counter());
+    await old.write(5);
+    const restore = await save(old);
+    const members = await freeMembers(['m1', 'm2', 'm3']);
+    const m2 = await nodes.start(new Counter(), { id: 'm2', members });
+    const m1 = await nodes.start(new Counter(), { id: 'm1', members, restore });
+    await until('m2 has stopped', () => m2.raft.status().failure !== undefined);
+    await m2.close();
+    const advice = 'give every first member the same file as restore';
+    expect(nodes.hasLogged(advice)).to.equal(true);
+    // The folder of m2 is in use by now, and that of m3 is new.
+    for (const id of ['m2', 'm3'])
+      expect((await failure(nodes.start(new Counter(), { id, members }))).message).to.include(advice);
+    await nodes.start(new Counter(), { id: 'm3', members, restore });
+    rmSync(path.join(nodes.folder, 'm2'), { recursive: true });
+    await nodes.start(new Counter(), { id: 'm2', members, restore });
+    expect(await m1.write(1)).to.equal(6);
+  });
+
+  it('makes a majority wait while a member has another backup, also after a restart', async () => {
+    const old = await nodes.start(new Counter());
+    await old.write(0);
+    const other = `${await save(old)}.other`;
+    renameSync(path.join(nodes.folder, 'backup'), other);
+    await old.write(5);
+    const restore = await save(old);
+    const consensus = { heartbeatInterval: 10, electionTimeoutMin: 50, electionTimeoutMax: 100 };
+    const common = { members: await freeMembers(['m1', 'm2', 'm3']), consensus };
+    const m3 = await nodes.start(new Counter(), { ...common, id: 'm3', restore: other });
+    await (await nodes.start(new Counter(), { ...common, id: 'm1', restore })).close();
+    const m1 = await nodes.start(new Counter(), { ...common, id: 'm1' });
+    await nodes.start(new Counter(), { ...common, id: 'm2', restore });
+    await nodes.logged(`${common.members['m3']} runs another cluster, which did not begin with the backup`);
+    expect((await failure(m1.write(0, { timeout: 1_500 }))).code).to.equal('DEADLINE_EXCEEDED');
+    await m3.close();
+    expect(await m1.write(1)).to.equal(6);
   });
 
   it('refuses a wrong file or a used folder, and leaves a new folder usable', async () => {

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   clusterIdOf,
   IdentityMismatchError,
@@ -9,15 +8,13 @@ import {
   type MemberOption,
   type StoredState,
 } from '@lolraft/raft-core';
-import { askClusterId, askClusterName } from '../cluster-check.js';
+import { askClusterName, askStatus } from '../cluster-check.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 import { wasRestored } from './restore.js';
 
 /** Milliseconds that a peer has to say which cluster it is in. */
 const ASK_TIMEOUT = 1_000;
-/** Milliseconds between such requests before the bootstrap. The core waits 10 election timeouts for absent members. */
-const ASK_INTERVAL = 500;
 /** Of longer lists of members, not every subset is tried. */
 const MAX_SUBSET_MEMBERS = 12;
 
@@ -33,6 +30,15 @@ interface Peer {
   readonly address: string;
   readonly clusterId: string;
   readonly clusterName: string | undefined;
+  readonly hasBootstrapped: boolean;
+}
+
+/** Whether no leader has written to this storage. It may have the state of a backup, which binds no member to a store. */
+export function isEmpty({ groups }: StoredState): boolean {
+  return groups.every(
+    ({ lastIndex, snapshot }) =>
+      lastIndex === snapshot.index && snapshot.configuration.voters.every(({ store }) => store === undefined),
+  );
 }
 
 /**
@@ -75,21 +81,22 @@ export class ClusterIdentity {
   async #forNewStorage(): Promise<Membership> {
     const { cluster, join = false } = this.#options;
     const peers = await this.#askPeers();
-    if (peers.some((peer) => peer.clusterId === this.#ownId)) return this.#asConfigured();
-    const smaller = peers.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
-    if (smaller !== undefined) return this.#inSmallerCluster(smaller.clusterId);
-    const namesake = peers.find((peer) => peer.clusterName === cluster);
-    if (namesake === undefined) return this.#asConfigured();
-    if (join) return this.#existing(namesake.clusterId);
-    throw new IdentityMismatchError(
-      `${namesake.address} runs a cluster "${cluster}" that began with other members or from a backup. ` +
-        'To add this node to it, set join: true and run "raftctl add". For a new cluster, give all nodes the same members',
-    );
+    if (!peers.some((peer) => peer.clusterId === this.#ownId)) {
+      const smaller = peers.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
+      if (smaller !== undefined) return this.#inSmallerCluster(smaller.clusterId);
+      const namesake = peers.find((peer) => peer.clusterName === cluster);
+      if (join && namesake !== undefined) return this.#existing(namesake.clusterId);
+    }
+    if (!join) this.#refuseConflict(peers);
+    return this.#asConfigured();
   }
 
   async #forUsedStorage(id: string, stored: StoredState): Promise<Membership> {
     const { cluster, join = false } = this.#options;
-    if (id === this.#ownId) return this.#asConfigured();
+    if (id === this.#ownId) {
+      if (!join && isEmpty(stored)) this.#refuseConflict(await this.#askPeers());
+      return this.#asConfigured();
+    }
     if (wasRestored(stored)) return this.#existing(id);
     if (this.#firstMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
     if (join && (await this.#askPeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
@@ -100,23 +107,45 @@ export class ClusterIdentity {
     );
   }
 
-  /**
-   * Asks the peers again and again, for a node that is about to bootstrap: an older cluster may come up after it.
-   * Resolves with the reason why the node must stop, or with undefined once `signal` has fired.
-   */
-  async findOlderCluster(signal: AbortSignal): Promise<string | undefined> {
-    while (!signal.aborted) {
-      const peers = await this.#askPeers(signal);
-      const older = peers.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
-      if (older !== undefined)
-        return (
-          `${older.address} runs this cluster with fewer members, so this node stops and starts no second one. ` +
-          `Delete ${this.#storageName}, which has no data, start the node again, and run "raftctl add"`
-        );
-      // It rejects only if the signal fires, which ends the loop.
-      await sleep(ASK_INTERVAL, undefined, { signal, ref: false }).catch(() => undefined);
-    }
-    return undefined;
+  /** Why a node of the cluster `id` must not bootstrap now, and what to do; undefined if it may. */
+  async findConflict(id: string, signal: AbortSignal): Promise<string | undefined> {
+    return this.#conflictWith(await this.#askPeers(signal), id);
+  }
+
+  #refuseConflict(peers: readonly Peer[]): void {
+    const conflict = this.#conflictWith(peers, this.#ownId);
+    if (conflict !== undefined) throw new IdentityMismatchError(conflict);
+  }
+
+  #conflictWith(peers: readonly Peer[], id: string): string | undefined {
+    // Then this node only joins its cluster.
+    if (peers.some((peer) => peer.clusterId === id && peer.hasBootstrapped)) return undefined;
+    const others = peers.filter((peer) => peer.clusterId !== id);
+    const [other] = others;
+    if (other === undefined) return undefined;
+    // Only a backup gives a first member another id than its options do.
+    if (id !== this.#ownId)
+      return (
+        `${other.address} runs another cluster, which did not begin with the backup of this node. This node does not ` +
+        'bootstrap while that one runs. Stop it, and start it with a new folder, and with the same cluster, members ' +
+        'and restore as this node'
+      );
+    const older = others.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
+    if (older !== undefined)
+      return (
+        `${older.address} runs this cluster with fewer members, so this node stops and starts no second one. ` +
+        `Delete ${this.#storageName}, which has no data, start the node again, and run "raftctl add"`
+      );
+    const { cluster } = this.#options;
+    const what =
+      other.clusterName === cluster
+        ? `a cluster "${cluster}" that began with other members or from a backup`
+        : `another cluster than "${cluster}"`;
+    return (
+      `${other.address} runs ${what}, so this node stops and does not bootstrap. Delete ${this.#storageName}, which ` +
+      'has no data. To restore a backup, give every first member the same file as restore. To add this node to that ' +
+      'cluster, set join: true and run "raftctl add". For a new cluster, give all nodes the same cluster and members'
+    );
   }
 
   #asConfigured(): Membership {
@@ -174,8 +203,9 @@ export class ClusterIdentity {
     try {
       const connection = await this.#network.clientTransport.connect(address, options);
       try {
-        const clusterId = await askClusterId(connection, options);
-        return { address, clusterId, clusterName: await askClusterName(connection, options) };
+        const { clusterId, leader, lastIndex, snapshotIndex } = await askStatus(connection, options);
+        const hasBootstrapped = leader !== undefined || lastIndex > snapshotIndex;
+        return { address, clusterId, hasBootstrapped, clusterName: await askClusterName(connection, options) };
       } finally {
         await connection.close();
       }

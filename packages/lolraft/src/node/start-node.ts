@@ -3,12 +3,13 @@ import { RaftNode, type CodedApp, type MaybePromise, type StoredSnapshot } from 
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
 import { errorMessage } from '../error-message.js';
-import { ClusterIdentity } from './identity.js';
+import { BootstrapGuard } from './bootstrap-guard.js';
+import { ClusterIdentity, isEmpty } from './identity.js';
 import { Monitoring, type NodeHealth } from './monitoring.js';
 import { hasPortZero, networkOf, type Network } from './network.js';
 import { NodeClient } from './node-client.js';
 import { logOf, type NodeOptions } from './options.js';
-import { openBackup } from './restore.js';
+import { openBackup, wasRestored } from './restore.js';
 import { Shutdown } from './shutdown.js';
 import { openStores, type Stores } from './stores.js';
 import { logTroubles } from './troubles.js';
@@ -67,7 +68,7 @@ export async function startNode<C, R, Q, A>(
     await stores.removeTemporary();
     throw error;
   }
-  const { raft, mayBootstrap } = started;
+  const { raft, guard } = started;
   monitoring.watchHealth(raft.host);
   const client = clientOf(raft, network, options);
   // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
@@ -89,15 +90,10 @@ export async function startNode<C, R, Q, A>(
   onState(raft.status());
   raft.events.on('state', onState);
   shutdown.after(() => starting.abort());
-  if (mayBootstrap)
-    identity
-      .findOlderCluster(starting.signal)
-      .then(async (reason) => {
-        if (reason === undefined || starting.signal.aborted) return;
-        log(reason);
-        await shutdown.close();
-      })
-      .catch((error: unknown) => log(`the check for an older cluster failed: ${errorMessage(error)}`));
+  guard
+    ?.watch(raft.clusterId, starting.signal)
+    .then((mustStop) => (mustStop ? shutdown.close() : undefined))
+    .catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
 
   return {
     raft,
@@ -120,8 +116,8 @@ interface Parts {
 
 interface Started<C, R, Q, A> {
   readonly raft: RaftNode<C, R, Q, A>;
-  /** Whether the node is a first member with an empty log, among several. */
-  readonly mayBootstrap: boolean;
+  /** Only for a first member with an empty log, among several. */
+  readonly guard: BootstrapGuard | undefined;
 }
 
 async function startRaft<C, R, Q, A>(
@@ -134,8 +130,12 @@ async function startRaft<C, R, Q, A>(
   const stored = await storage.load();
   const { cluster, initial, restore } = await identity.resolve(stored);
   const checkBackup = lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app);
+  const isRestored = restore !== undefined || wasRestored(stored);
+  const mayBootstrap = (initial === 'new' || isRestored) && isEmpty(stored) && peers.length > 0;
+  const guard = mayBootstrap ? new BootstrapGuard(identity, options, isRestored) : undefined;
   const raft = await RaftNode.start({
-    ...{ id, cluster, initial, members, app, transport, storage, snapshots },
+    ...{ id, cluster, initial, members, app, storage, snapshots },
+    transport: guard?.guarded(transport) ?? transport,
     forward: { transport: clientTransport },
     services: (node) => [
       clusterNameService(options.cluster),
@@ -148,8 +148,7 @@ async function startRaft<C, R, Q, A>(
     ...(limits !== undefined && { limits }),
     ...(settings !== undefined && { settings }),
   });
-  const isEmpty = stored.groups.every(({ lastIndex }) => lastIndex === 0);
-  return { raft, mayBootstrap: initial === 'new' && isEmpty && peers.length > 0 };
+  return { raft, guard };
 }
 
 function clientOf(
