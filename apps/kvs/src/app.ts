@@ -9,7 +9,6 @@ import {
 import {
   type AccessRole,
   type AppComparison,
-  type AppHost,
   type AppliedCommand,
   ClosedError,
   type CommandTerms,
@@ -112,12 +111,9 @@ export class KvsApp implements RaftApp {
     if (needed !== undefined) warn(needed);
   }
 
-  /**
-   * Without a node, leases never end by themselves, and nobody raises the cluster version. The group calls a method of
-   * this name too (`RaftApp.attach`); the store needs nothing of its `AppHost`.
-   */
-  attach(node: KvsAppNode | AppHost): void {
-    if ('leases' in node) this.#node = node;
+  /** Without a node, leases never end by themselves, and nobody raises the cluster version. */
+  attach(node: KvsAppNode): void {
+    this.#node = node;
   }
 
   /** The state as of the last command; for reading. */

@@ -12,7 +12,7 @@ export interface Description extends Manifest {
 /** The description is undefined if the member does not respond, or runs another kind of app. */
 export type Member = readonly [id: string, code: Description | undefined];
 
-/** See `RaftApp.describe`. Call it once for each start. */
+/** See `RaftApp.describeCode`. Call it once for each start. */
 export function newDescription(manifest: Manifest): Uint8Array {
   return Buffer.from(JSON.stringify({ ...manifest, start: randomUUID() } satisfies Description));
 }

@@ -89,9 +89,9 @@ export class Replica {
       validate: (payload, terms) => {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
-      prepare: (payload) => requests.prepare(payload),
-      describe: () => description,
-      attach: (host) => this.#attach(host),
+      prepareEntry: (payload) => requests.prepare(payload),
+      describeCode: () => description,
+      attachToHost: (host) => this.#attach(host),
       services: [watches.service],
       comparison: { state: () => machine.comparableState(), format: COMPARISON_FORMAT, repair: true },
     };

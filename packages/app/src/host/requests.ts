@@ -55,12 +55,12 @@ export class Requests {
     return this.#ownEntries.has(payload);
   }
 
-  /** See `RaftApp.prepare`. @throws {RaftError} to refuse the write. */
+  /** See `RaftApp.prepareEntry`. @throws {RaftError} to refuse the write. */
   prepare(payload: Uint8Array): Uint8Array {
     if (this.#ownEntries.has(payload)) return payload;
     if (!isMessage(payload)) {
       const app = this.#classApp();
-      return app.prepare?.(payload) ?? payload;
+      return app.prepareEntry?.(payload) ?? payload;
     }
     const { header: request, input } = decodeRequest(payload, ['call', 'retry', 'dismiss']);
     const { type, name, key } = request;

@@ -59,7 +59,7 @@ export class Machine implements Contents {
   }
 
   attach(host: AppHost): void {
-    this.#classHost?.app.attach?.(host);
+    this.#classHost?.app.attachToHost?.(host);
   }
 
   /** The class app, as long as its rules are in force. */

@@ -58,15 +58,15 @@ export class ShardReplica {
         await app.install(snapshot);
         if (hasDataWithoutKey(this.#machine)) throw wrongCode(UNSHARDED_DATA);
       },
-      prepare: (payload) => this.#prepare(payload),
+      prepareEntry: (payload) => this.#prepare(payload),
       query: (payload) => {
         const request = isMessage(payload) ? decodeRequest(payload, ['query', ...REPORTS]) : undefined;
         if (request === undefined || request.header.type === 'query') return app.query(payload);
         return report(this.replica, request, held());
       },
-      attach: (host) => {
+      attachToHost: (host) => {
         this.#host = host;
-        app.attach?.({ ...host, onLeadership: (work) => this.#onLeadership(host, work) });
+        app.attachToHost?.({ ...host, onLeadership: (work) => this.#onLeadership(host, work) });
       },
     };
   }

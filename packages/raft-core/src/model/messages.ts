@@ -253,7 +253,7 @@ export const MAX_NAMED_GROUPS = 1_000;
 
 /** What a `PeerRequest` asks for. A topic that the receiver does not know gets a response without a payload. */
 export const PeerTopic = {
-  /** `RaftApp.describe`. */
+  /** `RaftApp.describeCode`. */
   Description: 1,
   /** The digests of a replica at a check entry: see `docs/comparison.md`. */
   Digests: 2,

@@ -29,7 +29,7 @@ type LeaderWork = Parameters<AppHost['onLeadership']>[0];
 
 const NO_PAYLOAD = new Uint8Array(0);
 
-/** Connects the background work of an app with its group. Only a group whose app has `attach` has one. */
+/** Connects the background work of an app with its group. Only a group whose app has `attachToHost` has one. */
 export class Attachment {
   readonly #deps: AttachmentDeps;
   readonly #stop = new AbortController();
@@ -41,7 +41,7 @@ export class Attachment {
     this.#deps = deps;
   }
 
-  /** Calls `RaftApp.attach`. If that throws, the group stops. */
+  /** Calls `RaftApp.attachToHost`. If that throws, the group stops. */
   start(): void {
     const { group, host, app, consensus } = this.#deps;
     const appHost: AppHost = {
@@ -55,7 +55,7 @@ export class Attachment {
       read: (payload, options) => this.#read(payload, options),
       describeMembers: () => this.#describeMembers(),
     };
-    this.#callApp(() => app.attach?.(appHost));
+    this.#callApp(() => app.attachToHost?.(appHost));
   }
 
   /** Starts or ends the leader's work. The group calls it between its steps, because that work may write at once. */
@@ -122,10 +122,10 @@ export class Attachment {
   }
 }
 
-/** @throws what `describe` throws, and `RangeError` if its result is not bytes within the limit. */
+/** @throws what `describeCode` throws, and `RangeError` if its result is not bytes within the limit. */
 export function describeApp(app: RaftApp): Uint8Array | undefined {
-  if (app.describe === undefined) return undefined;
-  const description = app.describe();
+  if (app.describeCode === undefined) return undefined;
+  const description = app.describeCode();
   if (description instanceof Uint8Array && description.length <= MAX_PEER_PAYLOAD_BYTES) return description;
-  throw new RangeError(`describe() must return a Uint8Array of at most ${MAX_PEER_PAYLOAD_BYTES} bytes`);
+  throw new RangeError(`describeCode() must return a Uint8Array of at most ${MAX_PEER_PAYLOAD_BYTES} bytes`);
 }

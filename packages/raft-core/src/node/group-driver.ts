@@ -258,7 +258,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.fitMessages();
     this.snapshots?.begin();
     this.comparison.start();
-    if (this.app.attach === undefined || this.#failure !== undefined) return;
+    if (this.app.attachToHost === undefined || this.#failure !== undefined) return;
     this.#attachment = new Attachment(this);
     this.#attachment.start();
   }

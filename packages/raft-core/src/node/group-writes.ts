@@ -155,10 +155,10 @@ export class GroupWrites {
   /** The bytes that enter the log for a command, or why none do. The size limits hold for these bytes too. */
   #prepare(payload: Uint8Array, options: CallerOptions): Uint8Array | RaftError {
     const { app } = this.#site;
-    if (app.prepare === undefined) return payload;
+    if (app.prepareEntry === undefined) return payload;
     try {
-      const prepared = app.prepare(payload);
-      if (!(prepared instanceof Uint8Array)) throw new TypeError('prepare() of the app must return a Uint8Array');
+      const prepared = app.prepareEntry(payload);
+      if (!(prepared instanceof Uint8Array)) throw new TypeError('prepareEntry() of the app must return a Uint8Array');
       return this.#refuseAnywhere(prepared, options, undefined) ?? this.#refuseHere(prepared) ?? prepared;
     } catch (error) {
       return commandRefused(error);

@@ -1,7 +1,7 @@
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
 
-/** What a group offers to the background work of its app on this node: see `RaftApp.attach`. */
+/** What a group offers to the background work of its app on this node: see `RaftApp.attachToHost`. */
 export interface AppHost {
   readonly node: NodeId;
   readonly group: GroupId;
@@ -31,8 +31,8 @@ export interface AppHost {
   read(payload: Uint8Array, options: { readonly signal: AbortSignal; readonly timeout: number }): Promise<Uint8Array>;
 
   /**
-   * Asks every member, learners and this node included, for its `RaftApp.describe`. A member maps to undefined if it
-   * does not respond within an election timeout, or if its build or its app has no description. Never rejects.
+   * Asks every member, learners and this node included, for its `RaftApp.describeCode`. A member maps to undefined
+   * if it does not respond within an election timeout, or if its build or its app has no description. Never rejects.
    */
   describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>>;
 }

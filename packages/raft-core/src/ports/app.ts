@@ -148,13 +148,13 @@ export interface RaftApp {
    * Called at the leader after `validate`, with the very array that was passed to `write`. Returns the bytes that
    * enter the log instead, so the leader can add what replicas cannot compute, such as the date. Throw to refuse.
    */
-  prepare?(payload: Uint8Array): Uint8Array;
+  prepareEntry?(payload: Uint8Array): Uint8Array;
 
   /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
-  attach?(host: AppHost): void;
+  attachToHost?(host: AppHost): void;
 
   /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
-  describe?(): Uint8Array;
+  describeCode?(): Uint8Array;
 
   /** Services that a `RaftNode` mounts beside those of its options. */
   readonly services?: readonly MountedService[];

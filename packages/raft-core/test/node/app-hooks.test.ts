@@ -21,16 +21,16 @@ class HookedApp extends ListApp {
     return this.#host;
   }
 
-  attach(host: AppHost): void {
+  attachToHost(host: AppHost): void {
     this.#host = host;
     host.onLeadership((term, signal) => this.leaderships.push({ term, signal, state: this.state }));
   }
 
-  describe(): Uint8Array {
+  describeCode(): Uint8Array {
     return bytes(this.#name);
   }
 
-  prepare(payload: Uint8Array): Uint8Array {
+  prepareEntry(payload: Uint8Array): Uint8Array {
     if (text(payload) === 'refuse') throw new Error('not this one');
     return text(payload) === 'grow' ? new Uint8Array(2000) : bytes(`${String(text(payload))}@${this.#name}`);
   }
@@ -46,7 +46,7 @@ describe('hooks of an app', () => {
     return (id) => cluster.node(id).app as HookedApp;
   }
 
-  it('appends what prepare returns, within the size limit', async () => {
+  it('appends what prepareEntry returns, within the size limit', async () => {
     const app = await up();
     const leader = await cluster.leader();
     await cluster.write(leader, 'x');
@@ -78,10 +78,10 @@ describe('hooks of an app', () => {
     expect([work?.signal.aborted, app(second.id).host.signal.aborted]).to.deep.equal([true, true]);
   });
 
-  it('stops the group if attach throws', async () => {
+  it('stops the group if attachToHost throws', async () => {
     cluster = new SnapshotCluster(['a']);
     const app = new HookedApp('a');
-    app.attach = () => {
+    app.attachToHost = () => {
       throw new Error('no');
     };
     expect((await cluster.start('a', { app })).group.failure?.code).to.equal('APP_FAILED');

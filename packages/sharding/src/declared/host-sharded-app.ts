@@ -31,10 +31,10 @@ export function hostShardedApp<A extends DeclaredApp>(
     const { shard, parted } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
     return {
       ...parted,
-      attach: (host) => {
+      attachToHost: (host) => {
         running.set(host, shard);
         host.signal.addEventListener('abort', () => running.delete(host), { once: true });
-        parted.attach?.(host);
+        parted.attachToHost?.(host);
       },
     };
   };

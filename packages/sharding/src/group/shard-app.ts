@@ -43,9 +43,9 @@ export class ShardApp implements RaftApp {
   readonly applyInSteps?: (commands: readonly AppliedCommand[]) => Steps<readonly Uint8Array[]>;
   readonly queryInSteps?: (request: Uint8Array) => Steps<Uint8Array>;
   readonly snapshot?: () => SnapshotSource;
-  readonly prepare?: (payload: Uint8Array) => Uint8Array;
-  readonly attach?: (host: AppHost) => void;
-  readonly describe?: () => Uint8Array;
+  readonly prepareEntry?: (payload: Uint8Array) => Uint8Array;
+  readonly attachToHost?: (host: AppHost) => void;
+  readonly describeCode?: () => Uint8Array;
   readonly comparison?: AppComparison;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
@@ -67,11 +67,11 @@ export class ShardApp implements RaftApp {
       };
     if (snapshot !== undefined)
       this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#holdings.freeze() }, snapshot());
-    const prepare = app.prepare?.bind(app);
+    const prepare = app.prepareEntry?.bind(app);
     if (prepare !== undefined)
-      this.prepare = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
-    if (app.attach !== undefined) this.attach = app.attach.bind(app);
-    if (app.describe !== undefined) this.describe = app.describe.bind(app);
+      this.prepareEntry = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
+    if (app.attachToHost !== undefined) this.attachToHost = app.attachToHost.bind(app);
+    if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
   }
 

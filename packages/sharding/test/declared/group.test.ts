@@ -39,7 +39,7 @@ class Group {
   }
 
   call<I extends { owner: string }>(name: string, input: I): unknown {
-    return this.append(this.shard.app.prepare!(this.request(name, input, input.owner)));
+    return this.append(this.shard.app.prepareEntry!(this.request(name, input, input.owner)));
   }
 
   operate(operation: Parameters<Replica['requests']['entry']>[0]): void {
@@ -61,7 +61,7 @@ class Group {
       onLeadership: (work) => work(1, new AbortController().signal),
       describeMembers: () => new Promise(() => undefined),
     };
-    this.shard.app.attach!(host as AppHost);
+    this.shard.app.attachToHost!(host as AppHost);
   }
 }
 
@@ -193,7 +193,7 @@ describe('a group of a declared app', () => {
 
   it('applies no command that was prepared before its key arrived', () => {
     const group = new Group(bank1, []);
-    const entry = group.shard.app.prepare!(group.request('deposit', { owner: 'fig', amount: 1 }, 'fig'));
+    const entry = group.shard.app.prepareEntry!(group.request('deposit', { owner: 'fig', amount: 1 }, 'fig'));
     expect(group.shard.keysOfCommand(entry)).to.equal('fig');
     expect(() => group.append(entry)).to.throw('the version of the app has just changed');
   });
@@ -201,7 +201,7 @@ describe('a group of a declared app', () => {
   it('refuses calls without a key, and data that was written without shards', async () => {
     const group = new Group(bank1);
     const request = group.request('promise', { owner: 'fig', delay: 1 });
-    expect(() => group.shard.app.prepare!(request)).to.throw('call it with a ShardedAppClient');
+    expect(() => group.shard.app.prepareEntry!(request)).to.throw('call it with a ShardedAppClient');
 
     const plain = new Replica(bank1, { log: () => undefined, workers: new Workers<DeclaredApp>(bank1) });
     const entry = plain.requests.prepare(request);

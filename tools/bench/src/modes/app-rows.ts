@@ -66,13 +66,16 @@ export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows
   );
 }
 
-/** The milliseconds of CPU between two turns of the event loop, at most. */
+/**
+ * The milliseconds of CPU between two turns of the event loop, at most. Other threads collect garbage meanwhile, so a
+ * turn counts for no more than its wall time.
+ */
 async function longestTurnDuring(work: () => Promise<unknown>): Promise<number> {
-  let last = cpuTime();
+  let last = { cpu: cpuTime(), wall: performance.now() };
   let longest = 0;
   const look = (): void => {
-    const now = cpuTime();
-    longest = Math.max(longest, now - last);
+    const now = { cpu: cpuTime(), wall: performance.now() };
+    longest = Math.max(longest, Math.min(now.cpu - last.cpu, now.wall - last.wall));
     last = now;
   };
   const timer = setInterval(look, 1);
