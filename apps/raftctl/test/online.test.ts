@@ -279,6 +279,40 @@ describe('commands against a cluster', function () {
         .and.not.to.equal(before);
     });
 
+    for (const command of ['renew', 'replace'])
+      it(`${command} gives the vote back if it is repeated after the leader has given up`, async () => {
+        const lost = await follower();
+        const { id: leader } = await cluster.leader();
+        expect((await cluster.ctl(['tune', '--all', 'consensus.snapshotPatience=1000'])).code).to.equal(0);
+        await cluster.stop(lost);
+        const first = await cluster.ctl([command, lost]);
+        expect(first.code).to.equal(1);
+        expect(first.err).to.include('has not been met: start it, then ask again');
+        expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
+        await cluster.join(lost);
+        if (command === 'replace')
+          await until('the new directory is bound', async () =>
+            (await members()).members.every(({ store }) => store !== undefined),
+          );
+        expect((await cluster.ctl([command, lost, '--learner'])).code).to.equal(2);
+        expect(await roles()).to.include({ [lost]: 'learner' });
+        expect((await cluster.ctl([command, lost])).code).to.equal(0);
+        expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter' });
+        expect((await cluster.ctl([command, lost])).err).to.include('it is not lost');
+      });
+
+    it('renew succeeds if it is repeated while the leader still waits', async () => {
+      const lost = await follower();
+      await cluster.stop(lost);
+      const first = cluster.ctl(['renew', lost]);
+      await until('it is a learner', async () => (await roles())[lost] === 'learner');
+      const second = cluster.ctl(['renew', lost]);
+      await roles();
+      await cluster.join(lost);
+      expect([(await first).code, (await second).code]).to.deep.equal([0, 0]);
+      expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter' });
+    });
+
     it('move and prioritize, several at once, and only if nobody else was faster', async () => {
       const one = await follower();
       const { index } = await members();

@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { CHANGE_FORMS, parseChange } from '../membership/change-text.js';
 import { addChangeOptions, type ChangeFlags, makeChangeAsked } from './change.js';
+import { renew, type RenewFlags } from './renew.js';
 
 type ChangeCall<Options = object> = OnlineCall<ChangeFlags & Options>;
 
@@ -11,16 +12,21 @@ function changing(name: string, description: string): Command {
   return addChangeOptions(new Command(name).description(description));
 }
 
-interface ReplaceFlags {
+const STAY_LEARNER = 'for a renewal: the member is a learner, and a repeated command must not promote it';
+
+interface ReplaceFlags extends RenewFlags {
   readonly with?: string;
   readonly address?: string;
 }
 
-function replacement(id: string, { with: by, address }: ReplaceFlags): MemberChange {
-  if (by === undefined && address === undefined) return { type: 'renew', id: nodeId(id) };
+function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
+  const { with: by, address, learner } = call.options;
+  if (by === undefined && address === undefined) return renew(call, nodeId(id));
   if (by === undefined || address === undefined)
     throw new InvalidArgumentError('--with and --address go together: the id and the address of the new member');
-  return { type: 'replace', id: nodeId(id), by: { id: nodeId(by), address } };
+  if (learner === true)
+    throw new InvalidArgumentError('--learner does not go with --with: the new member gets the role of the old one');
+  return makeChangeAsked(call, [{ type: 'replace', id: nodeId(id), by: { id: nodeId(by), address } }]);
 }
 
 export function changeCommands(calls: Calls): Command[] {
@@ -55,10 +61,12 @@ export function changeCommands(calls: Calls): Command[] {
       .argument('<id>')
       .option('--with <id>', 'id of the new member')
       .option('--address <address>', 'address at which others reach the new member')
-      .action(one<ReplaceFlags>((options, id = '') => replacement(id, options))),
+      .option('--learner', STAY_LEARNER)
+      .action(calls.online(replace)),
     changing('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'renew', id: nodeId(id) }))),
+      .option('--learner', STAY_LEARNER)
+      .action(calls.online((call: ChangeCall<RenewFlags>, id: string) => renew(call, nodeId(id)))),
     changing('move', 'reach a member at another address')
       .argument('<id>')
       .argument('<address>')

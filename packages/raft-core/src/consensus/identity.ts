@@ -115,7 +115,8 @@ export function oldCopy(s: ConsensusState): StoreRefusedError {
 function refused({ identity: { node } }: ConsensusState, why: string, isOldCopy = false): StoreRefusedError {
   return new StoreRefusedError(
     `${why}. If other nodes have lost their directories too, remove nothing, and read docs/runbooks/damaged-directory.md. ` +
-      `Otherwise run "raftctl replace ${node}", then start ${node} with an empty directory and --join`,
+      `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, start ${node} with an empty directory ` +
+      `and --join (in an app, join: true). If the command has ended before, start ${node} and run it again`,
     isOldCopy,
   );
 }
