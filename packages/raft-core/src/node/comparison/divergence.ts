@@ -23,8 +23,12 @@ const ADVICE =
   'See docs/comparison.md.';
 const REPLAY_ADVICE =
   'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
-  'See docs/comparison.md.';
-const ACCEPT = 'To serve the state of this node as it is, set consensus.repair to false.';
+  'During development, delete the data folder instead. See docs/comparison.md.';
+/** A shutdown takes no snapshot of a replica that differs, because that would end the way back to the previous code. */
+const KEEP =
+  'take a snapshot on this node with "raftctl snapshot save --node ADDRESS FILE". ' +
+  'Without it, the next start finds the difference again.';
+const ACCEPT = `To keep the state of this node as it is, set consensus.repair to false, and then ${KEEP}`;
 
 /** Reports that this replica differs, and has it repaired if its app wants that (rule 23). */
 export class Divergence {
@@ -67,7 +71,9 @@ export class Divergence {
     const index = Math.min(finding.index, this.#status?.index ?? Infinity);
     const advice = finding.isReplay ? REPLAY_ADVICE : ADVICE;
     if (!repairing) {
-      this.#announce(index, false, `${describe(finding)}. Nothing is overwritten, and it goes on serving. ${advice}`);
+      const keep = finding.isReplay ? ` To keep the new results, ${KEEP}` : '';
+      const text = `${describe(finding)}. Nothing is overwritten, and it goes on serving. ${advice}${keep}`;
+      this.#announce(index, false, text);
       return;
     }
     this.#deps.step({ type: 'diverged', now: host.now(), index, isDurable: this.#needsNote(finding) });
@@ -117,7 +123,7 @@ export class Divergence {
       this.#repairAt = Infinity;
       this.#deps.step({ type: 'divergenceAccepted', now: host.now() });
       const what = `its replica may differ from index ${status.index} on, and repair is switched off`;
-      this.#announce(status.index, false, `${what}. It serves its own state.`);
+      this.#announce(status.index, false, `${what}. It serves its own state. To keep that, ${KEEP}`);
     } else if (host.now() >= this.#repairAt) {
       this.#repairAt = Infinity;
       this.#deps.step({ type: 'repair', now: host.now() });

@@ -1,0 +1,49 @@
+import path from 'node:path';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { defineApp, start } from '../src/index.js';
+import { testNodes } from './support/cluster.js';
+
+const bankWith = (fee: number) =>
+  defineApp({
+    name: 'bank',
+    state: () => ({ balance: 0 }),
+    commands: { add: (state, amount: number) => (state.balance += amount - fee) },
+    queries: { balance: (state) => state.balance },
+  });
+
+describe('a node whose replay differs', () => {
+  const nodes = testNodes();
+  async function run(fee: number, repair = true) {
+    nodes.lines = [];
+    const node = await start({
+      ...{ id: 'n1', members: { n1: 'ws://127.0.0.1:0' }, app: bankWith(fee), folder: path.join(nodes.folder, 'n1') },
+      ...{ consensus: { repair }, endOnSignals: false, log: (line: string) => void nodes.lines.push(line) },
+    });
+    nodes.started.push(node);
+    return node;
+  }
+
+  it('keeps the new results for good if the operator does what its message says', async () => {
+    const first = await run(0);
+    await first.commands.add(10);
+    // Unlike close, this takes no snapshot.
+    await first.raft.shutdown();
+    await first.close();
+
+    const refusing = await run(1);
+    await nodes.logged('set consensus.repair to false, and then take a snapshot on this node');
+    expect(nodes.hasLogged('During development, delete the data folder')).to.equal(true);
+    await refusing.close();
+
+    const accepting = await run(1, false);
+    await nodes.logged('To keep the new results, take a snapshot');
+    await accepting.raft.takeSnapshot();
+    expect(await accepting.commands.add(10)).to.equal(18);
+    await accepting.close();
+
+    const later = await run(1);
+    expect(await later.commands.add(10)).to.equal(27);
+    expect(later.raft.status().divergence).to.equal(undefined);
+  });
+});
