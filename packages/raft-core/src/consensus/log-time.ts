@@ -1,4 +1,4 @@
-import type { ConsensusState } from './state.js';
+import type { ConsensusState, Leadership } from './state.js';
 
 /**
  * Log time is elapsed leadership (rule 15). Only entries carry it, so the log lacks the time since its last entry. Each
@@ -11,6 +11,11 @@ import type { ConsensusState } from './state.js';
 /** The log time at which a new leader begins. */
 export function nextTimeBase(s: ConsensusState): number {
   return s.log.lastTime + s.idleTime;
+}
+
+/** The log time that a leader has counted since its last entry. */
+export function unstoredTime(s: Readonly<ConsensusState>, l: Leadership, now: number): number {
+  return l.timeBase + (now - l.since) - s.log.lastTime;
 }
 
 /** The leader of this term has led until `until` by the own clock. At most `limit` milliseconds are added. */

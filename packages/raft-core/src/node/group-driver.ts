@@ -1,9 +1,11 @@
 import type { Consensus } from '../consensus/consensus.js';
 import type { Effect, Input } from '../consensus/effects.js';
-import { quorumValue } from '../consensus/quorum.js';
+import { unstoredTime } from '../consensus/log-time.js';
+import { isVoter, quorumValue } from '../consensus/quorum.js';
 import { goesFirst } from '../consensus/restart.js';
 import { isHandingOver } from '../consensus/transfer.js';
 import { settingsOf } from '../model/configuration.js';
+import { EntryKind } from '../model/entry.js';
 import type { EntryBatch } from '../model/entry-batch.js';
 import {
   AppFailedError,
@@ -73,6 +75,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #fullSince: number | undefined;
   /** The group ends once the app has got everything up to `after`. */
   #ending: { readonly error: RaftError; readonly after: number } | undefined;
+  /** Shutdowns that wait until the log is durable. Each is called after a write, and when the group stops. */
+  #durableWaits: Set<() => void> | undefined;
 
   constructor(id: GroupId, host: HostServices, options: GroupOptions, consensus: Consensus, checks: StoredChecks) {
     const { app } = options;
@@ -348,6 +352,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.logMemory.changed(this);
     this.#noteCommit();
     this.snapshots?.durable();
+    for (const check of this.#durableWaits ?? []) check();
   }
 
   get cachedLogBytes(): number {
@@ -398,12 +403,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /**
    * Gives leadership to another voter, where there is one, before this node goes. One that goes at the same time is no obstacle:
-   * then the next one is asked.
+   * then the next one is asked. The only voter stores its log time instead.
    */
   async handOver(): Promise<void> {
     const { state } = this.consensus;
     const flushed = this.comparison.flush();
     if (flushed !== undefined) await flushed;
+    if (this.#wouldLoseTime) await this.#storeTime();
     const end = this.host.now() + state.options.electionTimeoutMin;
     for (let others = state.configuration.voters.length - 1; others > 0; others--) {
       const timeout = end - this.host.now();
@@ -416,6 +422,39 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         if (!(error instanceof RaftError)) throw error;
       }
     }
+  }
+
+  /** Whether this node leads without another voter, which would keep the log time since the last entry. */
+  get #wouldLoseTime(): boolean {
+    const { state } = this.consensus;
+    const { leadership, configuration, options } = state;
+    if (leadership === undefined || this.#failure !== undefined || this.host.diskFull()) return false;
+    if (state.others().some(({ id }) => isVoter(configuration, id))) return false;
+    return unstoredTime(state, leadership, this.host.now()) > options.electionTimeoutMin;
+  }
+
+  /** Appends a no-op, which carries the log time. Resolves when it is durable, or after `electionTimeoutMin`. */
+  #storeTime(): Promise<void> {
+    const { log, options } = this.consensus.state;
+    const proposals = [{ kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) }];
+    this.step({ type: 'propose', now: this.host.now(), proposals });
+    this.wake();
+    const index = log.lastIndex;
+    this.#durableWaits ??= new Set();
+    const waits = this.#durableWaits;
+    return new Promise((resolve) => {
+      const end = (): void => {
+        timer.cancel();
+        waits.delete(check);
+        resolve();
+      };
+      const check = (): void => {
+        if (log.durableIndex >= index || this.#failure !== undefined) end();
+      };
+      const timer = this.host.clock.setTimer(options.electionTimeoutMin, end);
+      waits.add(check);
+      check();
+    });
   }
 
   /** The group ends on this node: everything open is settled, nothing is written or sent any more. */
@@ -433,6 +472,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#administration?.failAll(error);
     this.#reads?.failAll(() => notApplied(error));
     this.#attachment?.stop(error);
+    for (const check of this.#durableWaits ?? []) check();
     if (error instanceof ClosedError) return;
     // It needs nobody any more, and the others see sooner that it is gone.
     this.host.contactsChanged(this.id, []);

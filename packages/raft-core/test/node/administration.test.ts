@@ -314,6 +314,23 @@ describe('shutdown', () => {
     await cluster.close();
   });
 
+  it('stores the idle time of the only voter, so that log time goes on after a restart', async () => {
+    const cluster = new SnapshotCluster(['a']);
+    const node = await cluster.up();
+    await cluster.clock.advance(60_000);
+    const { lastIndex } = node.group.status();
+    for (let i = 0; i < 2; i++) {
+      const done = watch(node.host?.handOver() ?? Promise.reject(new Error('no host')));
+      await cluster.clock.settle();
+      expect(done.ending).to.equal(undefined);
+    }
+    expect(node.group.status().lastIndex, 'one entry, however often it is asked').to.equal(lastIndex + 1);
+    await cluster.stop('a');
+    await cluster.start('a');
+    expect((await cluster.leader()).group.consensusState.log.lastTime).to.be.at.least(60_000);
+    await cluster.close();
+  });
+
   it('has a first step of its own, after which the node goes on as a follower', async () => {
     const { cluster, leader, others } = await up();
     const under = watch(leader.group.write(payload));
