@@ -5,7 +5,7 @@ export { callProgram, commandProcess, type CommandProcess, type CommandResult } 
 export { completionCommand } from './completion/command.js';
 export { EXIT, runToExit } from './exit.js';
 export { runCommand } from './run-command.js';
-export { milliseconds, wholeNumber } from './numbers.js';
+export { milliseconds, missingUnitNote, wholeNumber } from './numbers.js';
 export { addCommands, appProgram, isCalled, type ProgramText, runIfCalled } from './program.js';
 export { describeFailure, isTold, type ToldError } from './failure.js';
 export { table } from './table.js';

@@ -25,3 +25,13 @@ export function milliseconds(text: string, what: string, least: 0 | 1 = 1): numb
   if (!Number.isSafeInteger(value)) throw new InvalidArgumentError(`${what} is too long: ${text}`);
   return value;
 }
+
+/**
+ * The note for a time without a unit, or undefined. Such a time is milliseconds, but other tools take seconds.
+ * @internal
+ */
+export function missingUnitNote(text: string): string | undefined {
+  if (!/^\d+$/.test(text) || Number(text) === 0) return undefined;
+  const value = Number(text);
+  return `${text} has no unit, so it means ${value}ms; for seconds write ${value}s (units: ms, s, m, h)`;
+}

@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { EXIT, milliseconds, print, processTerminal, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli-kit';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
@@ -22,10 +22,8 @@ export function leaseId(text: string): number {
  */
 export function timeToLive(text: string): number {
   const ttl = milliseconds(text, 'ttl');
-  if (/\d$/.test(text))
-    processTerminal.note(
-      `kvs: ${text} has no unit, so it means ${ttl}ms; for seconds write ${ttl}s (units: ms, s, m, h)`,
-    );
+  const note = missingUnitNote(text);
+  if (note !== undefined) processTerminal.note(`kvs: ${note}`);
   return ttl;
 }
 

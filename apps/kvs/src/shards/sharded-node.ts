@@ -129,6 +129,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
       return store === undefined ? [] : firstCuts(store, shards);
     },
     restore,
+    log: (line) => warn(line),
     onTrouble: (what, error) => troubles.add(what, error),
   });
   return {

@@ -1,4 +1,4 @@
-import { milliseconds, wholeNumber } from '@lolraft/cli-kit';
+import { milliseconds, missingUnitNote, processTerminal, wholeNumber } from '@lolraft/cli-kit';
 import type { Lock, LockClient } from '@lolraft/lock-client';
 import { Command, Option } from 'commander';
 import { runHolding } from './run-holding.js';
@@ -38,10 +38,18 @@ Exit codes: that of the command, or 128 plus the number of the signal that ended
 
 export function addHoldOptions(command: Command): Command {
   return addClientOptions(command)
-    .option('--ttl <time>', 'how long to hold it if this process stops answering: milliseconds, or as 30s', '10000')
-    .option('--grace <time>', 'time for the command to end by itself if the lock is lost', '5000')
+    .option('--ttl <time>', 'how long to hold it if this process stops answering: milliseconds, or as 30s', '10s')
+    .option('--grace <time>', 'time for the command to end by itself if the lock is lost', '5s')
     .option('--wait <time>', 'longest time to wait (default: no limit)')
     .addOption(new Option('--try', 'do not wait').conflicts('wait'));
+}
+
+/** Milliseconds. A number without a unit gets a note, except with `--json`: then standard error is JSON. */
+function timeOf({ json }: HoldOptions, flag: string, text: string, least: 0 | 1 = 1): number {
+  const time = milliseconds(text, flag, least);
+  const note = missingUnitNote(text);
+  if (note !== undefined && json !== true) processTerminal.note(`lock: --${flag} ${note}`);
+  return time;
 }
 
 export function holdTerms(options: HoldOptions): {
@@ -51,11 +59,11 @@ export function holdTerms(options: HoldOptions): {
   readonly wait: { readonly wait?: number };
 } {
   const wait =
-    options.try === true ? 0 : options.wait === undefined ? undefined : milliseconds(options.wait, 'wait', 0);
+    options.try === true ? 0 : options.wait === undefined ? undefined : timeOf(options, 'wait', options.wait, 0);
   return {
     options,
-    ttl: milliseconds(options.ttl, 'ttl'),
-    grace: milliseconds(options.grace, 'grace', 0),
+    ttl: timeOf(options, 'ttl', options.ttl),
+    grace: timeOf(options, 'grace', options.grace, 0),
     wait: wait === undefined ? {} : { wait },
   };
 }
@@ -88,7 +96,8 @@ export function runCommand(): Command {
     .action(async (name: string, command: readonly string[], options: RunOptions) => {
       await reportFailure(options.json === true, async () => {
         const { wait, ...terms } = holdTerms(options);
-        const atLeast = options.atLeast === undefined ? {} : { atLeastFor: milliseconds(options.atLeast, 'at-least') };
+        const atLeast =
+          options.atLeast === undefined ? {} : { atLeastFor: timeOf(options, 'at-least', options.atLeast) };
         return runHolding({
           ...terms,
           command,

@@ -80,9 +80,17 @@ describe('the command line', function () {
       expect(await program.ended).to.include({ code: 0, out: 'mine\n' });
     });
 
+    it('says that a time without a unit is milliseconds', async () => {
+      const times = ['--ttl', '9000', '--grace', '0', '--wait', '8000', '--at-least', '3'];
+      const { code, err } = await run('run', ...times, 'units', '--', 'true');
+      expect(code).to.equal(0);
+      expect(err.match(/^lock: --\S+ \d+ has no unit/gm)).to.have.length(3);
+      expect(err).to.include('--at-least 3 has no unit, so it means 3ms; for seconds write 3s');
+    });
+
     it('ends with 75 where others hold it, at once or in the time that it waits', async () => {
       await using lock = await client.acquire('busy');
-      for (const how of [['--try'], ['--wait', '100']]) {
+      for (const how of [['--try'], ['--wait', '100ms']]) {
         const { code, out, err } = await run('run', ...how, 'busy', '--', 'echo', 'never');
         expect([code, out, err]).to.deep.equal([75, '', 'lock: busy is held by others\n']);
       }
@@ -114,7 +122,7 @@ describe('the command line', function () {
 
     it('ends the command and all that it has started when the lock is lost, by force where it must', async () => {
       const stubborn = 'trap "" TERM; sleep 1000 & echo "pid $!"; wait; while :; do sleep 0.05; done';
-      const program = start('run', '--grace', '200', 'lost', '--', 'sh', '-c', stubborn);
+      const program = start('run', '--grace', '200ms', 'lost', '--', 'sh', '-c', stubborn);
       await program.prints(/pid \d+\n/);
       const pid = pidOf(program);
       const token = (await client.describe('lost'))?.holders[0]?.token ?? 0;
@@ -132,9 +140,9 @@ describe('the command line', function () {
       const program = start(
         'run',
         '--ttl',
-        '5000',
+        '5s',
         '--grace',
-        '100',
+        '100ms',
         'stopped',
         '--',
         'sh',

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { type HoldOptions, holdTerms } from '../../src/cli/run-command.js';
 
 describe('the times of lock run', () => {
-  const options = { ttl: '10000', grace: '5000' } as HoldOptions;
+  const options = { ttl: '10s', grace: '5s' } as HoldOptions;
 
   it('are milliseconds, or have a unit; a wait and a grace may be none', () => {
     const { ttl, grace, wait } = holdTerms({ ...options, ttl: '30s', grace: '0', wait: '2m' });

@@ -436,6 +436,11 @@ export class RaftHost {
     return this.#disk.full;
   }
 
+  /** @internal Without a snapshot store, no log is ever compacted. */
+  get hasSnapshotStore(): boolean {
+    return this.#snapshots !== undefined;
+  }
+
   /** What went to and came from each peer since the start; undefined where the transport does not count. */
   traffic(): ReadonlyMap<NodeId, PeerTraffic> | undefined {
     return this.#transport.traffic?.();

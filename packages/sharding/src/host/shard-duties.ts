@@ -18,6 +18,7 @@ import { type Leads, mapService } from '../directory/map-service.js';
 import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
 import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
+import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { Conductor, type ConductorTimes } from '../moves/conductor.js';
 import { Steward } from './steward.js';
@@ -51,6 +52,8 @@ export interface ShardDutyOptions {
   readonly clock?: Clock;
   /** Told what does not go on, and is tried again. */
   readonly onTrouble?: (what: string, error: unknown) => void;
+  /** Gets the warning that the host has no snapshot store. Default: `console.warn`. */
+  readonly log?: ((line: string) => void) | undefined;
 }
 
 export interface HostCallOptions {
@@ -107,6 +110,12 @@ export class ShardDuties implements AsyncDisposable {
   async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, restore } = this.#options;
     const { first = 'main', replicas = 3, endpoints = members.map(({ address }) => address) } = this.#options;
+    if (!host.hasSnapshotStore)
+      warnings(this.#options)(
+        'snapshots',
+        `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
+          'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
+      );
     if (initial === 'new') {
       await this.#found(host, DIRECTORY);
       await this.#found(host, first, restore);

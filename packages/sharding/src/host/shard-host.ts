@@ -1,16 +1,12 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
-import { warnings } from '../group/warnings.js';
 import { type HostCallOptions, ShardDuties, type ShardDutyOptions } from './shard-duties.js';
 
 /** As of `RaftHost`, which the groups are left out of: the map of shards says what runs here. */
 export interface ShardHostOptions
   extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
     ShardDutyOptions,
-    HostCallOptions {
-  /** Gets the warning that the host has no snapshot store. Default: `console.warn`. */
-  readonly log?: ((line: string) => void) | undefined;
-}
+    HostCallOptions {}
 
 /**
  * A host of a sharded service. It runs the groups that the map of shards places on it, and takes its turn in carrying out moves. `host` is the
@@ -33,7 +29,7 @@ export class ShardHost implements AsyncDisposable {
    * @throws {RaftError} as `RaftHost.start`.
    */
   static async start({ log, ...options }: ShardHostOptions): Promise<ShardHost> {
-    const duties = new ShardDuties(options);
+    const duties = new ShardDuties({ ...options, log });
     const { services = [] } = options;
     const host = await RaftHost.start({
       ...options,
@@ -42,12 +38,6 @@ export class ShardHost implements AsyncDisposable {
       services: (owner) => [...(typeof services === 'function' ? services(owner) : services), ...duties.services],
     });
     try {
-      if (options.snapshots === undefined)
-        warnings({ log })(
-          'snapshots',
-          `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
-            'Give ShardHost.start the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
-        );
       return new ShardHost(host, duties, await duties.begin(host, options));
     } catch (error) {
       await host.close();

@@ -1,9 +1,9 @@
-import { AppError, AppFailedError, InvalidArgumentError, jsonCodec } from '@lolraft/raft-core';
+import { RaftHost, AppError, AppFailedError, InvalidArgumentError, jsonCodec } from '@lolraft/raft-core';
 import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
+import { ShardDuties, ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
 import { keyedCodec } from '../../src/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 
@@ -221,5 +221,21 @@ describe('a host without a snapshot store', () => {
       log: (line) => lines.push(line),
     });
     expect(lines.join()).to.include('h1 has no snapshot store');
+  });
+
+  it('warns if it is built on ShardDuties alone', async () => {
+    const network = new MemoryNetwork();
+    const lines: string[] = [];
+    const first = { initial: 'new', members: [{ id: 'h1', address: 'mem:h1' }] } as const;
+    const duties = new ShardDuties({ ...first, app: () => replica().app, log: (line) => lines.push(line) });
+    await using host = await RaftHost.start({
+      ...{ ...first, id: 'h1', cluster: { name: 'bare', token: '' } },
+      ...{ transport: network.transport('mem:h1'), storage: new MemoryStorage() },
+      ...{ groups: {}, storedGroups: duties.storedGroups, services: duties.services },
+    });
+    await duties.begin(host, { clients: network.client() });
+    await duties.close();
+    expect(lines).to.have.length(1);
+    expect(lines[0]).to.include('h1 has no snapshot store');
   });
 });
