@@ -41,7 +41,7 @@ describe('a class app', function () {
     expect(nodes.lines).to.deep.equal([]);
   });
 
-  it('keeps its results over a clean restart with other code', async () => {
+  it('reports a restart with other code, and has its results again with the old code', async () => {
     const withFee = (fee: number) => ({
       state: 100,
       apply(cents: number): number {
@@ -51,7 +51,10 @@ describe('a class app', function () {
     const node = await nodes.start(withFee(1));
     await node.write(9);
     await node.close();
-    expect(await (await nodes.start(withFee(50))).read()).to.equal(90);
+    const changed = await nodes.start(withFee(50));
+    await nodes.logged('the replay of its log gives');
+    await changed.close();
+    expect(await (await nodes.start(withFee(1))).read()).to.equal(90);
   });
 
   it('logs throws at a limited rate, and lets newer code replay such commands', async () => {
@@ -126,10 +129,23 @@ describe('a class app', function () {
     }
     const first = await nodes.start(new Shop());
     await first.write('a');
-    const second = await fromSnapshot(first, new Shop());
-    await second.write('b');
-    expect(await second.read()).to.deep.equal({ orders: ['a', 'b'], stock: { figs: 3 } });
-    expect(nodes.hasLogged('point into state: orders, helper')).to.equal(true);
+    await nodes.logged('through a reference');
+    expect((await failure(first.raft.takeSnapshot())).message).to.include('through a reference');
+    await first.close();
+    expect(await (await nodes.start(new Shop())).write('b')).to.equal(2);
+  });
+
+  it('works on a copy of an object that a field has given to the initial state', async () => {
+    class Quota {
+      defaults = { credits: 100 };
+      state = { account: this.defaults };
+      apply(spend: number): number[] {
+        return [(this.state.account.credits -= spend), this.defaults.credits];
+      }
+    }
+    const node = await nodes.start(new Quota());
+    expect(await node.write(30)).to.deep.equal([70, 100]);
+    expect(await (await fromSnapshot(node, new Quota())).write(30)).to.deep.equal([40, 100]);
   });
 
   it('takes no snapshot that would lose what a closure has written', async () => {

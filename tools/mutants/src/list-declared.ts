@@ -43,7 +43,7 @@ export const DECLARED: readonly Mutant[] = [
     'only the leader stamps entries',
     'host/requests',
     'if (this.#ownEntries.has(payload)) return payload;',
-    'if (Buffer.from(payload).includes(\'"seed"\')) return payload;',
+    'if (Buffer.from(payload).includes(\'"now"\')) return payload;',
   ),
   app(
     'latest-rules-apply-old-entries',
@@ -84,8 +84,8 @@ export const DECLARED: readonly Mutant[] = [
     'upgrade-does-not-wait-for-members',
     VERSIONS,
     'host/upgrade',
-    '} else if (others.length > 0) {',
-    '} else if (others.length < 0) {',
+    'if (code.version !== target.version) return',
+    'if (code.version !== target.version) return [];\n    if (code.version === 0) return',
   ),
   app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, id);', ''),
   app(

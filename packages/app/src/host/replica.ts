@@ -92,7 +92,7 @@ export class Replica {
       prepareEntry: (payload) => requests.prepare(payload),
       describeCode: () => description,
       attachToHost: (host) => this.#attach(host),
-      services: [watches.service],
+      servicesToMount: [watches.service],
       comparison: { state: () => machine.comparableState(), format: COMPARISON_FORMAT, repair: true },
     };
   }

@@ -14,7 +14,9 @@ const MAX_DEPTH = 200;
  */
 export function canonicalState(state: unknown): Uint8Array {
   const writer = new CanonicalWriter();
-  return new TextEncoder().encode(writer.write(state, 0) ? writer.text : 'too large');
+  if (writer.write(state, 0)) return new TextEncoder().encode(writer.text);
+  // Finding that out may block the node. A node digests a long state seldom, so the constant is long.
+  return new Uint8Array(MAX_CHARACTERS);
 }
 
 /** Each method returns false once the state is over a limit. */

@@ -1,8 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 
-/** Objects that the search for a reference into the state visits, for each field. */
-const MAX_VISITS = 10_000;
 /** The declaration of a private field, in the source text of a class. Methods and uses such as `this.#a` do not match. */
 const PRIVATE_FIELD = /(?<=[{};\n]\s*(?:static\s+)?)#[\w$]+(?=\s*[=;}\n])/g;
 
@@ -19,7 +17,7 @@ function dataOf(object: object): [string, unknown][] {
 }
 
 /** The fields beside `state` that may hold data. */
-export function dataFields(app: object): [string, unknown][] {
+function dataFields(app: object): [string, unknown][] {
   return dataOf(app).filter(([name, value]) => name !== 'state' && value !== undefined && !isResource(value));
 }
 
@@ -33,27 +31,13 @@ export function privateFields(app: object): string[] {
   return [...new Set(names)];
 }
 
-/** Whether `value` is one of `targets`, or refers to one other than through the app. */
-export function reaches(value: unknown, targets: ReadonlyMap<unknown, unknown>, app: object): boolean {
-  const found = new Set<unknown>([value]);
-  for (const each of found) {
-    if (targets.has(each)) return true;
-    if (typeof each !== 'object' || each === null || each === app || ArrayBuffer.isView(each)) continue;
-    const parts = each instanceof Map || each instanceof Set ? each.values() : dataOf(each).map(([, part]) => part);
-    for (const part of parts) if (found.size < MAX_VISITS && typeof part === 'object') found.add(part);
-  }
-  return false;
-}
-
 /** Notices fields beside `state` that change. No snapshot holds them. */
 export class FieldWatch {
   readonly #app: object;
-  readonly #ignored: readonly string[];
   readonly #initial: ReadonlyMap<string, string>;
 
-  constructor(app: object, ignored: readonly string[]) {
+  constructor(app: object) {
     this.#app = app;
-    this.#ignored = ignored;
     this.#initial = this.#read();
   }
 
@@ -63,7 +47,7 @@ export class FieldWatch {
   }
 
   #read(): Map<string, string> {
-    const fields = dataFields(this.#app).filter(([name]) => !this.#ignored.includes(name));
+    const fields = dataFields(this.#app);
     return new Map(fields.map(([name, value]) => [name, inspect(value, { depth: 3, customInspect: false })]));
   }
 }

@@ -76,14 +76,6 @@ export function hosted(app: App, log: (line: string) => void): HostedApp {
     // Snapshots that an app makes itself need not be equal on all nodes, so only its responses are compared.
     comparison: { format: CANONICAL_FORMAT, ...(state !== undefined && { state: () => state.canonical() }) },
     ...(state !== undefined && { checkBackup: (snapshot) => state.checkBackup(snapshot) }),
-    wantsSnapshotOnClose: () => {
-      if (!commands.hasApplied) return false;
-      const reason = commands.hasFailed
-        ? 'apply has thrown an error that is no AppError'
-        : state?.guard.reasonToReplay();
-      if (reason !== undefined) log(`no snapshot at this shutdown, so the next start replays the log: ${reason}`);
-      return reason === undefined;
-    },
   };
 }
 
@@ -101,9 +93,6 @@ function ownSnapshots(app: SnapshotApp): Pick<TypedApp<unknown, unknown>, 'insta
 
 /** Applies commands. A throw becomes a response, because every node with the same code comes to the same one. */
 class Commands {
-  hasApplied = false;
-  /** Whether a command has failed that other code might apply, such as one that only a newer version knows. */
-  hasFailed = false;
   readonly #app: Untyped;
   readonly #warn: Warn;
 
@@ -113,7 +102,6 @@ class Commands {
   }
 
   apply(command: unknown, context: CommandContext): unknown {
-    this.hasApplied = true;
     try {
       return this.#app.apply(command, context);
     } catch (error) {
@@ -123,7 +111,6 @@ class Commands {
   }
 
   #failure(error: unknown, index: number): AppError {
-    this.hasFailed = true;
     const engine = ENGINE_ERRORS.find((type) => error instanceof type);
     const detail = (): string => (error instanceof Error ? String(error.stack) : String(error));
     if (engine !== undefined) this.#warn(engine.name, () => `apply has a bug: at index ${index} ${detail()}`);

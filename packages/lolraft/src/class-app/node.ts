@@ -42,7 +42,7 @@ export class AppNode<A extends App> extends AppClient<A> {
     return this.#node.metrics();
   }
 
-  /** Hands leadership to another node if this one leads, takes a snapshot, and stops this node. */
+  /** Hands leadership to another node if this one leads, and stops this node. */
   override close(): Promise<void> {
     return this.#node.close();
   }

@@ -2,7 +2,7 @@ import { AppError } from '@lolraft/raft-core';
 import { errorMessage } from '../error-message.js';
 import { FieldWatch, privateFields } from './fields.js';
 import type { InitialState } from './initial-state.js';
-import { scanInSteps, scanState, type Scan } from './scan.js';
+import { scanInSteps, type Scan } from './scan.js';
 import { TimeBudget } from './time-budget.js';
 import type { StateApp } from './types.js';
 import { pathText, valueAt } from './values.js';
@@ -28,13 +28,11 @@ export class StateGuard {
   readonly #initial: InitialState;
   readonly #warn: Warn;
   readonly #fields: FieldWatch;
-  readonly #privateFields: readonly string[];
   readonly #commandBudget = new TimeBudget();
   readonly #scanBudget = new TimeBudget();
   #isSmall = false;
   /** The state after the last command, if that command was checked. */
   #lastJson: string | undefined;
-  #wasChangedOutside = false;
   #index = 0;
   /** Whether commands were applied since the last scan began. */
   #isDirty = false;
@@ -45,20 +43,13 @@ export class StateGuard {
     this.#app = app;
     this.#initial = initial;
     this.#warn = warn;
-    this.#fields = new FieldWatch(app, initial.aliases);
-    this.#privateFields = privateFields(app);
-    if (initial.aliases.length > 0)
-      warn(
-        'alias',
-        () =>
-          `these fields of the app point into state: ${initial.aliases.join(', ')}. Snapshots are restored in place ` +
-          'for them, but they go stale if apply replaces that part of the state. Use getters instead',
-      );
-    if (this.#privateFields.length > 0)
+    this.#fields = new FieldWatch(app);
+    const hidden = privateFields(app);
+    if (hidden.length > 0)
       warn(
         'private',
         () =>
-          `no snapshot holds the private fields of the app: ${this.#privateFields.join(', ')}. ` +
+          `no snapshot holds the private fields of the app: ${hidden.join(', ')}. ` +
           'If apply changes them, nodes differ after a restart: keep all data in state',
       );
   }
@@ -99,18 +90,6 @@ export class StateGuard {
     if (this.#timer === undefined) this.#continueScan();
   }
 
-  /** Why a replay of the log restores this app better than a snapshot would; undefined if it does not. */
-  reasonToReplay(): string | undefined {
-    if (this.#lastJson !== undefined) this.#checkUnchanged();
-    if (this.#wasChangedOutside) return 'the state was changed outside of apply';
-    const fields = [...this.#privateFields, ...this.#fields.changed()];
-    if (fields.length > 0) return `a snapshot would not hold ${fields.join(', ')}`;
-    // Older builds cannot read a snapshot with such a value, and going back to them must stay possible.
-    const { nonJson, unsupported } = scanState(this.#app.state);
-    const finding = unsupported ?? nonJson;
-    return finding === undefined ? undefined : `${pathText('state', finding.path)} is ${finding.kind}`;
-  }
-
   warnOfSize(bytes: number): void {
     this.#warn(
       'size',
@@ -123,7 +102,6 @@ export class StateGuard {
   #checkUnchanged(): string | undefined {
     const json = this.#json();
     if (this.#lastJson !== undefined && json !== this.#lastJson) {
-      this.#wasChangedOutside = true;
       this.#warn(
         'outside',
         () => 'the state was changed outside of apply, by query or by other code. Only this node has that change',

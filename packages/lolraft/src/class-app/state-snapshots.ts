@@ -22,8 +22,7 @@ export class StateSnapshots {
   }
 
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
-    const state = snapshot === undefined ? this.#initial.copy() : await this.#read(snapshot);
-    this.#app.state = this.#initial.adopt(state);
+    this.#app.state = snapshot === undefined ? this.#initial.copy() : await this.#read(snapshot);
     this.guard.installed();
   }
 

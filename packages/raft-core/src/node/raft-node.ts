@@ -49,7 +49,7 @@ export class RaftNode<C, R, Q = C, A = R> {
     const group = { app, ...(restore === undefined ? undefined : { restore }) };
     const mounting = (host: RaftHost): readonly MountedService[] => [
       ...(typeof services === 'function' ? services(new RaftNode(host, app.codec)) : services),
-      ...(app.services ?? []),
+      ...(app.servicesToMount ?? []),
     ];
     const host = await RaftHost.start({ ...rest, groups: { [DEFAULT_GROUP]: group }, services: mounting });
     return new RaftNode(host, app.codec);

@@ -157,7 +157,7 @@ export interface RaftApp {
   describeCode?(): Uint8Array;
 
   /** Services that a `RaftNode` mounts beside those of its options. */
-  readonly services?: readonly MountedService[];
+  readonly servicesToMount?: readonly MountedService[];
 
   readonly comparison?: AppComparison;
 }
