@@ -8,3 +8,4 @@ export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOption
 export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
 export type { WatchOptions } from './client/watch.js';
 export type { AppStatus, Failure } from './status.js';
+export { AppError } from '@lolraft/raft-core';

@@ -20,7 +20,7 @@ const MAX_FIELDS = 200;
 const MAX_DEPTH = 4;
 const MAX_PATH = 120;
 
-/** The paths of the fields in the plain objects of a state, such as `settings.fee` and `orders (Table)`. */
+/** The paths of the defined fields in the plain objects of a state, such as `settings.fee` and `orders (Table)`. */
 export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
   const fields: string[] = [];
   let level: [string, object][] = [['', state]];
@@ -29,7 +29,8 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
     for (const [parent, object] of level)
       for (const [name, value] of Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1))) {
         const path = `${parent}${name}`.slice(0, MAX_PATH);
-        if (fields.length < limit) fields.push(value instanceof Table ? `${path} (Table)` : path);
+        if (value !== undefined && fields.length < limit)
+          fields.push(value instanceof Table ? `${path} (Table)` : path);
         if (isPlainObject(value)) next.push([`${path}.`, value]);
       }
     level = next;

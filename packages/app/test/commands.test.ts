@@ -134,6 +134,11 @@ describe('the state', () => {
     expect(log.query('all')).to.deep.equal({ total: 0, list: [], rows: [['a', { n: 1 }]] });
   });
 
+  it('gives one object for a row within a call, in a query as in a command', () => {
+    const log = running(({ rows }) => [...rows.values()].indexOf(rows.get('a')));
+    expect([log.call('run'), log.query('look')]).to.deep.equal([0, 0]);
+  });
+
   it('cannot be changed by a query', () => {
     const log = running((state) => {
       state.list.push(1);

@@ -102,6 +102,8 @@ describe('versions', () => {
     ['forgets a new field', (old) => old, 'returned a state without fees'],
     ['forgets an old field', () => ({ fees: 0 }), 'without balance, payments (Table), settings'],
     ['turns a table into an object', (old) => ({ ...old, fees: 0, payments: {} }), 'without payments (Table)'],
+    ['forgets a nested field', (old) => ({ ...old, fees: 0, settings: {} }), 'without settings.currency'],
+    ['misspells a field', (old: any) => ({ ...old, fees: old.fee }), 'without fees'],
     ['is asynchronous', async (old) => old, 'must be synchronous'],
     ['stores a function', (old) => ({ ...old, fees: () => 1 }), 'state.fees is a function'],
   ];

@@ -2,7 +2,7 @@ import { waitFor } from '@lolraft/raft-core';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
 import { TIMERS } from '../machine/tasks.js';
-import { isSameCode, isSameVersion, type Manifest } from '../manifest.js';
+import { isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
 
@@ -125,7 +125,10 @@ export class Upgrader {
     const { pause } = machine.meta;
     const begun = host.clock.now();
     const isHopeless = (pause?.trials ?? 0) > MAX_TRIALS;
-    const error = isHopeless ? `${MAX_TRIALS} attempts of migrate did not end` : findMigrationError(leader);
+    const error = isHopeless
+      ? `${MAX_TRIALS} attempts of migrate have ended their process`
+      : findMigrationError(leader);
+    if (isHopeless) leader.log(`the old version stays in force: ${error ?? ''}`);
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - begun };
     return this.#trial;
   }
@@ -138,8 +141,7 @@ export class Upgrader {
  * members must have restarted since, or none.
  */
 function awaitedMembers(members: readonly Member[], target: Manifest, failure: UpgradeFailure | undefined): string[] {
-  const hasRestarted = ([, code]: Member): boolean =>
-    failure !== undefined && !failure.starts.includes(code?.start ?? '');
+  const hasRestarted = ([, code]: Member): boolean => failure?.starts?.includes(code?.start ?? '') === false;
   const isMixed = members.some(hasRestarted);
   return members.flatMap((member) => {
     const [id, code] = member;
@@ -151,17 +153,18 @@ function awaitedMembers(members: readonly Member[], target: Manifest, failure: U
 }
 
 function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Member[], now: number): boolean {
-  const isNewCode = members.every(([, code]) => !starts.includes(code?.start ?? ''));
+  const isNewCode = members.every(([, code]) => starts?.includes(code?.start ?? '') === false);
   return isNewCode || now >= date + Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(count - 1, 10));
 }
 
 function newFailure(
-  { clock }: Leader,
+  { clock, machine }: Leader,
   error: string,
   members: readonly Member[],
   previous: UpgradeFailure | undefined,
 ): UpgradeFailure {
-  const starts = members.flatMap(([, code]) => code?.start ?? []);
+  const starts =
+    findAwaitedCommand(machine) === undefined ? members.flatMap(([, code]) => code?.start ?? []) : undefined;
   return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts };
 }
 
@@ -177,13 +180,19 @@ async function amend(leader: Leader, inForce: Manifest): Promise<void> {
   );
 }
 
+/** A command that the new version removes, and for which a timer waits. */
+function findAwaitedCommand({ meta, latest, tasks }: Leader['machine']): string | undefined {
+  const removed = missingFrom(latest.manifest.commands, meta.manifest?.commands ?? []);
+  for (const { name } of removed.length === 0 ? [] : tasks.inOrder(TIMERS)) if (removed.includes(name)) return name;
+  return undefined;
+}
+
 /** Tries the migration. If it fails, logs the error and returns its message. */
 export function findMigrationError({ machine, log }: Pick<Leader, 'machine' | 'log'>): string | undefined {
-  const { latest, tasks } = machine;
+  const { latest } = machine;
   try {
-    const removed = machine.meta.manifest?.commands.filter((name) => !latest.manifest.commands.includes(name)) ?? [];
-    for (const { name } of removed.length === 0 ? [] : tasks.inOrder(TIMERS))
-      if (removed.includes(name)) throw new Error(`timers wait for the command ${name}: keep it until they have fired`);
+    const command = findAwaitedCommand(machine);
+    if (command !== undefined) throw new Error(`timers wait for the command ${command}: keep it until they have fired`);
     machine.tryMigration(latest);
     return undefined;
   } catch (error) {

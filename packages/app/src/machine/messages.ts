@@ -60,8 +60,8 @@ export interface UpgradeFailure {
   readonly date: number;
   /** Failures in a row. */
   readonly count: number;
-  /** The starts of the members at that time: see `Description`. */
-  readonly starts: readonly string[];
+  /** The starts of the members at that time: see `Description`. Undefined if `migrate` was not the cause. */
+  readonly starts?: readonly string[] | undefined;
 }
 
 export type Operation = { readonly key?: string | undefined } & (

@@ -72,7 +72,7 @@ export function migrate(
     const transaction = stored === undefined ? undefined : new Transaction(stored, 'write');
     try {
       const input = 'classState' in old && transaction === undefined ? old.classState : transaction?.state;
-      const before = isPlainObject(input) ? Object.keys(input) : [];
+      const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
       const state = synchronous(step.migrate(input as never), 'migrate of', step.manifest.name);
       checkMigrated(step, before, state);
       stored = transaction === undefined ? storeState(state) : transaction.commit(state);
@@ -94,7 +94,7 @@ function checkMigrated({ manifest, previous }: Version, before: readonly string[
     previous !== undefined && 'app' in previous
       ? missingFrom(previous.manifest.fields, manifest.fields)
       : manifest.fields.filter((path) => !path.includes('.'));
-  const kept = manifest.fields.filter((path) => before.includes(path.replace(/ \(Table\)$/, '')));
+  const kept = manifest.fields.filter((path) => before.includes(path));
   const lacking = missingFrom(fieldsOf(state, Infinity), [...new Set([...added, ...kept])]);
   if (lacking.length > 0) throw new AppError('INVALID_VALUE', `${what} returned a state without ${lacking.join(', ')}`);
 }

@@ -69,8 +69,8 @@ export class Rows {
     const text = tree.get(key);
     if (text === undefined) return undefined;
     const value = decode(text);
-    // A command may change the object in place.
-    if (typeof value === 'object' && this.#access?.mode !== 'read') this.#decoded.set(key, value);
+    // A command may change the object in place, and any call may compare it by identity.
+    if (typeof value === 'object') this.#decoded.set(key, value);
     return value;
   }
 

@@ -22,8 +22,11 @@ export interface Range<K extends Key> {
 
 const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
 
+/** Also the name of the only property, so that `Object.keys(table)` says what is wrong. */
+const NO_OBJECT = 'a Table is no plain object: use get, set, keys(), values() or [...table], as with a Map';
+
 function refuseObjectUse(): never {
-  throw new TypeError('a Table is no plain object: use get, set, values() or [...table], as with a Map');
+  throw new TypeError(NO_OBJECT);
 }
 
 const NO_PROPERTIES: PropertyDescriptor = { enumerable: true, get: refuseObjectUse };
@@ -46,7 +49,7 @@ export class Table<K extends Key = string, V = unknown> implements Iterable<[K, 
 
   constructor(entries?: Iterable<readonly [K, V]>) {
     // `table[key] = row`, `Object.values(table)` and `structuredClone(table)` would lose rows in silence.
-    Object.preventExtensions(Object.defineProperty(this, 'rows', NO_PROPERTIES));
+    Object.preventExtensions(Object.defineProperty(this, NO_OBJECT, NO_PROPERTIES));
     if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
   }
 

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ServerProcess, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { connect } from '../../src/index.js';
+import { freeMembers } from '../support/cluster.js';
+import { FEES, v2 } from './support/bank.js';
+import { rejection, Service } from './support/service.js';
+
+const NODE = fileURLToPath(new URL('support/bank-node.js', import.meta.url));
+const LONG = { timeout: 120_000 };
+
+describe('a deploy to processes', () => {
+  it('goes node by node under load, with kills, forwards, back and forwards again', async () => {
+    await using service = new Service<typeof v2>();
+    const members = await freeMembers(['n1', 'n2', 'n3']);
+    await using bank = connect(v2, Object.values(members), LONG);
+    const processes = new Map<string, ServerProcess>();
+    await using _stop = {
+      [Symbol.asyncDispose]: async () => {
+        await Promise.all([...processes.values()].map((each) => each.stop('SIGKILL')));
+      },
+    };
+    const logOf = (id: string) => path.join(service.folder, `${id}.log`);
+    const launch = async (id: string, version: number, signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL') => {
+      await processes.get(id)?.stop(signal);
+      const args = [NODE, id, path.join(service.folder, id), JSON.stringify(members), String(version)];
+      processes.set(id, await ServerProcess.start(id, process.execPath, args, logOf(id)));
+    };
+    const acknowledged = new Map<string, { version: number; balance: number }>();
+    const deploy = async (id: string, version: number, signal?: 'SIGTERM') => {
+      await launch(id, version, signal);
+      const { commitIndex } = await bank.client.status();
+      const applied = () =>
+        bank.client.status(members[id]).then(
+          ({ appliedIndex }) => appliedIndex,
+          () => 0,
+        );
+      await until(async () => (await applied()) > commitIndex, `${id} catches up`);
+    };
+    await Promise.all(Object.keys(members).map((id) => launch(id, 1)));
+    acknowledged.set('first', await bank.commands.pay('first'));
+    let isOver = false;
+    const load = Promise.all(
+      ['a', 'b', 'c', 'd'].map(async (caller) => {
+        for (let i = 0; !isOver; i++) acknowledged.set(`${caller}${i}`, await bank.commands.pay(`${caller}${i}`));
+      }),
+    );
+    const deploys = (async () => {
+      await deploy('n1', 2);
+      await deploy('n2', 2, 'SIGTERM');
+      expect((await rejection(bank.commands.migrated(undefined, { timeout: 1_000 }))).outcome).to.be.a('string');
+      await deploy('n2', 1);
+      await deploy('n1', 1, 'SIGTERM');
+      await deploy('n3', 2);
+      await deploy('n1', 2);
+      expect((await bank.status()).version).to.equal(1);
+      await deploy('n2', 2);
+      await until(() => [...acknowledged.values()].at(-1)?.version === 2, 'a payment under version 2');
+      await deploy((await bank.client.status()).id, 2);
+    })().finally(() => (isOver = true));
+    await Promise.all([deploys, load]);
+
+    const inOrder = [...acknowledged.values()].sort((a, b) => a.balance - b.balance);
+    const migrated = inOrder.findIndex(({ version }) => version === 2);
+    let balance = 0;
+    const expected = inOrder.map((_, i) => {
+      const version = i < migrated ? 1 : 2;
+      return { version, balance: (balance += 100 + FEES[version]!) };
+    });
+    expect(inOrder).to.deep.equal(expected);
+    const payments = new Map([...acknowledged].map(([id, { version }]) => [id, version]));
+    const { commitIndex: minIndex } = await bank.client.status();
+    for (const [id, address] of Object.entries(members)) {
+      await using one = connect(v2, address, LONG);
+      const state = await one.queries.all(undefined, { level: { type: 'local', minIndex } });
+      expect(state).to.deep.equal({ balance, payments, migrated });
+      expect(readFileSync(logOf(id), 'utf8')).to.not.match(/replica|replay|stopped/);
+    }
+
+    await launch('n1', 1);
+    const tooOld = 'the cluster runs version 2 of bank, and this code is version 1';
+    await until(() => readFileSync(logOf('n1'), 'utf8').includes(tooOld), 'the error of old code');
+    expect((await bank.commands.pay('last')).balance).to.equal(balance + 120);
+  });
+});
