@@ -6,7 +6,7 @@ import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
 import { advanceCommit } from './commit.js';
 import { leaveCompanion } from './companions.js';
-import { onDiverged, onRepair } from './divergence.js';
+import { onCopyConfirmed, onDiverged, onRepair } from './divergence.js';
 import type { Effect, Input } from './effects.js';
 import {
   becomeFollower,
@@ -255,6 +255,9 @@ export class Consensus {
         return;
       case 'repair':
         onRepair(s);
+        return;
+      case 'copyConfirmed':
+        onCopyConfirmed(s);
         return;
       case 'divergenceAccepted':
         s.endDivergence();

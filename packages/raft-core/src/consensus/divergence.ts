@@ -25,3 +25,9 @@ export function onRepair(s: ConsensusState): void {
   if (s.atRest) armElection(s);
   if (s.leader !== undefined && s.leadership === undefined) askForSnapshot(s, s.leader);
 }
+
+/** From now on the digests of this replica count towards a majority again. */
+export function onCopyConfirmed(s: ConsensusState): void {
+  s.copiedAt = undefined;
+  s.writeNotes();
+}

@@ -115,6 +115,8 @@ export type Input =
   | { readonly type: 'repair'; readonly now: number }
   /** The diverged state is to be served as it is. */
   | { readonly type: 'divergenceAccepted'; readonly now: number }
+  /** The state that came from a peer's snapshot is that of the majority. */
+  | { readonly type: 'copyConfirmed'; readonly now: number }
   /** Answers a `readLog` effect. */
   | { readonly type: 'logRead'; readonly now: number; readonly peer: NodeId; readonly batch: EntryBatch };
 

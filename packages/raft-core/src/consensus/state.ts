@@ -284,6 +284,8 @@ export class ConsensusState {
   unreadable = false;
   /** @internal */
   divergence: Divergence | undefined;
+  /** @internal See `Notes.copiedAt`. */
+  copiedAt: number | undefined;
   fetching: Fetching | undefined;
   /** Fetches in a row that came to nothing, and when one may be asked for again. */
   failedFetches = 0;
@@ -338,8 +340,9 @@ export class ConsensusState {
     this.#recoveredCommit = this.commitIndex;
     this.appliedIndex = snapshot.index;
     this.verifiedIndex = this.commitIndex;
-    const { seated, late, starts, outdated = false, diverged } = recovered.notes ?? NO_NOTES;
+    const { seated, late, starts, outdated = false, diverged, copiedAt } = recovered.notes ?? NO_NOTES;
     this.divergence = diverged && { ...diverged, isDurable: true, isAsking: false, isReplaced: false };
+    this.copiedAt = copiedAt;
     this.isOldCopy = outdated;
     this.seated = seated;
     // Who joins never founds.
@@ -492,9 +495,9 @@ export class ConsensusState {
 
   #takeNotes(): Uint8Array {
     this.#owesNotes = false;
-    const { seated, late } = this;
+    const { seated, late, copiedAt } = this;
     const diverged = this.divergence?.isDurable === true ? this.divergence : undefined;
-    return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy, diverged });
+    return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy, diverged, copiedAt });
   }
 
   /** Writes what waits for the first promise, if that takes longer than an election. */
@@ -588,7 +591,17 @@ export class ConsensusState {
     if (!agrees) this.uncommitted.committed(Infinity);
     if (!agrees) this.#resetIdleTime();
     this.snapshot = record;
-    this.emit({ type: 'write', write, hardState: undefined, truncateFrom, entries: undefined, snapshot: record });
+    this.copiedAt = record.index;
+    const notes = this.#takeNotes();
+    this.emit({
+      type: 'write',
+      write,
+      hardState: undefined,
+      truncateFrom,
+      entries: undefined,
+      snapshot: record,
+      notes,
+    });
     const base = { index: record.configurationIndex, configuration: record.configuration };
     if (this.configurations.restartAt(record.index, base, agrees)) this.emitConfiguration();
     return write;

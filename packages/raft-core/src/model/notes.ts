@@ -15,6 +15,8 @@ export interface Notes {
   readonly removing?: boolean;
   /** The recorded snapshot may differ from the majority's state from `index` on. A repair needs one of at least `needed`. */
   readonly diverged?: { readonly index: number; readonly needed: number } | undefined;
+  /** The index of a peer's snapshot that the state comes from, until a majority has confirmed that state. */
+  readonly copiedAt?: number | undefined;
 }
 
 export const NO_NOTES: Notes = { seated: false, late: false, starts: new Map() };
@@ -30,7 +32,7 @@ const FORMAT = 1;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** A format byte, then JSON in UTF-8: at most `MAX_NOTES_BYTES`. */
-export function encodeNotes({ seated, late, starts, outdated, removing, diverged }: Notes): Uint8Array {
+export function encodeNotes({ seated, late, starts, outdated, removing, diverged, copiedAt }: Notes): Uint8Array {
   const newest = [...starts].slice(-MAX_STARTS);
   const text = new TextEncoder().encode(
     JSON.stringify({
@@ -38,6 +40,7 @@ export function encodeNotes({ seated, late, starts, outdated, removing, diverged
       ...(outdated === true && { outdated }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed] }),
+      ...(copiedAt !== undefined && { copiedAt }),
     }),
   );
   const bytes = new Uint8Array(text.length + 1);
@@ -62,18 +65,22 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes[0] !== FORMAT)
     throw new UnknownEntryError(`the notes of a store have format ${String(bytes[0])}: run a newer build`);
   try {
-    const { seated, late, starts, outdated, removing, diverged } = JSON.parse(UTF8.decode(bytes.subarray(1))) as {
+    const { seated, late, starts, outdated, removing, diverged, copiedAt } = JSON.parse(
+      UTF8.decode(bytes.subarray(1)),
+    ) as {
       seated: unknown;
       late: unknown;
       starts: [string, number][];
       outdated?: unknown;
       removing?: unknown;
       diverged?: [number, number];
+      copiedAt?: number;
     };
     if (typeof seated !== 'boolean' || typeof late !== 'boolean' || !starts.every(([, at]) => Number.isSafeInteger(at)))
       throw new TypeError('a part is of the wrong type');
     if (diverged !== undefined && !(Number.isSafeInteger(diverged[0]) && Number.isSafeInteger(diverged[1])))
       throw new TypeError('an index is no integer');
+    if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is no integer');
     return {
       seated,
       late,
@@ -81,6 +88,7 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
       outdated: outdated === true,
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: { index: diverged[0], needed: diverged[1] } }),
+      ...(copiedAt !== undefined && { copiedAt }),
     };
   } catch (error) {
     throw new CorruptionError('the notes of a store cannot be read', error);

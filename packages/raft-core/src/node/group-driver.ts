@@ -329,6 +329,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** @param build What the peer knows: one object for all groups. */
   peerUp({ node: peer, store, incarnation }: PeerIdentity, build: PeerBuild): void {
+    this.comparison.peerUp(peer);
     this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation });
   }
 

@@ -37,14 +37,15 @@ export interface Digest {
   readonly value: number;
   /**
    * - `majority`: a majority of the voters has this value.
-   * - `unconfirmed`: too few voters gave a value, and none gave another one.
+   * - `unconfirmed`: too few voters that count gave a value, and none gave another one.
    * - `disputed`: voters gave different values, and none has a majority.
+   * - `copied`: only in a vote. The voter's state comes from a peer's snapshot, and no majority has confirmed it yet.
    */
   readonly support: (typeof SUPPORTS)[number];
 }
 
 const KINDS = ['results', 'state'] as const;
-const SUPPORTS = ['unconfirmed', 'majority', 'disputed'] as const;
+const SUPPORTS = ['unconfirmed', 'majority', 'disputed', 'copied'] as const;
 const [MARK, MARK_WITH_STATE, REPORT] = [1, 2, 3];
 const HEADER_BYTES = 9;
 const DIGEST_BYTES = 18;

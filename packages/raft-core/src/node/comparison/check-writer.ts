@@ -3,16 +3,18 @@ import { isHandingOver } from '../../consensus/transfer.js';
 import { EntryKind } from '../../model/entry.js';
 import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
-import { areComparable, type Check, decodeCheck, type Digest, encodeCheck } from './check-entry.js';
+import { areComparable, type Check, decodeCheck, type Digest, encodeCheck, type Report } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
 import type { ReplicaDigests } from './replica-digests.js';
 import type { Round } from './round.js';
-import { tally } from './tally.js';
+import { asVote, tally } from './tally.js';
 
 /** Each mark pays for this many bytes of the next digest of the state: a state of this size is digested at every mark. */
 const STATE_BYTES_PER_MARK = 64 * 1024;
 /** So many bytes of the log pay for one more byte. */
 const LOG_BYTES_PER_STATE_BYTE = 8;
+/** The longest wait before a check of the state without a majority is repeated, in milliseconds. */
+const MAX_RECHECK_DELAY = 3_600_000;
 
 /** A shutdown that waits until the commands up to `index` are in a report. */
 interface Flush {
@@ -34,6 +36,11 @@ export class CheckWriter {
   /** Bytes of state that the next digest may cost. */
   #stateBudget = 0;
   #isStateWanted = false;
+  #lastMarkHasState = false;
+  /** When the state is checked again, because its last report had no majority; Infinity if it had one. */
+  #recheckAt = Infinity;
+  /** Such checks in a row. */
+  #rechecks = 0;
   /** The last check entry that this node has appended. */
   #appended: { readonly term: number; readonly index: number } | undefined;
   #isCollecting = false;
@@ -50,7 +57,8 @@ export class CheckWriter {
 
   /** Infinity if the writer waits for something that wakes the group. */
   get deadline(): number {
-    return this.#dueAt !== Infinity && this.#mayAppend ? this.#dueAt : Infinity;
+    const at = Math.min(this.#dueAt, this.#recheckAt);
+    return at !== Infinity && this.#mayAppend ? at : Infinity;
   }
 
   /** A batch of this size is applied. */
@@ -61,7 +69,11 @@ export class CheckWriter {
 
   marked(withState: boolean): void {
     this.#stateBudget = withState ? 0 : this.#stateBudget + STATE_BYTES_PER_MARK;
-    if (withState) this.#isStateWanted = false;
+    this.#lastMarkHasState = withState;
+    if (withState) {
+      this.#isStateWanted = false;
+      this.#recheckAt = Infinity;
+    }
     // If the leader fails, the next one writes the report.
     this.#dueAt = this.#deps.host.now();
   }
@@ -82,15 +94,37 @@ export class CheckWriter {
   }
 
   /** The report of the last mark is applied. */
-  reported(): void {
+  reported({ digests }: Report): void {
     this.#dueAt = Infinity;
+    if (digests.some(({ kind, support }) => kind === 'state' && support === 'majority')) this.#rechecks = 0;
+    else if (this.#lastMarkHasState) this.#scheduleRecheck();
     if (this.#isStateWanted || this.#digests.firstUnmarked !== Infinity) this.#schedule();
+  }
+
+  /** A voter has connected, so a majority may be possible now. */
+  voterConnected(): void {
+    this.#rechecks = 0;
+    if (this.#recheckAt !== Infinity) this.#scheduleRecheck();
+  }
+
+  #scheduleRecheck(): void {
+    const delay = Math.min(this.#interval * 2 ** (this.#rechecks + 1), MAX_RECHECK_DELAY);
+    this.#recheckAt = Math.min(this.#recheckAt, this.#deps.host.now() + delay);
+  }
+
+  #beginRecheck(): void {
+    this.#dueAt = Math.min(this.#dueAt, this.#recheckAt);
+    this.#recheckAt = Infinity;
+    this.#rechecks++;
+    this.#isStateWanted = true;
   }
 
   /** Appends what is due. The group calls it between its steps. */
   update(): void {
     const flush = this.#flush;
     if (flush !== undefined && !this.#keepsFlushing(flush.index)) flush.end();
+    if (this.#recheckAt !== Infinity && this.#deps.host.now() >= this.#recheckAt && this.#mayAppend)
+      this.#beginRecheck();
     if (this.#dueAt === Infinity || !this.#mayAppend) return;
     if (this.#flush === undefined && this.#deps.host.now() < this.#dueAt) return;
     const { round, firstUnmarked } = this.#digests;
@@ -143,11 +177,11 @@ export class CheckWriter {
   /** Resolves when a majority agrees with this node, or when every voter has responded or timed out. */
   #collect({ mark, digests: own, duration }: Round): Promise<Digest[]> {
     const { group, host, consensus } = this.#deps;
-    const { configuration, identity, options } = consensus.state;
+    const { configuration, identity, options, copiedAt } = consensus.state;
     const state = own.find(({ kind }) => kind === 'state');
     const request = { topic: PeerTopic.Digests, payload: encodeCheck({ type: 'mark', mark, withState: !!state }) };
     const voters = consensus.state.others().filter(({ id }) => isVoter(configuration, id));
-    const votes = new Map<NodeId, readonly Digest[]>([[identity.node, own]]);
+    const votes = new Map<NodeId, readonly Digest[]>([[identity.node, asVote(own, copiedAt)]]);
     return new Promise((resolve) => {
       const count = (): void => {
         const tallied = tally(configuration, votes);

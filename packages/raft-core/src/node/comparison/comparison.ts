@@ -1,5 +1,7 @@
+import { isVoter } from '../../consensus/quorum.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { UnavailableError } from '../../model/errors.js';
+import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
 import type { DivergenceStatus } from '../../model/service.js';
 import type { AppliedCommand, MaybePromise } from '../../ports/app.js';
@@ -9,6 +11,7 @@ import type { ComparisonDeps } from './deps.js';
 import { Divergence } from './divergence.js';
 import { type DigestListener, ReplicaDigests } from './replica-digests.js';
 import type { Round } from './round.js';
+import { asVote } from './tally.js';
 
 const NO_PAYLOAD = new Uint8Array(0);
 
@@ -127,6 +130,10 @@ export class Comparison implements DigestListener {
     this.#divergence?.installed(index);
   }
 
+  peerUp(peer: NodeId): void {
+    if (isVoter(this.#deps.consensus.state.configuration, peer)) this.#writer.voterConnected();
+  }
+
   get deadline(): number {
     return Math.min(this.#writer.deadline, this.#divergence?.deadline ?? Infinity);
   }
@@ -193,7 +200,8 @@ export class Comparison implements DigestListener {
     const { round } = this.#digests;
     if (round?.mark !== mark) return undefined;
     if (withState) await round.stateDigest;
-    return state.divergence === undefined ? encodeCheck({ type: 'report', mark, digests: round.digests }) : undefined;
+    if (state.divergence !== undefined) return undefined;
+    return encodeCheck({ type: 'report', mark, digests: asVote(round.digests, state.copiedAt) });
   }
 
   #wakeRequest(): void {
@@ -213,20 +221,22 @@ export class Comparison implements DigestListener {
     this.#writer.marked(withState);
   }
 
-  reported(round: Round, { digests }: Report, index: number): void {
-    if (round === this.#digests.round) this.#writer.reported();
+  reported(round: Round, report: Report, index: number): void {
+    if (round === this.#digests.round) this.#writer.reported(report);
     // Digests of the results after a snapshot are for a replica that begins with that snapshot.
     for (const own of round.digests.filter(({ kind }, i) => i === 0 || kind === 'state')) {
-      const reported = digests.find((digest) => areComparable(digest, own));
+      const reported = report.digests.find((digest) => areComparable(digest, own));
       if (reported !== undefined) this.#compare(round, own, reported, index <= this.#stored.lastReport);
     }
   }
 
   #compare({ mark, firstCommand }: Round, own: Digest, { kind, value, support }: Digest, isReplay: boolean): void {
-    if (support === 'majority' && value === own.value && kind === 'state') {
-      this.#stateAgreedAt = mark;
-      if (!isReplay) this.#wantsStateCheck = false;
-      this.#divergence?.stateAgrees(mark);
+    if (support === 'majority' && value === own.value) {
+      if (kind === 'state') {
+        this.#stateAgreedAt = mark;
+        if (!isReplay) this.#wantsStateCheck = false;
+        this.#agrees(mark);
+      } else if (this.#deps.app.comparison?.state === undefined && firstCommand !== Infinity) this.#agrees(mark);
     }
     // An old dispute may be over. If it is not, the check after the start finds it again.
     if (support === 'disputed' ? isReplay : value === own.value) return;
@@ -234,6 +244,13 @@ export class Comparison implements DigestListener {
     const reproducibleFrom = kind === 'state' ? mark - 1 : own.after;
     const finding = { kind, index, mark, reproducibleFrom, isOutvoted: support === 'majority', isReplay };
     this.#diverged.found(finding, this.#mayRepair);
+  }
+
+  /** The replica agrees with a majority at `mark`: in its state, or in its results if the app compares no state. */
+  #agrees(mark: number): void {
+    const { consensus, host } = this.#deps;
+    if (mark > (consensus.state.copiedAt ?? Infinity)) this.#deps.step({ type: 'copyConfirmed', now: host.now() });
+    this.#divergence?.agrees(mark);
   }
 
   get #diverged(): Divergence {

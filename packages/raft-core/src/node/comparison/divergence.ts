@@ -130,9 +130,9 @@ export class Divergence {
     }
   }
 
-  /** The state of this replica is that of the majority at `mark`. That ends a dispute, but not a known difference. */
-  stateAgrees(mark: number): void {
-    if (this.#finding?.isOutvoted === false && !this.#finding.isReplay) this.#end(mark, 'agrees with the majority');
+  /** This replica agrees with the majority at `mark`. That ends a dispute, but not a known difference. */
+  agrees(mark: number): void {
+    if (this.#finding?.isOutvoted === false && mark >= this.#finding.mark) this.#end(mark, 'agrees with the majority');
   }
 
   /** The app has the state of a snapshot. */

@@ -3,16 +3,27 @@ import type { Configuration } from '../../model/configuration.js';
 import type { NodeId } from '../../model/ids.js';
 import { areComparable, type Digest, MAX_DIGESTS } from './check-entry.js';
 
+/** The digests of a replica as its vote. @param copiedAt see `Notes.copiedAt`. */
+export function asVote(digests: readonly Digest[], copiedAt: number | undefined): readonly Digest[] {
+  return copiedAt === undefined ? digests : digests.map((digest) => ({ ...digest, support: 'copied' }));
+}
+
 /**
  * One digest for each thing that any voter has digested, with its support among the voters (rule 23).
  * @param votes of each voter its complete digest of the results first.
  */
 export function tally(configuration: Configuration, votes: ReadonlyMap<NodeId, readonly Digest[]>): Digest[] {
   const all = [...votes.values()].flat();
-  const hasMajority = (digest: Digest): boolean =>
-    quorumValue(configuration, (id) =>
-      votes.get(id)?.some((vote) => areComparable(vote, digest) && vote.value === digest.value) === true ? 1 : 0,
-    ) > 0;
+  const voters = [...configuration.voters, ...configuration.outgoing];
+  const hasMajority = (digest: Digest): boolean => {
+    const voteOf = (id: NodeId): Digest | undefined =>
+      votes.get(id)?.find((vote) => areComparable(vote, digest) && vote.value === digest.value);
+    // A copy repeats the vote of its source, so it counts only if it outvotes no voter.
+    const isUnanimous = voters.every(({ id }) => voteOf(id) !== undefined);
+    return (
+      isUnanimous || quorumValue(configuration, (id) => ((voteOf(id)?.support ?? 'copied') === 'copied' ? 0 : 1)) > 0
+    );
+  };
   // If a voter has the results of the majority, it also has their part after its snapshot.
   const parts = [...votes.values()].flatMap(([complete, ...others]) =>
     complete?.kind === 'results' && hasMajority(complete) ? others.filter(({ kind }) => kind === 'results') : [],

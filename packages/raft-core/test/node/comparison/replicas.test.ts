@@ -189,6 +189,109 @@ describe('the comparison of replicas', () => {
     expect(alarms.filter(({ repairing }) => repairing).map(({ node }) => node)).to.deep.equal([odd.id]);
   });
 
+  it('rule 23: lets no copy of a replica outvote another one, also after a restart', async () => {
+    const [leader, right, late] = await three();
+    await cluster.stop(late.id);
+    leader.group.tuneCompaction({ trailingEntries: 0 });
+    appOf(leader).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the dispute', () => !isWell(right));
+    await end(leader.group.takeSnapshot());
+    for (let starts = 0; starts < 2; starts++) {
+      await start(late.id);
+      await cluster.clock.advance(10_000);
+      expect([leader, right, late].map((node) => appOf(node).sum)).to.deep.equal([51, 1, 51]);
+      await cluster.stop(late.id);
+    }
+    expect(alarms.filter(({ repairing }) => repairing)).to.deep.equal([]);
+  });
+
+  it('rule 23: lets no copy of an outvoted leader without repair make a majority', async () => {
+    const [leader, right, late] = await three({ repair: false });
+    appOf(leader).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the alarm', () => !isWell(leader));
+    await cluster.stop(late.id);
+    leader.group.tuneCompaction({ trailingEntries: 0 });
+    await cluster.write(leader, '1');
+    await end(leader.group.takeSnapshot());
+    await start(late.id, { repair: false });
+    await cluster.clock.advance(10_000);
+    expect(appOf(late).sum).to.equal(52);
+    expect(right.group.status().divergence?.message).to.include('no majority agrees');
+  });
+
+  it('counts a copy once a majority has confirmed it, also after a restart', async () => {
+    const [leader, first, second] = await three();
+    for (const [i, odd] of [first, second].entries()) {
+      appOf(odd).sum = 50;
+      await cluster.write(leader, '1');
+      await cluster.until('the repair', () => repairs.length === i + 1);
+      await cluster.clock.advance(3000);
+      await end(odd.group.takeSnapshot());
+      await cluster.stop(odd.id);
+      await start(odd.id);
+    }
+    await cluster.clock.advance(1000);
+    expect(sums()).to.deep.equal([2, 2, 2]);
+  });
+
+  it('ends a dispute about results when a majority agrees, if the app compares no state', async () => {
+    const options = { repair: false, withState: false };
+    const [leader, odd, away] = await three(options);
+    await cluster.stop(away.id);
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the dispute', () => !isWell(leader));
+    await cluster.stop(odd.id);
+    await start(odd.id, options);
+    await cluster.write(await cluster.leader(), '1');
+    await cluster.until('all are well', () => [leader, odd].every(isWell));
+  });
+
+  it('ends the alarm of a replay against an unconfirmed report when a majority agrees', async () => {
+    const [leader, ...followers] = await three();
+    appOf(leader).sum = 50;
+    cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
+    await cluster.write(leader, '1');
+    await cluster.until('the report', () => !followers.some(isWell));
+    cluster.lose = () => false;
+    await cluster.write(leader, '1');
+    await cluster.until('the repair', () => repairs.includes(leader.id));
+    await cluster.clock.advance(3000);
+    const right = followers.find(({ group }) => group.status().role !== 'leader') ?? leader;
+    await cluster.stop(right.id);
+    await start(right.id);
+    await cluster.clock.advance(5000);
+    expect([isWell(right), ...sums()]).to.deep.equal([true, 2, 2, 2]);
+  });
+
+  it('checks the state again without a write if votes were lost, and waits longer each time', async () => {
+    const [leader, ...followers] = await three({ respondsWithSum: false });
+    appOf(leader).sum = 50;
+    cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(60_000);
+    expect(appOf(leader).digests).to.be.within(3, 6);
+    cluster.lose = () => false;
+    await cluster.clock.advance(70_000);
+    expect([followers.every(isWell), ...sums()]).to.deep.equal([true, 1, 1, 1]);
+  });
+
+  it('checks a state without a majority again when a voter connects', async () => {
+    const [leader, odd, away] = await three({ respondsWithSum: false });
+    cluster.cut(away.id);
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the fifth check', () => appOf(leader).digests === 5, 100);
+    await cluster.clock.advance(5000);
+    cluster.heal();
+    if (away.identity === undefined) throw new Error('the follower is down');
+    leader.handlers?.onPeerUp(away.identity);
+    await cluster.clock.advance(10_000);
+    expect(sums()).to.deep.equal([1, 1, 1]);
+  });
+
   it('waits longer before each repair of code that differs for good', async () => {
     const [, odd] = await three();
     await restart(odd, { fee: 1 });
