@@ -190,10 +190,15 @@ for (const storage of STORAGE_NAMES)
         );
         const after = await dump('n1', '--payload');
         // Its client may have sent it to the next leader, too.
-        expect(after.map((each) => ({ ...each, bytes: 0 }))).to.deep.equal(
+        // A report of the comparison may follow the command, and is cleared too.
+        const comparable = (each: Dumped): object => ({
+          ...each,
+          bytes: 0,
+          ...(each.kind === 'no-op' && each.index > Number(index) && { payload: '' }),
+        });
+        expect(after.map(comparable)).to.deep.equal(
           before.map((each) => ({
-            ...each,
-            bytes: 0,
+            ...comparable(each),
             ...(each.payload === 'poison' ? { kind: 'no-op', session: 0, sequence: 0, payload: '' } : {}),
           })),
         );
@@ -231,6 +236,25 @@ for (const storage of STORAGE_NAMES)
         expect(left.map(({ payload }) => payload)).to.deep.equal(['two', 'four']);
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         expect(await list()).to.equal('two four');
+      });
+
+      it('skip: the later reports of the comparison, so that a replay does not differ from them', async () => {
+        await write('one', 'two');
+        const { clusterId, id: leader } = await cluster.leader();
+        // A leader appends a report before it shuts down.
+        await cluster.nodes.get(leader)?.shutdown();
+        await stopAll();
+        const before = await dump(leader, '--payload');
+        const index = before.find(({ payload }) => payload === 'one')?.index ?? 0;
+        for (const id of ['n1', 'n2', 'n3'])
+          expect((await ctl('log', 'skip', cluster.directory(id), String(index), '--yes')).code).to.equal(0);
+        const after = await dump(leader, '--payload');
+        const cleared = before.filter(({ kind, payload }, i) => kind === 'no-op' && payload !== after[i]?.payload);
+        expect(cleared).to.have.length.above(0);
+        await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
+        expect(await list()).to.equal('two');
+        await everywhere((await cluster.leader()).lastIndex);
+        for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
       });
 
       it('skip: changes nothing where the backup cannot be written', async () => {

@@ -12,6 +12,7 @@ import {
   groupId,
   InvalidArgumentError,
 } from '@lolraft/raft-core';
+import { decodeCheck } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
 import { payloadOf } from './log-dump.js';
@@ -24,7 +25,7 @@ export interface SkipFlags {
 const WARNING = [
   'A skipped command is lost, even if a client was told that it is committed.',
   'Do the same, with the same index, on EVERY member before you start the first of them again. A member that applies the',
-  'command while another one skips it has another state from then on, and nothing will tell you.',
+  'command while another one skips it has another state from then on: see docs/comparison.md.',
 ];
 
 const NOTHING = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
@@ -32,6 +33,7 @@ const NOTHING = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Ui
 /**
  * Makes a command that the app cannot apply an entry that does nothing, and each copy of it behind: as no leader could answer it, its
  * client has sent it to the next one, and with the first gone, the second would be applied.
+ * The reports of the comparison after it do nothing either: their digests include the command, so a replay would differ.
  */
 export async function logSkip(call: Call<SkipFlags>, directory: string, indexText: string): Promise<number> {
   const { terminal, options } = call;
@@ -52,8 +54,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
     skipped = entry;
     return NOTHING;
   });
-  const copies = skipped === undefined ? [] : await copiesOf(format, directory, group, skipped);
-  for (const copy of copies) await format.replaceEntry(directory, group, copy, () => NOTHING);
+  const { copies, reports } =
+    skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, group, skipped);
+  for (const each of [...copies, ...reports]) await format.replaceEntry(directory, group, each, () => NOTHING);
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
@@ -65,22 +68,24 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   return EXIT.ok;
 }
 
-/** Where the same command of the same session stands again. */
-async function copiesOf(
+/** The indexes of the later copies of a command in its session, and of the later reports of the comparison. */
+async function dependentsOf(
   format: DirectoryFormat,
   directory: string,
   group: GroupId,
   { index, session, sequence, payload }: Entry,
-): Promise<number[]> {
+): Promise<{ copies: number[]; reports: number[] }> {
   const copies: number[] = [];
-  if (session === 0) return copies;
+  const reports: number[] = [];
   await using inspector = await format.inspect(directory);
   for await (const entry of inspector.entries(group, index + 1)) {
     const { header, problem } = entry;
+    if (problem !== undefined) continue;
+    if (header?.kind === EntryKind.Noop && decodeCheck(payloadOf(entry))?.type === 'report') reports.push(entry.index);
     const isCopy = header?.kind === EntryKind.Command && header.session === session && header.sequence === sequence;
-    if (problem === undefined && isCopy && Buffer.compare(payloadOf(entry), payload) === 0) copies.push(entry.index);
+    if (session !== 0 && isCopy && Buffer.compare(payloadOf(entry), payload) === 0) copies.push(entry.index);
   }
-  return copies;
+  return { copies, reports };
 }
 
 /** The entry as it was stored. @throws {LocalFileError} where the file is there already, or cannot be written. */
