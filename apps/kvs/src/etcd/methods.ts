@@ -1,5 +1,6 @@
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
 import type { StoreCalls } from '../http/store-calls.js';
+import { checkNotInRepair } from '../repair.js';
 import type { Store } from '../state/store.js';
 import { tellSnapshot } from './backup/tell-snapshot.js';
 import type { Callers } from './callers.js';
@@ -63,6 +64,7 @@ export function methodsOf(site: EtcdSite): readonly EtcdMethod[] {
 
 /** Those for messages both ways. */
 export function streamsOf({
+  group,
   state,
   callers,
   watch,
@@ -108,9 +110,17 @@ export function streamsOf({
       open: (call, reader) =>
         new LongAnswer(reader, async (_, to) => {
           await patiently(call, async () => call.needs('admin'));
+          checkNotInRepair(group);
           // Whoever has written something finds it there. Without a leader, there is still what this node has.
           await patiently(call, () => callers.lookUp()).catch(ignoreCluster);
-          await tellSnapshot(state, STORAGE_VERSION, to);
+          await tellSnapshot(state, STORAGE_VERSION, {
+            gone: to.gone,
+            tell: (response) => {
+              // A repair may begin while the backup is sent.
+              checkNotInRepair(group);
+              return to.tell(response);
+            },
+          });
         }),
     },
   ];

@@ -7,7 +7,7 @@ import type { WatchTerms } from '../watch/watch-sink.js';
 /**
  * Waits until this node has seen a change, or such changes are compacted.
  * @param gone Ends the wait.
- * @throws {AbortedError | OverloadedError | ClosedError | GroupNotFoundError}
+ * @throws {AbortedError | OverloadedError | ClosedError | GroupNotFoundError | UnavailableError}
  */
 export async function nextChange(service: WatchService, terms: WatchTerms, gone: AbortSignal): Promise<void> {
   let fail: (error: Error) => void = () => undefined;

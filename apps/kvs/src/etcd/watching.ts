@@ -24,7 +24,7 @@ class WatchConversation implements EtcdConversation {
   readonly #leave: () => void;
   readonly #notices: NodeJS.Timeout;
 
-  /** @throws {GroupNotFoundError} */
+  /** @throws {GroupNotFoundError | UnavailableError} */
   constructor(service: WatchService, site: Pick<WatchSite, 'header' | 'permit'>, call: EtcdCall, reader: EtcdReader) {
     this.#call = call;
     this.#reader = reader;

@@ -11,9 +11,11 @@ import {
   type MountedService,
   OverloadedError,
   type RaftHost,
+  UnavailableError,
 } from '@lolraft/raft-core';
 import type { KvsAppOptions } from '../app.js';
 import type { Store } from '../state/store.js';
+import { checkNotInRepair } from '../repair.js';
 import { checkOpen } from '../users/asked.js';
 import type { ShardedKvsAppOptions } from '../shards/sharded-app.js';
 import { Contact } from './contact.js';
@@ -30,7 +32,7 @@ const MAX_BYTES = 128 * 1024 * 1024;
 export interface GroupStream {
   /** Told when it changes for more than a moment. */
   set hasLeader(hasLeader: boolean);
-  /** The group does not run here any more. */
+  /** The group does not run here any more, or its replica waits for a repair. */
   fail(error: Error): void;
   /** Only of a store with shards: see `WatchStream`. */
   place?(isFurther: boolean): void;
@@ -120,6 +122,9 @@ export class WatchService {
   mount(host: RaftHost): MountedService {
     this.#host = host;
     host.events.on('stopped', ({ group, error }) => this.#failAll(group, error));
+    host.events.on('diverged', ({ group, repairing, message }) => {
+      if (repairing) this.#failAll(group, new UnavailableError(message, 'not_applied'));
+    });
     host.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#failAll(group, new ClosedError(`group ${group}`));
     });
@@ -136,11 +141,13 @@ export class WatchService {
   /**
    * Tells a stream what becomes of a group from now on, until it leaves.
    * @throws {GroupNotFoundError} if the group does not run here.
+   * @throws {UnavailableError} if its replica waits for a repair.
    */
   join(id: GroupId, stream: GroupStream): Joined {
     const group = this.#groups.get(id);
     const host = this.#host;
     if (group === undefined || host === undefined) throw new GroupNotFoundError(id);
+    checkNotInRepair(host.group(id));
     const { hub, streams, probe } = group;
     const tell = (exists: boolean): void => {
       for (const each of streams) each.hasLeader = exists;

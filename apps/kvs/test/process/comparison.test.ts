@@ -1,6 +1,7 @@
 import { existingFormat } from '@lolraft/data-directory';
 import { encodeCommand } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, EntryKind, nodeId } from '@lolraft/raft-core';
+import { freePorts } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
@@ -38,6 +39,38 @@ describe('the comparison of replicas', function () {
     expect(divergence).to.equal(undefined);
     const kept = path.join(dataDir, 'snapshots', clusterId, DEFAULT_GROUP, 'n3', '0'.repeat(32));
     expect(readdirSync(kept)).to.have.length(1);
+  });
+
+  it("gives no backup and no watch through etcd's API while a node waits for a repair", async () => {
+    const [port = 0] = await freePorts(1);
+    await using fleet = await Fleet.found(['n1'], 1, ['--etcd-listen', `127.0.0.1:${port}`]);
+    const { index } = await fleet.client('n1').write(encodeCommand(put('lost', 'value')));
+    await fleet.says('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
+    await fleet.kill('n1');
+    const { dataDir } = fleet.node('n1');
+    const nothing = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
+    await (await existingFormat(dataDir)).replaceEntry(dataDir, DEFAULT_GROUP, index, () => nothing);
+    await fleet.launch('n1');
+    await fleet.says('n1', 'waits for a repair', ({ divergence }) => divergence?.repairing === true);
+    const requests = { 'maintenance/snapshot': {}, watch: { create_request: { key: 'YQ==' } } };
+    for (const [route, request] of Object.entries(requests)) {
+      const post = (): Promise<Response> =>
+        fetch(`http://127.0.0.1:${port}/v3/${route}`, { method: 'POST', body: JSON.stringify(request) });
+      await until(
+        () =>
+          post()
+            .then((response) => response.body?.cancel())
+            .then(
+              () => true,
+              () => false,
+            ),
+        'it listens',
+      );
+      // The gateway tells the failure of a stream in its first message, with gRPC's code for UNAVAILABLE.
+      const reader = (await post()).body?.getReader();
+      expect(new TextDecoder().decode((await reader?.read())?.value), route).to.match(/code":14\b/);
+      await reader?.cancel();
+    }
   });
 
   it('raises no alarm while members without it come and go, under load', async () => {

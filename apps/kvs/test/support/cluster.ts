@@ -13,6 +13,7 @@ export interface StoreNode {
   readonly address: string;
   readonly app: KvsApp;
   readonly host: RaftHost;
+  readonly watches: WatchService;
 }
 
 /** Nodes of the key-value server in this process, which serve watches, over a network that can be cut. */
@@ -39,7 +40,7 @@ export class StoreCluster implements AsyncDisposable {
           // A build from before there were watches has no such service.
           services: isOld ? [] : (own: RaftHost) => [watches.mount(own)],
         });
-        cluster.nodes.push({ id, address, app, host });
+        cluster.nodes.push({ id, address, app, host, watches });
       }),
     );
     return cluster;

@@ -6,6 +6,7 @@ import {
   type HostEvents,
   type MountedService,
   systemClock,
+  UnavailableError,
 } from '@lolraft/raft-core';
 import type { LockApp, LockEvent } from '../machine/index.js';
 import { answer } from '../machine/state/answer.js';
@@ -109,6 +110,10 @@ export class LockService implements Disposable {
       }),
       site.events.on('state', ({ group: id }) => {
         if (id === group.id) this.#stateChanged();
+      }),
+      // The group refuses new watches, because each begins with a read.
+      site.events.on('diverged', ({ group: id, repairing, message }) => {
+        if (id === group.id && repairing) this.#watches.failAll(new UnavailableError(message, 'not_applied'));
       }),
       site.events.on('stopped', ({ group: id, error }) => {
         if (id === group.id) this.#room.failAll(() => error);

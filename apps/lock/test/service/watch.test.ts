@@ -43,6 +43,23 @@ class Reader {
 const hold = (event: Event): unknown => event.state?.object?.holders?.map(({ owner }) => owner);
 
 describe('Watch', () => {
+  it('fails at a node whose repair begins, so that the client goes to another one', async () => {
+    await using cluster = await Cluster.start(3);
+    const leader = await cluster.leader();
+    const odd = cluster.others(leader)[0]!;
+    const reader = new Reader(cluster, odd, { name: 'a' });
+    await reader.next();
+    Object.assign(odd.app.comparison, {
+      state: () => ({
+        async *read() {
+          yield Uint8Array.of(1);
+        },
+      }),
+    });
+    await cluster.open(leader, 1, 600_000);
+    expect(await reader.ends()).to.include({ code: 'UNAVAILABLE' });
+  });
+
   it('tells the state and then what happens, at any node, in order', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();

@@ -103,8 +103,12 @@ export class Watches {
 
   close(): void {
     this.#isClosed = true;
-    for (const watchers of [...this.#watchers.values()])
-      for (const watcher of [...watchers]) watcher.stop(new ClosedError('the lock service'));
+    this.failAll(new ClosedError('the lock service'));
+  }
+
+  /** Ends the open watches with an error. */
+  failAll(error: Error): void {
+    for (const watchers of [...this.#watchers.values()]) for (const watcher of [...watchers]) watcher.stop(error);
   }
 }
 
