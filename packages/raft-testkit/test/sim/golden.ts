@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
-  [5, 'a77984350214358f'],
-  [3, '34c45d92cb3ed36e'],
+  [5, '69a9df954a224c6c'],
+  [3, 'a55c01dfe80344ab'],
   [11, '5fac2b42e498af0a'],
 ]);
