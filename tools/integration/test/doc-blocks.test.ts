@@ -68,7 +68,7 @@ const OTHERS = new Set([
   ],
   ...['rm', 'rsync', 'sed', 'sh', 'sleep', 'systemctl', 'tail', 'test', 'touch', 'ufw', 'useradd'],
   // Of the shell.
-  ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'umask', 'wait'],
+  ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'true', 'umask', 'wait'],
   // Calls a node over gRPC.
   'buf',
   // tools/packaging runs their commands.
