@@ -47,6 +47,10 @@ describe('the codec', () => {
     );
   });
 
+  it('restores the numbers that JSON changes', () => {
+    for (const value of [-0, NaN, Infinity, -Infinity]) deepStrictEqual(roundTrip({ value }), { value });
+  });
+
   it('stores only the bytes of a view, and keeps Buffer and Uint8Array apart', () => {
     const views = [Buffer.from('pooled'), new Uint8Array(100).subarray(3, 5), Buffer.alloc(0)];
     deepStrictEqual(roundTrip(views), views);
