@@ -90,6 +90,7 @@ describe('the process raftctl', function () {
     expect((await raftctl(env, 'snapshot', 'save', file)).err).to.include('--force');
     await truncate(file, size - 1);
     expect((await raftctl({}, 'snapshot', 'verify', file)).code).to.equal(1);
+    await rm(file);
   });
 
   it('ends with 1 where it fails, and 2 where it is used wrongly, with one line that says why', async () => {

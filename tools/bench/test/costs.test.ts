@@ -76,6 +76,7 @@ describe('what a call of kvs costs, over sockets and on a disk', function () {
             electionTimeoutMin: 10_000,
             electionTimeoutMax: 10_000,
             commitNoticeDelay: 1_000,
+            checkInterval: 600_000,
           },
           transport: new WsTransport({ listen: new URL(address).host }),
           storage: await WalStorage.open(path.join(folder.path, id), { markIntervalMs: 60_000 }),

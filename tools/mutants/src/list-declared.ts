@@ -87,7 +87,7 @@ export const DECLARED: readonly Mutant[] = [
     'if (code.version !== target.version) return',
     'if (code.version !== target.version) return [];\n    if (code.version === 0) return',
   ),
-  app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, id);', ''),
+  app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, task.id);', ''),
   app(
     'repeated-result-counts-again',
     TASKS,

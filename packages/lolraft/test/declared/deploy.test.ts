@@ -23,6 +23,8 @@ describe('the second deploy', () => {
         ),
       'n1 leads',
     );
+    await service.logged('n1: version 2 of bank ');
+    expect(service.lines.join('\n')).to.include('waits for n2').and.not.include('is in force');
     await service.logged('version 2 of bank waits for n2 (runs version 1)');
     const error = await rejection(bank.commands.migrated(undefined, { timeout: 3_000 }));
     expect(error).to.include({ appCode: 'VERSION_PENDING', outcome: 'not_applied' });

@@ -57,7 +57,7 @@ describe('summaries', () => {
       measurement('kvs', 16, 100, 10),
       measurement('etcd', 16, 50, 20),
     ];
-    expect(ratios(all)).to.deep.equal([{ concurrency: 16, throughput: 2, p50: 0.5, p99: 0.5 }]);
+    expect(ratios(all)).to.deep.equal([{ target: 'kvs', concurrency: 16, throughput: 2, p50: 0.5, p99: 0.5 }]);
   });
 
   it('has no ratio where one target is missing', () => {
