@@ -40,7 +40,6 @@ export function diffTrees<K, V>(
   added: (key: K, value: V) => undefined,
   changed: (key: K, old: V, value: V) => undefined,
 ): void {
-  if (!(before instanceof btree.default && after instanceof btree.default))
-    throw new TypeError('not a tree of newTree');
-  diff.default(before, after, removed, added, changed);
+  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- `newTree` makes every Tree.
+  diff.default(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
 }

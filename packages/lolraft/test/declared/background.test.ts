@@ -48,7 +48,7 @@ describe('timers', () => {
         .min(1)
         .transform((name) => `${name} ${++ids}`),
     };
-    await using service = await Service.of(defineApp({ ...app, input }) as unknown as typeof app, 3);
+    await using service = await Service.of(defineApp({ ...app, input }), 3);
     await service.node.commands.set({ name: '', delay: 0 });
     await service.node.commands.set({ name: 'a', delay: 0 });
     expect(await fired(service, 1)).to.deep.equal([`a ${ids}`]);
