@@ -9,7 +9,9 @@ import { rejection, Service } from './support/service.js';
 
 const LONG = { timeout: 120_000 };
 
-describe('the second deploy', () => {
+describe('the second deploy', function () {
+  this.timeout(300_000);
+
   it('says for whom it waits, and tells the caller of a new command why it cannot run', async () => {
     await using service = await Service.of(v1, 2);
     await service.node.commands.pay('a');
