@@ -2,7 +2,7 @@ import { bytesToJson, EXIT, print } from '@lolraft/cli-kit';
 import type { Leader, LockClient } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { Interruptions } from './interruptions.js';
-import { addHoldOptions, type HoldOptions, holdTerms, RUN_HELP } from './run-command.js';
+import { addHoldOptions, type HoldOptions, holdTerms, noteMissingUnits, RUN_HELP } from './run-command.js';
 import { runHolding } from './run-holding.js';
 import { clientOf, reportFailure } from './session.js';
 import { valueText } from './text.js';
@@ -52,7 +52,10 @@ export function electCommand(): Command {
         return runHolding({
           ...terms,
           command,
-          acquire: (client, signal) => client.campaign(name, { ...wait, signal, value }),
+          acquire: (client, signal) => {
+            noteMissingUnits(options);
+            return client.campaign(name, { ...wait, signal, value });
+          },
         });
       });
     });

@@ -44,12 +44,16 @@ export function addHoldOptions(command: Command): Command {
     .addOption(new Option('--try', 'do not wait').conflicts('wait'));
 }
 
-/** Milliseconds. A number without a unit gets a note, except with `--json`: then standard error is JSON. */
-function timeOf({ json }: HoldOptions, flag: string, text: string, least: 0 | 1 = 1): number {
-  const time = milliseconds(text, flag, least);
-  const note = missingUnitNote(text);
-  if (note !== undefined && json !== true) processTerminal.note(`lock: --${flag} ${note}`);
-  return time;
+/**
+ * Prints a note for each time without a unit, except with `--json`: then standard error is JSON. Call it after the
+ * times are checked, so that a wrong time gets one line: its error.
+ */
+export function noteMissingUnits({ json, ttl, grace, wait, atLeast }: HoldOptions & Pick<RunOptions, 'atLeast'>): void {
+  if (json === true) return;
+  for (const [flag, text] of Object.entries({ ttl, grace, wait, 'at-least': atLeast })) {
+    const note = text === undefined ? undefined : missingUnitNote(text);
+    if (note !== undefined) processTerminal.note(`lock: --${flag} ${note}`);
+  }
 }
 
 export function holdTerms(options: HoldOptions): {
@@ -59,11 +63,11 @@ export function holdTerms(options: HoldOptions): {
   readonly wait: { readonly wait?: number };
 } {
   const wait =
-    options.try === true ? 0 : options.wait === undefined ? undefined : timeOf(options, 'wait', options.wait, 0);
+    options.try === true ? 0 : options.wait === undefined ? undefined : milliseconds(options.wait, 'wait', 0);
   return {
     options,
-    ttl: timeOf(options, 'ttl', options.ttl),
-    grace: timeOf(options, 'grace', options.grace, 0),
+    ttl: milliseconds(options.ttl, 'ttl'),
+    grace: milliseconds(options.grace, 'grace', 0),
     wait: wait === undefined ? {} : { wait },
   };
 }
@@ -96,12 +100,14 @@ export function runCommand(): Command {
     .action(async (name: string, command: readonly string[], options: RunOptions) => {
       await reportFailure(options.json === true, async () => {
         const { wait, ...terms } = holdTerms(options);
-        const atLeast =
-          options.atLeast === undefined ? {} : { atLeastFor: timeOf(options, 'at-least', options.atLeast) };
+        const atLeast = options.atLeast === undefined ? {} : { atLeastFor: milliseconds(options.atLeast, 'at-least') };
         return runHolding({
           ...terms,
           command,
-          acquire: (client, signal) => acquire(client, name, options, { ...wait, ...atLeast, signal }),
+          acquire: (client, signal) => {
+            noteMissingUnits(options);
+            return acquire(client, name, options, { ...wait, ...atLeast, signal });
+          },
         });
       });
     });
