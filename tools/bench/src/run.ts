@@ -8,9 +8,9 @@ import type { BenchOptions, TargetName } from './options.js';
 
 export function startTarget(target: TargetName, options: BenchOptions): Promise<Cluster> {
   if (target === 'etcd') return startEtcd(options.data);
-  if (target === 'app') return startApp(options.data);
-  const kvs = { ...options, profile: undefined };
-  return target === 'kvs' ? startKvs(kvs) : startKvsApi(kvs);
+  const unprofiled = { ...options, profile: undefined };
+  if (target === 'app') return startApp(unprofiled);
+  return target === 'kvs' ? startKvs(unprofiled) : startKvsApi(unprofiled);
 }
 
 export function workloadOf(options: BenchOptions, concurrency: number): Workload {

@@ -58,7 +58,7 @@ describe('a short run', function () {
     expect(pids.some(isAlive)).to.equal(false);
   });
 
-  it('measures a declared app', () => withCluster(startApp(undefined), smoke));
+  it('measures a declared app', () => withCluster(startApp({ data: undefined, profile: undefined }), smoke));
 
   it('measures a leader that hands over, one that is ended or killed, and a restart of all', async () => {
     const cluster = await startKvs({ data: undefined, profile: undefined, storage: 'rocksdb' });

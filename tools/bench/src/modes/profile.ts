@@ -1,5 +1,6 @@
 import { mkdirSync, renameSync } from 'node:fs';
 import path from 'node:path';
+import { startApp } from '../app/app-cluster.js';
 import { agreedLeader } from '../cluster/cluster.js';
 import { profileFile, startKvs } from '../kvs/kvs-cluster.js';
 import { measure } from '../measure.js';
@@ -9,7 +10,7 @@ import { windowLine } from '../report/report.js';
 import { workloadOf } from '../run.js';
 import { print, say } from './say.js';
 
-/** One window with every node of kvs and the client profiled, for each concurrency; shows where the leader spends its time. */
+/** Profiles the nodes and the client for each concurrency, and shows where the leader spends its time. */
 export async function profile(folder: string, options: BenchOptions): Promise<void> {
   mkdirSync(folder, { recursive: true });
   for (const concurrency of options.concurrency) {
@@ -20,7 +21,7 @@ export async function profile(folder: string, options: BenchOptions): Promise<vo
 
 /** Resolves with the leader's profile; those of the followers and of the client lie beside it. */
 async function profileOne(folder: string, options: BenchOptions, concurrency: number): Promise<string> {
-  const cluster = await startKvs({ ...options, profile: folder });
+  const cluster = await (options.targets.includes('app') ? startApp : startKvs)({ ...options, profile: folder });
   let leader: string;
   try {
     ({ id: leader } = await agreedLeader(cluster));
