@@ -36,7 +36,17 @@ describe('a command that fails changes nothing', () => {
     ['an AppError', () => raise(new AppError('POOR', 'no money', { outcome: 'unknown' })), 'POOR', 'no money'],
     ['an Error', () => raise(new Error('sold out')), 'COMMAND_FAILED', 'sold out'],
     ['a value without a text', () => raise(Object.create(null)), 'COMMAND_FAILED', 'no text'],
-    ['a table used as an object', (state) => Object.assign(state.rows, { c: 1 }), 'COMMAND_FAILED', 'not extensible'],
+    ['a table used as an object', (state) => Object.assign(state.rows, { c: 1 }), 'COMMAND_FAILED', 'no plain object'],
+    ['a row read as a property', (state) => Reflect.get(state.rows, 'a'), 'COMMAND_FAILED', 'no plain object'],
+    ['a key looked up by in', (state) => 'a' in state.rows, 'COMMAND_FAILED', 'no plain object'],
+    [
+      'a table in for...in',
+      (state) => {
+        for (const key in state.rows) state.rows.delete(key);
+      },
+      'COMMAND_FAILED',
+      'no plain object',
+    ],
     ['a copy of a table', (state) => structuredClone(state), 'COMMAND_FAILED', 'a Table is no plain object'],
     ['a bug', (state) => state.rows.get('none').n, 'COMMAND_FAILED', 'undefined'],
     [

@@ -31,6 +31,24 @@ function refuseObjectUse(): never {
 
 const NO_PROPERTIES: PropertyDescriptor = { enumerable: true, get: refuseObjectUse };
 
+/**
+ * The end of the prototype chain of a table. `table[key]`, `key in table` and `for...in` reach it, and would find no
+ * rows in silence. `await`, `JSON.stringify` and `console.log` probe any object for `then`, `toJSON` and `href`.
+ */
+const OBJECT_GUARD: object = new Proxy(
+  {},
+  {
+    get: (base, name, table): unknown => (isProbe(base, name) ? Reflect.get(base, name, table) : refuseObjectUse()),
+    has: (base, name) => (isProbe(base, name) ? name in base : refuseObjectUse()),
+    set: refuseObjectUse,
+    ownKeys: refuseObjectUse,
+  },
+);
+
+function isProbe(base: object, name: string | symbol): boolean {
+  return typeof name === 'symbol' || name in base || ['then', 'toJSON', 'href'].includes(name);
+}
+
 let getRows: (table: Table<Key>) => Rows;
 /** Hands the rows of a stored table to the constructor. */
 let storedRows: Rows | undefined;
@@ -45,11 +63,12 @@ export class Table<K extends Key = string, V = unknown> implements Iterable<[K, 
 
   static {
     getRows = (table) => table.#rows;
+    Object.setPrototypeOf(Table.prototype, OBJECT_GUARD);
   }
 
   constructor(entries?: Iterable<readonly [K, V]>) {
-    // `table[key] = row`, `Object.values(table)` and `structuredClone(table)` would lose rows in silence.
-    Object.preventExtensions(Object.defineProperty(this, NO_OBJECT, NO_PROPERTIES));
+    // `Object.values(table)` and `structuredClone(table)` would lose rows in silence.
+    Object.defineProperty(this, NO_OBJECT, NO_PROPERTIES);
     if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
   }
 
