@@ -5,6 +5,7 @@ import { Replica } from '../host/replica.js';
 import type { Workers } from '../host/workers.js';
 import type { Machine } from '../machine/machine.js';
 import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED } from '../machine/messages.js';
+import { queueOf, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import type { StoredState } from '../state/transaction.js';
@@ -142,7 +143,15 @@ export class ShardReplica {
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
     const { manifest } = readPieceHeader(bytes);
-    if (manifest !== undefined) this.#gate.check(manifest, () => this.#rowsOf(readPiece(bytes)));
+    if (manifest !== undefined) this.#gate.check(manifest, () => this.#tryMigration(readPiece(bytes)));
+  }
+
+  /** @throws if the rows or the timers of a piece do not fit the version in force. */
+  #tryMigration(piece: Piece): void {
+    const { commands } = this.#machine.meta.manifest as Manifest;
+    const timer = piece.tasks.find((task) => queueOf(task) === TIMERS && !commands.includes(task.name));
+    if (timer !== undefined) throw new Error(`timers wait for the command ${timer.name}`);
+    this.#rowsOf(piece);
   }
 
   /** Replaces the rows and tasks of a range that the group does not serve, or deletes them. */

@@ -191,6 +191,18 @@ describe('a group of a declared app', () => {
     expect(check('pear')).not.to.throw();
   });
 
+  it('keeps a piece out of the log while its timers wait for a command that the new version lacks', () => {
+    const source = new Group(bank1);
+    const timer = source.call('promise', { owner: 'fig', delay: 1_000 });
+    const commands = { note: bank1.commands.note };
+    const target = new Group(defineApp({ ...bank1, version: 2, previous: bank1, commands }));
+    target.call('note', { owner: 'apple', id: 1, value: 1 });
+    target.lead();
+    expect(() => target.shard.checkImport(source.piece())).to.throw('timers wait for the command deposit');
+    source.call('cancel', { owner: 'fig', timer });
+    expect(() => target.shard.checkImport(source.piece())).not.to.throw();
+  });
+
   it('applies no command that was prepared before its key arrived', () => {
     const group = new Group(bank1, []);
     const entry = group.shard.app.prepareEntry!(group.request('deposit', { owner: 'fig', amount: 1 }, 'fig'));
