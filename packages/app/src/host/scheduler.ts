@@ -15,6 +15,12 @@ const TIMER_CONCURRENCY = 256;
 const MAX_SLEEP = 10_000;
 /** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
 const HANDLER_GRACE = 5_000;
+/**
+ * A handler that ends its process would end each next leader too. So a task that this many leaders have begun runs
+ * without others of its kind, which tells it from the tasks that ran beside it. After `MAX_STARTS` it has failed.
+ */
+const ISOLATE_AFTER_STARTS = 3;
+const MAX_STARTS = 9;
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
 
@@ -37,6 +43,10 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
+  /** The task that runs after `ISOLATE_AFTER_STARTS`, if any. */
+  #isolated: Task | undefined;
+  /** Tasks without a `begin` entry wait for the last one, so that all start in order. */
+  #lastBegin: Promise<unknown> | undefined;
 
   /** @param serves on shards: whether this group has a key. It may also hold copies of the tasks of other groups. */
   constructor(leader: Leader, workers: Workers, serves?: (key: string) => boolean) {
@@ -108,9 +118,16 @@ export class Scheduler {
         break;
       }
       if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, now);
+      if ((task.starts ?? 0) >= ISOLATE_AFTER_STARTS) {
+        if (this.#isolated !== undefined) continue;
+        this.#isolated = task;
+      }
       due.push(task);
     }
-    for (const task of due) this.#track(queue, task.id, handler ? this.#run(task, handler) : this.#fire(task));
+    for (const task of due) {
+      const work = handler ? this.#run(task, handler) : this.#fire(task);
+      this.#track(queue, task.id, task === this.#isolated ? work.finally(() => (this.#isolated = undefined)) : work);
+    }
     return next;
   }
 
@@ -163,11 +180,24 @@ export class Scheduler {
   async #run(task: Task, handler: Handler): Promise<void> {
     const { clock, log, signal } = this.#leader;
     const attempt = task.attempts + 1;
-    const failure = await this.#attempt(task, handler);
+    const key = this.#serves && task.key;
+    const starts = (task.starts ?? 0) + 1;
+    const endsLeaders = starts > MAX_STARTS;
+    // Only a task that was due before this term can have been interrupted. The others save this entry.
+    if (!endsLeaders && (task.due <= this.#startedAt || starts > 1)) {
+      const begun = writeEntry(this.#leader, { type: 'begin', id: task.id, due: task.due, starts, key });
+      this.#lastBegin = Promise.allSettled([begun]);
+      await begun;
+    } else await this.#lastBegin;
+    const failure = endsLeaders
+      ? {
+          error: new Error(`${MAX_STARTS} leaders in a row have stopped while it ran: its handler may end the process`),
+        }
+      : await this.#attempt(task, handler);
     // The next leader runs the task again.
     if (signal.aborted) return;
     let settlement: Settlement = { type: 'settle', id: task.id, due: task.due };
-    const isFinal = failure === undefined || attempt >= handler.attempts;
+    const isFinal = failure === undefined || endsLeaders || attempt >= handler.attempts;
     if (failure !== undefined) {
       const retryAt = isFinal ? undefined : clock.date() + retryPause(attempt);
       settlement = { ...settlement, error: errorMessage(failure.error), retryAt };
@@ -180,11 +210,12 @@ export class Scheduler {
       const after = handler.cron.catchUp ? scheduledAt : Math.max(scheduledAt, clock.date());
       settlement = { ...settlement, next: handler.cron.next(after) };
     }
-    await writeEntry(this.#leader, { ...settlement, key: this.#serves && task.key });
+    await writeEntry(this.#leader, { ...settlement, key });
   }
 
   /** Resolves with the error of the handler, if any. It does not wait for a handler that ignores its signal. */
   async #attempt(task: Task, { run, timeout }: Handler): Promise<{ readonly error: unknown } | undefined> {
+    if (this.#leader.signal.aborted) return undefined;
     const attempt = new AbortController();
     const { signal } = attempt;
     const timer = this.#leader.clock.setTimer(timeout, () =>

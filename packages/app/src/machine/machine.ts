@@ -18,7 +18,7 @@ import type { CommandInfo } from './context.js';
 import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
-import { dismiss, retry, schedule, settle } from './task-entries.js';
+import { begin, dismiss, retry, schedule, settle } from './task-entries.js';
 import { Tasks } from './tasks.js';
 import { classVersionOf, rulesFor, wrongCode } from './versions.js';
 
@@ -141,6 +141,9 @@ export class Machine implements Contents {
         return this.#refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info);
       case 'fire':
         return this.#fire(entry, input, info);
+      case 'begin':
+        begin(tasks, entry, info);
+        return undefined;
       case 'settle':
         settle(tasks, entry, info);
         return undefined;

@@ -89,6 +89,8 @@ export type Operation = { readonly key?: string | undefined } & (
     }
   | { readonly type: 'retry' | 'dismiss'; readonly id: string }
   | { readonly type: 'schedule'; readonly name: string; readonly schedule: string; readonly next: number }
+  /** A leader begins an attempt that an earlier leader may have begun. See `Task.starts`. */
+  | { readonly type: 'begin'; readonly id: string; readonly due: number; readonly starts: number }
   | Settlement
 );
 

@@ -95,8 +95,8 @@ function* lines(section: number | string, groups: Iterable<readonly string[]>): 
 
 /** The fields have a fixed order, whichever entries made the task. */
 function* taskTexts(tasks: Iterable<Task>): Generator<[string]> {
-  for (const { id, key, kind, name, input, due, sequence, attempts, schedule, error } of tasks)
-    yield [JSON.stringify({ id, key, kind, name, input, due, sequence, attempts, schedule, error })];
+  for (const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error } of tasks)
+    yield [JSON.stringify({ id, key, kind, name, input, due, sequence, attempts, starts, schedule, error })];
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

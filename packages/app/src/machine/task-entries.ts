@@ -17,10 +17,18 @@ export function cronId(name: string): string {
   return `cron ${name}`;
 }
 
+/** Counts the start of an attempt. A late or repeated entry has no effect. */
+export function begin(tasks: Tasks, entry: Extract<Operation, { type: 'begin' }>, info: CommandInfo): void {
+  const { id, due, starts } = entry;
+  const task = tasks.get(info.key ?? '', id);
+  if (task?.due === due && task.error === undefined && starts > (task.starts ?? 0)) tasks.put({ ...task, starts });
+}
+
 /** Records the result of a handler: the task is done, is tried again, or has failed for good. */
 export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settlement, info: CommandInfo): void {
-  const task = tasks.get(info.key ?? '', id);
-  if (task?.due !== due || task.error !== undefined) return;
+  const begun = tasks.get(info.key ?? '', id);
+  if (begun?.due !== due || begun.error !== undefined) return;
+  const task = { ...begun, starts: undefined };
   const attempts = task.attempts + 1;
   if (retryAt !== undefined) {
     tasks.put({ ...task, attempts, due: retryAt });

@@ -19,6 +19,8 @@ export interface Task {
   readonly sequence: number;
   /** Attempts that have failed. */
   readonly attempts: number;
+  /** Leaders that have begun the present attempt after a change of leader. Undefined if none has. */
+  readonly starts?: number | undefined;
   /** Only for the recurring task of a cron job: its pattern and time zone. */
   readonly schedule?: string | undefined;
   /** Only after the final failure. */

@@ -24,7 +24,7 @@ const MAX_ERROR_BYTES = 128 * 1024;
 
 /** Upper bounds for the bytes of a head beside its strings. */
 const ROW_HEAD_BYTES = 16;
-const TASK_HEAD_BYTES = 160;
+const TASK_HEAD_BYTES = 176;
 /** A key counts as at least this many bytes. Each key takes time, and a piece is written and read in one step. */
 const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
@@ -106,8 +106,11 @@ function taskLines(tasks: readonly Task[]): string {
   const length = jsonBytes(errors) > MAX_ERROR_BYTES ? MAX_ERROR_BYTES / CHARACTER_BYTES / errors.length : Infinity;
   let text = '';
   // The fields have a fixed order, so that all replicas end a piece at the same key.
-  for (const { id, key, kind, name, input, due, sequence, attempts, schedule, error } of tasks)
-    text += lines({ id, key, kind, name, due, sequence, attempts, schedule, error: error?.slice(0, length) }, input);
+  for (const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error } of tasks)
+    text += lines(
+      { id, key, kind, name, due, sequence, attempts, starts, schedule, error: error?.slice(0, length) },
+      input,
+    );
   return text;
 }
 
