@@ -225,14 +225,15 @@ describe('a class app', function () {
     await nodes.logged('about 9 MB');
   });
 
-  it('refuses a request that JSON would garble, and warns of one whose type it changes', async () => {
+  it('refuses a command that JSON would garble, and warns of one that has a JSON form', async () => {
     const node = await nodes.start({
       state: 0,
       apply: (command: unknown) => (command === 'map' ? new Map() : command),
     });
-    for (const value of [new Map(), new Set(), Uint8Array.of(1), NaN, Infinity, 1n])
+    for (const value of [new Map(), new Set(), Uint8Array.of(1), 1n])
       expect((await failure(node.write({ at: new Date(), list: [value] }))).code).to.equal('INVALID_ARGUMENT');
     expect(await node.write({ at: new Date(0) })).to.deep.equal({ at: '1970-01-01T00:00:00.000Z' });
+    expect(await node.write({ limit: Infinity })).to.deep.equal({ limit: null });
     await node.write('map');
     expect(nodes.lines.join()).to.include('command.at is a Date').and.include('response is a Map');
   });

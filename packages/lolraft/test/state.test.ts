@@ -29,6 +29,16 @@ describe('the snapshot of a state', () => {
     expect(asReleased(encodeState(state))).to.deep.equal(state);
   });
 
+  it('keeps undefined fields and the order of keys, in a form that released builds read', async () => {
+    const user = { email: undefined, name: 'Ann', 7: undefined, phone: undefined, age: 3, city: undefined };
+    const state = { users: [user], last: user, ['__proto__']: undefined };
+    const back = await restored(state);
+    expect(Object.entries(back.users[0]!)).to.deep.equal(Object.entries(user));
+    expect(Object.keys(back)).to.deep.equal(Object.keys(state));
+    expect(back.last).to.equal(back.users[0]);
+    expect(asReleased(encodeState(state))).to.deep.equal(JSON.parse(JSON.stringify(state)));
+  });
+
   it('keeps values that JSON changes, in a form on which released builds fail', async () => {
     const values = [new Map([[1, { a: 2 }]]), new Set([1]), new Date(5), Uint8Array.of(1), NaN, 1n, [undefined]];
     for (const value of values) {

@@ -9,13 +9,13 @@ const json = jsonCodec<unknown, unknown>();
 const AFTER_APPLY: readonly string[] = ['APPLY_FAILED', 'ASYNC_APPLY', 'BAD_ANSWER'];
 
 /**
- * A value that only changes its type, such as a Date, is sent with a warning: working programs rely on its JSON form.
- * @throws {InvalidArgumentError} if JSON would lose a part of the request.
+ * A value with a JSON form, such as a Date, is sent with a warning: working programs rely on that form.
+ * @throws {InvalidArgumentError} if JSON would lose a part of a command.
  */
 export function encodeRequest(what: 'command' | 'query', value: unknown, warn: Warn): Uint8Array {
   const change = findJsonChange(value);
   const where = change === undefined ? '' : `${pathText(what, change.path)} is ${change.kind}`;
-  if (change?.isLost === true)
+  if (change?.isLost === true && what === 'command')
     throw new InvalidArgumentError(
       `${where}, which JSON does not hold: use plain objects, arrays, strings and numbers`,
     );

@@ -9,6 +9,9 @@ export interface Finding {
   readonly kind: string;
 }
 
+/** The fields of one object whose value is undefined, each with its position among the keys. */
+export type UnsetFields = readonly [object: Path, fields: readonly (readonly [position: number, key: string])[]];
+
 /** What a snapshot has to know of a state. */
 export interface Scan {
   values: number;
@@ -16,6 +19,7 @@ export interface Scan {
   characters: number;
   /** For each further reference to an object: its path, and the path of the first reference. */
   readonly shared: (readonly [Path, Path])[];
+  readonly unset: UnsetFields[];
   /** The first value that JSON does not bring back, and the structured clone algorithm does. */
   nonJson?: Finding;
   /** The first value that no snapshot brings back, such as a function or an instance of the app's own class. */
@@ -51,20 +55,25 @@ function isInside(visit: Visit, outer: Visit): boolean {
 
 /** Walks a state depth first. It pauses often, so that a caller can spread the work over time. */
 export function* scanInSteps(state: unknown): Generator<undefined, Scan, undefined> {
-  const scan: Scan = { values: 0, characters: 0, shared: [] };
+  const scan: Scan = { values: 0, characters: 0, shared: [], unset: [] };
   const seen = new Map<unknown, Visit>();
   const stack: Visit[] = [{ value: state, key: '', parent: undefined }];
   for (let visit = stack.pop(); visit !== undefined; visit = stack.pop()) {
     const parts = partsOf(visit, scan, seen);
     if (parts === undefined) continue;
     const isArray = Array.isArray(parts);
+    const unset: [number, string][] = [];
+    let position = 0;
     for (const key of isArray ? (parts as unknown[]).keys() : Object.keys(parts)) {
       const value = parts[key];
       if (typeof key === 'string') scan.characters += key.length;
+      if (typeof key === 'string' && value === undefined) unset.push([position, key]);
+      position++;
       if (typeof value === 'string') scan.characters += value.length;
       else if (!Number.isFinite(value)) stack.push({ value, key, parent: visit });
       if (++scan.values % STEP === 0) yield;
     }
+    if (unset.length > 0) scan.unset.push([pathOf(visit), unset]);
   }
   return scan;
 }

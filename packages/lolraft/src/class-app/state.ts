@@ -1,14 +1,14 @@
 import { deserialize, serialize } from 'node:v8';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { scanState, type Finding } from './scan.js';
+import { scanState, type Finding, type UnsetFields } from './scan.js';
 import { isPlainObject, pathText, replaceAt, valueAt, type Path } from './values.js';
 
 const SLICE = 256 * 1024;
 
 /**
- * Format 1 is JSON: `{ state, initialKeys?, shared? }`, of which older builds read `state`. Format 2 is this line and
- * the same object as `node:v8` serializes it. It is written only for a state that JSON would change. Older builds
- * fail on it, as they must: they could not bring that state back.
+ * Format 1 is JSON: `{ state, initialKeys?, shared?, unset? }`, of which older builds read `state`. Format 2 is this
+ * line and the same object as `node:v8` serializes it. It is written only for a state that JSON would change. Older
+ * builds fail on it, as they must: they could not bring that state back.
  */
 const FORMAT_2 = Buffer.from('lol class state 2\n');
 
@@ -27,6 +27,7 @@ interface Stored {
   readonly state?: unknown;
   readonly initialKeys?: Keys | undefined;
   readonly shared?: readonly (readonly [Path, Path])[] | undefined;
+  readonly unset?: readonly UnsetFields[] | undefined;
 }
 
 export function keysOf(value: unknown): Keys {
@@ -42,14 +43,19 @@ export function cannotBeKept({ path, kind }: Finding): InvalidArgumentError {
 }
 
 /**
- * A state as bytes, from which it comes back as it is, with its shared references.
+ * A state as bytes, from which it comes back as it is, with its shared references and its undefined fields.
  * @throws {InvalidArgumentError} that names a value which no snapshot can hold.
  */
 export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
-  const { shared, nonJson, unsupported } = scanState(state);
+  const { shared, unset, nonJson, unsupported } = scanState(state);
   if (unsupported !== undefined) throw cannotBeKept(unsupported);
   if (nonJson !== undefined) return Buffer.concat([FORMAT_2, serialize({ state, initialKeys } satisfies Stored)]);
-  const stored: Stored = { state, initialKeys, shared: shared.length === 0 ? undefined : shared };
+  const stored: Stored = {
+    state,
+    initialKeys,
+    ...(shared.length > 0 && { shared }),
+    ...(unset.length > 0 && { unset }),
+  };
   return new TextEncoder().encode(JSON.stringify(stored));
 }
 
@@ -57,16 +63,36 @@ export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
 export async function decodeState(pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<DecodedState> {
   const copies: Buffer[] = [];
   for await (const piece of pieces) copies.push(Buffer.from(piece));
-  return decodeBytes(Buffer.concat(copies.splice(0)));
+  const stored = parse(Buffer.concat(copies.splice(0)));
+  for (const fields of stored.unset ?? []) restoreUnset(stored.state, fields);
+  return withShared(stored);
 }
 
-/** The state as a node has it after it has loaded a snapshot. @throws {InvalidArgumentError} as `encodeState`. */
+/** Puts undefined fields back at their places: a later value would otherwise give another order of keys. */
+function restoreUnset(state: unknown, [path, fields]: UnsetFields): void {
+  const object = valueAt(state, path);
+  if (!isPlainObject(object)) return;
+  const unsetAt = new Map(fields);
+  const defined = Object.keys(object).reverse();
+  const count = defined.length + unsetAt.size;
+  for (let position = 0; position < count; position++) {
+    const key = unsetAt.get(position) ?? defined.pop() ?? '';
+    const value = unsetAt.has(position) ? undefined : object[key];
+    Reflect.deleteProperty(object, key);
+    // An assignment would not create the key `__proto__`.
+    Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+  }
+}
+
+/**
+ * A copy without undefined fields, because a node that has loaded the snapshot of an older build lacks them.
+ * @throws {InvalidArgumentError} as `encodeState`.
+ */
 export function copyState(state: unknown): unknown {
-  return decodeBytes(Buffer.from(encodeState(state))).state;
+  return withShared(parse(Buffer.from(encodeState(state)))).state;
 }
 
-function decodeBytes(bytes: Buffer): DecodedState {
-  const { state, initialKeys, shared = [] } = parse(bytes);
+function withShared({ state, initialKeys, shared = [] }: Stored): DecodedState {
   for (const [path, first] of shared) replaceAt(state, path, valueAt(state, first));
   return { state, initialKeys };
 }

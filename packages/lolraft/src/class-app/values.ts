@@ -62,7 +62,7 @@ function className(value: object): string {
 export interface JsonChange {
   readonly path: Path;
   readonly kind: string;
-  /** Whether its content is gone or garbled, as that of a Map. Otherwise only its type changes, as that of a Date. */
+  /** Whether its content is gone or garbled, as that of a Map. Otherwise it has a JSON form, as a Date or NaN. */
   readonly isLost: boolean;
 }
 
@@ -85,7 +85,6 @@ export function findJsonChange(value: unknown, isInArray = false, ancestors: unk
 }
 
 function isLostInJson(value: unknown): boolean {
-  if (typeof value === 'number') return true;
   if (typeof value !== 'object' || value === null || 'toJSON' in value) return false;
   return value instanceof Map || value instanceof Set || value instanceof ArrayBuffer || ArrayBuffer.isView(value);
 }

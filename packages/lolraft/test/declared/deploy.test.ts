@@ -110,6 +110,25 @@ describe('the second deploy', function () {
     expect((await service.node.queries.all()).balance).to.equal(120);
   });
 
+  it('moves an open watch away from a leader that differs, and gives it the result of the majority', async () => {
+    const faulty = { id: '' };
+    const appOf = (id: string) =>
+      defineApp({
+        name: 'count',
+        state: () => ({ count: 0 }),
+        commands: { add: (state) => (state.count += id === faulty.id ? 100 : 1) },
+        queries: { count: (state) => state.count },
+      });
+    await using service = await Service.of(appOf('none'), 3);
+    for (const id of service.ids) await service.deploy(appOf(id), [id]);
+    const watch = service.node.watch.count();
+    expect((await watch.next()).value).to.equal(0);
+    faulty.id = await service.leader();
+    await service.node.commands.add();
+    for await (const count of watch) if (count === 1) return;
+    expect.fail('the watch has ended');
+  });
+
   it('repairs a node whose command gives other results without a new version', async () => {
     await using service = await Service.of(v1, 3);
     await service.node.commands.pay('a');

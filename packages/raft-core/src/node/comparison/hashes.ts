@@ -4,10 +4,59 @@
  * None is a CRC: a state that ends with its own CRC has the same CRC whatever it holds.
  */
 
-/** FNV-1a of the first `length` bytes. For responses, which are short. */
-export function hashBytes(bytes: Uint8Array, length = bytes.length): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let at = 0; at < length; at++) hash = Math.imul(hash ^ (bytes[at] as number), 0x01000193);
+const FNV_BASIS = 0x811c9dc5 | 0;
+const FNV_PRIME = 0x01000193;
+
+/** FNV-1a. For short texts. */
+export function hashBytes(bytes: Uint8Array): number {
+  let hash = FNV_BASIS;
+  for (const byte of bytes) hash = Math.imul(hash ^ byte, FNV_PRIME);
+  return hash >>> 0;
+}
+
+const [QUOTE, COMMA, BACKSLASH] = [0x22, 0x2c, 0x5c];
+const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+
+/** A JSON object whose end `hashResponse` has not reached. */
+interface OpenObject {
+  readonly outer: OpenObject | undefined;
+  /** The hash of the text before the object. */
+  readonly before: number;
+  /** The sum of the hashes of its complete members. */
+  sum: number;
+  openArrays: number;
+}
+
+/**
+ * FNV-1a of the first `length` bytes, except that the members of a JSON object may have any order. A snapshot in JSON
+ * drops undefined fields, so correct replicas may differ in that order. The bytes need not be JSON.
+ */
+export function hashResponse(bytes: Uint8Array, length: number): number {
+  let hash = FNV_BASIS;
+  let object: OpenObject | undefined;
+  let isInString = false;
+  let isEscaped = false;
+  for (let at = 0; at < length; at++) {
+    const byte = bytes[at] as number;
+    const previous = hash;
+    hash = Math.imul(hash ^ byte, FNV_PRIME);
+    if (isInString) {
+      isInString = isEscaped || byte !== QUOTE;
+      isEscaped = !isEscaped && byte === BACKSLASH;
+    } else if (byte === QUOTE) isInString = true;
+    else if (byte === OPEN_OBJECT) {
+      object = { outer: object, before: hash, sum: 0, openArrays: 0 };
+      hash = FNV_BASIS;
+    } else if (object === undefined) continue;
+    else if (byte === OPEN_ARRAY) object.openArrays++;
+    else if (byte === CLOSE_ARRAY) object.openArrays--;
+    else if (object.openArrays === 0 && (byte === COMMA || byte === CLOSE_OBJECT)) {
+      object.sum = (object.sum + avalanche(previous)) | 0;
+      hash = byte === COMMA ? FNV_BASIS : addWord(object.before, object.sum);
+      if (byte === CLOSE_OBJECT) object = object.outer;
+    }
+  }
+  for (; object !== undefined; object = object.outer) hash = addWord(addWord(object.before, object.sum), hash);
   return hash >>> 0;
 }
 

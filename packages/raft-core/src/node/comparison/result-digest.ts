@@ -1,6 +1,6 @@
 import { comparedLength } from '../app-answers.js';
 import type { Digest } from './check-entry.js';
-import { avalanche, hashBytes } from './hashes.js';
+import { avalanche, hashResponse } from './hashes.js';
 
 /** The digest as it was after the entry at `index`. */
 interface Start {
@@ -29,7 +29,7 @@ export class ResultDigest {
   add(index: number, response: Uint8Array): void {
     if (index < this.firstCommand) this.firstCommand = index;
     this.#sum =
-      (this.#sum + avalanche(hashBytes(response, comparedLength(response)) ^ Math.imul(index, 0x9e3779b1))) | 0;
+      (this.#sum + avalanche(hashResponse(response, comparedLength(response)) ^ Math.imul(index, 0x9e3779b1))) | 0;
   }
 
   /**

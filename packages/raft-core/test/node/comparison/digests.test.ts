@@ -26,6 +26,24 @@ function resultsOf(...responses: Uint8Array[]): number | undefined {
 const state = (value: number): Digest => ({ kind: 'state', format: 7, after: 0, value, support: 'unconfirmed' });
 
 describe('digests', () => {
+  it('of responses ignore the order of keys in JSON, and nothing else', () => {
+    const reversed = (_key: string, value: unknown) =>
+      typeof value === 'object' && value !== null && !Array.isArray(value)
+        ? Object.fromEntries(Object.entries(value).reverse())
+        : value;
+    const of = (text: string) => resultsOf(bytes(text));
+    fc.assert(
+      fc.property(fc.jsonValue(), (value) => of(JSON.stringify(value)) === of(JSON.stringify(value, reversed))),
+      { seed: 1 },
+    );
+    const different = [
+      ...['{"a":1,"b":2}', '{"a":2,"b":1}', '{"a":[1,2,3]}', '{"a":[1,3,2]}', '[{"a":1},{"b":2}]', '[{"b":2},{"a":1}]'],
+      ...['{"a":{"b":1},"c":2}', '{"a":{"b":1,"c":2}}', '{"a":"\\",x,y,z"}', '{"a":"\\",y,x,z"}', '{}', '{{}}'],
+      ...['1{a,b', '2{a,b', '1{c,b', '1{a,c', '}', '{]a,b,c}', '{]a,c,b}'],
+    ];
+    expect(new Set(different.map(of)).size).to.equal(different.length);
+  });
+
   it('have the published values of their hashes, which logs keep for ever', () => {
     expect(hashBytes(bytes('foobar'))).to.equal(0xbf9cf968);
     expect(streamHash(bytes('The quick brown fox jumps over the lazy dog'))).to.equal(0x2e4ff723);
