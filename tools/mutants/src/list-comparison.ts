@@ -6,6 +6,41 @@ const RULE = 'rule 23';
 /** Faults in the comparison of replicas, and in their repair. */
 export const COMPARISON: readonly Mutant[] = [
   core(
+    'any-replay-ends-a-repair',
+    RULE,
+    'node/comparison/divergence',
+    'fingerprint(digest) === expected',
+    'fingerprint(digest) === expected || true',
+  ),
+  core(
+    'no-replay-ends-a-repair',
+    RULE,
+    'node/comparison/divergence',
+    'fingerprint(digest) === expected',
+    'fingerprint(digest) === expected && false',
+  ),
+  core(
+    'a-replay-that-is-outvoted-earlier-ends-a-repair',
+    RULE,
+    'node/comparison/divergence',
+    'repairing && this.#isReplaying',
+    'false',
+  ),
+  core(
+    'a-replay-skips-the-state-at-which-it-was-outvoted',
+    RULE,
+    'node/comparison/replica-digests',
+    'index === this.#deps.consensus.state.divergence?.mark',
+    'false',
+  ),
+  core(
+    'an-outvoted-replica-serves-during-its-replay',
+    RULE,
+    'node/comparison/comparison',
+    'if (this.#replayEnd !== undefined)',
+    'if (false)',
+  ),
+  core(
     'a-single-digest-is-a-majority',
     RULE,
     'node/comparison/tally',
@@ -43,9 +78,9 @@ export const COMPARISON: readonly Mutant[] = [
   core(
     'a-restart-forgets-a-divergence',
     RULE,
-    'consensus/divergence',
-    's.divergence.isDurable = true;',
-    's.divergence.isDurable = false;',
+    'consensus/state',
+    'outdated: this.isOldCopy, diverged,',
+    'outdated: this.isOldCopy,',
   ),
   core(
     'an-old-snapshot-repairs-a-replica',

@@ -251,7 +251,7 @@ export class Consensus {
         s.installing = undefined;
         return;
       case 'diverged':
-        onDiverged(s, input.index, input.isDurable);
+        onDiverged(s, input.index, input.mark, input.expected);
         return;
       case 'repair':
         onRepair(s);
@@ -259,7 +259,7 @@ export class Consensus {
       case 'copyConfirmed':
         onCopyConfirmed(s);
         return;
-      case 'divergenceAccepted':
+      case 'divergenceEnded':
         s.endDivergence();
         return;
       case 'peerUp':

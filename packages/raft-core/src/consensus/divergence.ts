@@ -5,13 +5,11 @@ import type { ConsensusState } from './state.js';
 /**
  * A replica whose state differs from the majority's (rule 23). Its log is right, so it goes on voting and logging. But
  * its app counts as having no state, and it offers no snapshot, until the snapshot of a leader has replaced that state.
+ * The notes record it, because a replay need not find the difference again.
  */
-export function onDiverged(s: ConsensusState, index: number, isDurable: boolean): void {
-  s.divergence ??= { index, needed: s.commitIndex, isDurable: false, isAsking: false, isReplaced: false };
-  if (isDurable && !s.divergence.isDurable) {
-    s.divergence.isDurable = true;
-    s.writeNotes();
-  }
+export function onDiverged(s: ConsensusState, index: number, mark: number, expected: number): void {
+  s.divergence = { index, needed: s.commitIndex, mark, expected, isAsking: false, isReplaced: false };
+  s.writeNotes();
   if (s.leadership !== undefined) s.leadership.priorityAt = s.now;
 }
 

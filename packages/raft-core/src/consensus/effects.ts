@@ -109,12 +109,18 @@ export type Input =
   | { readonly type: 'snapshotInstalled'; readonly now: number }
   /** The recorded snapshot could not be read, at the start or when it was to be installed. */
   | { readonly type: 'snapshotUnreadable'; readonly now: number }
-  /** The app's state differs from the majority's, from `index` at the earliest. With `isDurable` a restart remembers it. */
-  | { readonly type: 'diverged'; readonly now: number; readonly index: number; readonly isDurable: boolean }
+  /** The app's state differs from the majority's, from `index` at the earliest. See `Notes.diverged`. */
+  | {
+      readonly type: 'diverged';
+      readonly now: number;
+      readonly index: number;
+      readonly mark: number;
+      readonly expected: number;
+    }
   /** The diverged state may be replaced now. */
   | { readonly type: 'repair'; readonly now: number }
-  /** The diverged state is to be served as it is. */
-  | { readonly type: 'divergenceAccepted'; readonly now: number }
+  /** The state is served again without a repair: an operator accepts it, or its replay agrees with the majority. */
+  | { readonly type: 'divergenceEnded'; readonly now: number }
   /** The state that came from a peer's snapshot is that of the majority. */
   | { readonly type: 'copyConfirmed'; readonly now: number }
   /** Answers a `readLog` effect. */

@@ -89,8 +89,10 @@ export interface Divergence {
   readonly index: number;
   /** A snapshot for the repair has at least this index, so its maker has applied the report that showed the difference. */
   needed: number;
-  /** Whether the notes have it. */
-  isDurable: boolean;
+  /** The mark at which the replica was outvoted. */
+  readonly mark: number;
+  /** The fingerprint of the majority's digest at that mark. */
+  readonly expected: number;
   isAsking: boolean;
   /** The recorded snapshot is a leader's by now. */
   isReplaced: boolean;
@@ -341,7 +343,7 @@ export class ConsensusState {
     this.appliedIndex = snapshot.index;
     this.verifiedIndex = this.commitIndex;
     const { seated, late, starts, outdated = false, diverged, copiedAt } = recovered.notes ?? NO_NOTES;
-    this.divergence = diverged && { ...diverged, isDurable: true, isAsking: false, isReplaced: false };
+    this.divergence = diverged && { ...diverged, isAsking: false, isReplaced: false };
     this.copiedAt = copiedAt;
     this.isOldCopy = outdated;
     this.seated = seated;
@@ -381,9 +383,8 @@ export class ConsensusState {
 
   /** @internal */
   endDivergence(): void {
-    const isNoted = this.divergence?.isDurable === true;
     this.divergence = undefined;
-    if (isNoted) this.writeNotes();
+    this.writeNotes();
   }
 
   /** The app is still busy with what was committed before this node started. */
@@ -495,8 +496,7 @@ export class ConsensusState {
 
   #takeNotes(): Uint8Array {
     this.#owesNotes = false;
-    const { seated, late, copiedAt } = this;
-    const diverged = this.divergence?.isDurable === true ? this.divergence : undefined;
+    const { seated, late, copiedAt, divergence: diverged } = this;
     return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy, diverged, copiedAt });
   }
 

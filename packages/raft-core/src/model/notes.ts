@@ -13,8 +13,13 @@ export interface Notes {
   readonly outdated?: boolean;
   /** The group is being removed from this store: it never runs here again, and what is left of it goes. */
   readonly removing?: boolean;
-  /** The recorded snapshot may differ from the majority's state from `index` on. A repair needs one of at least `needed`. */
-  readonly diverged?: { readonly index: number; readonly needed: number } | undefined;
+  /**
+   * The replica was outvoted, and may differ from `index` on. That ends with a peer's snapshot of at least `needed`, or
+   * with a replay that has the majority's digest at `mark`. `expected` is the fingerprint of that digest.
+   */
+  readonly diverged?:
+    | { readonly index: number; readonly needed: number; readonly mark: number; readonly expected: number }
+    | undefined;
   /** The index of a peer's snapshot that the state comes from, until a majority has confirmed that state. */
   readonly copiedAt?: number | undefined;
 }
@@ -39,7 +44,7 @@ export function encodeNotes({ seated, late, starts, outdated, removing, diverged
       ...{ seated, late, starts: newest },
       ...(outdated === true && { outdated }),
       ...(removing === true && { removing }),
-      ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed] }),
+      ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed, diverged.mark, diverged.expected] }),
       ...(copiedAt !== undefined && { copiedAt }),
     }),
   );
@@ -73,12 +78,12 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
       starts: [string, number][];
       outdated?: unknown;
       removing?: unknown;
-      diverged?: [number, number];
+      diverged?: [number, number, number, number];
       copiedAt?: number;
     };
     if (typeof seated !== 'boolean' || typeof late !== 'boolean' || !starts.every(([, at]) => Number.isSafeInteger(at)))
       throw new TypeError('a part is of the wrong type');
-    if (diverged !== undefined && !(Number.isSafeInteger(diverged[0]) && Number.isSafeInteger(diverged[1])))
+    if (diverged !== undefined && ![0, 1, 2, 3].every((i) => Number.isSafeInteger(diverged[i])))
       throw new TypeError('an index is no integer');
     if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is no integer');
     return {
@@ -87,7 +92,9 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
       starts: new Map(starts.map(([store, at]) => [storeId(store), at])),
       outdated: outdated === true,
       ...(removing === true && { removing }),
-      ...(diverged !== undefined && { diverged: { index: diverged[0], needed: diverged[1] } }),
+      ...(diverged !== undefined && {
+        diverged: { index: diverged[0], needed: diverged[1], mark: diverged[2], expected: diverged[3] },
+      }),
       ...(copiedAt !== undefined && { copiedAt }),
     };
   } catch (error) {

@@ -21,7 +21,7 @@ export interface ReadSite {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
-  readonly comparison: Pick<Comparison, 'refusal' | 'isVerifying'>;
+  readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
   /** Something waits for the turn to end, or has a deadline. */
   wake(): void;
 }
@@ -123,7 +123,7 @@ export class GroupReads {
   #refuse(level: ReadLevel, options: ReadOptions, failure: RaftError | undefined): RaftError | undefined {
     const { host, consensus } = this.#site;
     if (failure !== undefined) return notApplied(failure);
-    const { refusal } = this.#site.comparison;
+    const refusal = this.#site.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
     if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
     if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');

@@ -46,7 +46,7 @@ export interface WriteSite {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
-  readonly comparison: Pick<Comparison, 'refusal' | 'isVerifying'>;
+  readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
   /** Something waits for the turn to end. */
   wake(): void;
 }
@@ -255,7 +255,7 @@ export class GroupWrites {
     const { host, consensus } = this.#site;
     const { limits } = host;
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
-    const { refusal } = this.#site.comparison;
+    const refusal = this.#site.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
     if (host.diskFull()) return new StorageFullError(NO_ROOM);
     if (

@@ -250,7 +250,7 @@ describe('a command that older builds do not know', () => {
     const clock = new ManualClock();
     const writes = new GroupWrites({
       group: groupId('main'),
-      comparison: { refusal: undefined, isVerifying: false },
+      comparison: { callRefusal: undefined, isVerifying: false },
       host: {
         clock,
         now: () => clock.now(),

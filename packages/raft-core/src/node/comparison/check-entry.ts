@@ -1,5 +1,6 @@
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { EntryKind } from '../../model/entry.js';
+import { hashBytes } from './hashes.js';
 
 /**
  * Check entries are no-op entries with a payload, which older builds ignore. Little endian.
@@ -97,6 +98,11 @@ export function checkAt(batch: EntryBatch, index: number): Check | undefined {
 /** Whether two digests of one mark are of the same thing, so that their values must be equal. */
 export function areComparable(a: Digest, b: Digest): boolean {
   return a.kind === b.kind && a.format === b.format && a.after === b.after;
+}
+
+/** One number for the notes, which is equal for digests that are comparable and have the same value. */
+export function fingerprint(digest: Digest): number {
+  return hashBytes(encodeCheck({ type: 'report', mark: 0, digests: [{ ...digest, support: 'majority' }] }));
 }
 
 /** What the log holds for the self-check of a node that starts. */

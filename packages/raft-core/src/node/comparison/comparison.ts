@@ -5,7 +5,15 @@ import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
 import type { DivergenceStatus } from '../../model/service.js';
 import type { AppliedCommand, MaybePromise } from '../../ports/app.js';
-import { areComparable, decodeCheck, type Digest, encodeCheck, type Report, type StoredChecks } from './check-entry.js';
+import {
+  areComparable,
+  decodeCheck,
+  type Digest,
+  encodeCheck,
+  fingerprint,
+  type Report,
+  type StoredChecks,
+} from './check-entry.js';
 import { CheckWriter } from './check-writer.js';
 import type { ComparisonDeps } from './deps.js';
 import { Divergence } from './divergence.js';
@@ -57,21 +65,36 @@ export class Comparison implements DigestListener {
     return this.#divergence?.status;
   }
 
-  /** Why this node serves no calls; undefined if it does. */
+  /** Why this node gives out nothing of its state; undefined if it does. */
   get refusal(): UnavailableError | undefined {
     if (this.#deps.consensus.state.divergence === undefined) return undefined;
     return new UnavailableError(this.status?.message ?? 'this replica differs from the majority', 'not_applied');
   }
 
+  /** Why reads and writes fail. During a replay that may end the divergence they wait instead: see `isVerifying`. */
+  get callRefusal(): UnavailableError | undefined {
+    return this.#replayEnd === undefined ? this.refusal : undefined;
+  }
+
+  /** The mark up to which an outvoted replica replays its log after a start; undefined if it does not. */
+  get #replayEnd(): number | undefined {
+    return this.#divergence?.isReplaying === true ? this.#deps.consensus.state.divergence?.mark : undefined;
+  }
+
   get blocksApply(): boolean {
-    if (this.#deps.consensus.state.divergence !== undefined) return true;
+    const { applier, consensus } = this.#deps;
+    if (consensus.state.divergence !== undefined && applier.applied >= (this.#replayEnd ?? 0)) return true;
     // A replay waits for its digest, so that it serves nothing before it has compared the state.
     return this.#digests.digesting?.mark === this.#stored.lastStateMark && this.#mayRepair;
   }
 
-  /** Whether the replay has yet to reach a committed report. Until then its results may be wrong, and are not served. */
+  /**
+   * Whether the replay has yet to reach a committed report, or the mark at which the replica was outvoted. Until then
+   * its results may be wrong, and are not served.
+   */
   get isVerifying(): boolean {
     const { applier, consensus } = this.#deps;
+    if (this.#replayEnd !== undefined) return true;
     return applier.applied < Math.min(this.#stored.lastReport, consensus.state.commitIndex) && this.#mayRepair;
   }
 
@@ -103,11 +126,13 @@ export class Comparison implements DigestListener {
     const { divergence } = this.#deps.consensus.state;
     if (divergence === undefined) return;
     if (this.#mayRepair) this.#diverged.resume(divergence.index);
-    else this.#deps.step({ type: 'divergenceAccepted', now: this.#deps.host.now() });
+    else this.#deps.step({ type: 'divergenceEnded', now: this.#deps.host.now() });
   }
 
   limit(batch: EntryBatch): EntryBatch {
-    return this.#isOn ? this.#digests.limit(batch) : batch;
+    const end = this.#replayEnd ?? Infinity;
+    const part = batch.lastIndex > end ? batch.slice(batch.firstIndex, end) : batch;
+    return this.#isOn ? this.#digests.limit(part) : part;
   }
 
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
@@ -230,7 +255,8 @@ export class Comparison implements DigestListener {
     }
   }
 
-  #compare({ mark, firstCommand }: Round, own: Digest, { kind, value, support }: Digest, isReplay: boolean): void {
+  #compare({ mark, firstCommand }: Round, own: Digest, reported: Digest, isReplay: boolean): void {
+    const { kind, value, support } = reported;
     if (support === 'majority' && value === own.value) {
       if (kind === 'state') {
         this.#stateAgreedAt = mark;
@@ -241,8 +267,14 @@ export class Comparison implements DigestListener {
     // An old dispute may be over. If it is not, the check after the start finds it again.
     if (support === 'disputed' ? isReplay : value === own.value) return;
     const index = kind === 'state' ? this.#stateAgreedAt + 1 : Math.min(Math.max(firstCommand, own.after + 1), mark);
-    const reproducibleFrom = kind === 'state' ? mark - 1 : own.after;
-    const finding = { kind, index, mark, reproducibleFrom, isOutvoted: support === 'majority', isReplay };
+    const finding = {
+      kind,
+      index,
+      mark,
+      expected: fingerprint(reported),
+      isOutvoted: support === 'majority',
+      isReplay,
+    };
     this.#diverged.found(finding, this.#mayRepair);
   }
 
@@ -254,7 +286,7 @@ export class Comparison implements DigestListener {
   }
 
   get #diverged(): Divergence {
-    this.#divergence ??= new Divergence(this.#deps);
+    this.#divergence ??= new Divergence(this.#deps, this.#digests);
     return this.#divergence;
   }
 }

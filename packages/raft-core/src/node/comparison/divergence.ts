@@ -1,7 +1,8 @@
 import type { DivergenceStatus } from '../../model/service.js';
 import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
-import type { Digest } from './check-entry.js';
+import { type Digest, fingerprint } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
+import type { ReplicaDigests } from './replica-digests.js';
 
 /** What a comparison has found. */
 export interface Finding {
@@ -10,8 +11,8 @@ export interface Finding {
   readonly index: number;
   /** The digests were taken at this mark. */
   readonly mark: number;
-  /** A replay finds the same again if it begins with a snapshot of at most this index. */
-  readonly reproducibleFrom: number;
+  /** The fingerprint of the digest in the report. */
+  readonly expected: number;
   /** Whether a majority of the voters has another digest than this node. Otherwise no majority agrees. */
   readonly isOutvoted: boolean;
   /** Whether the report was in the log when this node started. */
@@ -33,16 +34,19 @@ const ACCEPT = `To keep the state of this node as it is, set consensus.repair to
 /** Reports that this replica differs, and has it repaired if its app wants that (rule 23). */
 export class Divergence {
   readonly #deps: ComparisonDeps;
+  readonly #digests: ReplicaDigests;
   #status: DivergenceStatus | undefined;
   #finding: Finding | undefined;
+  #isReplaying = false;
   /** When the node asks for a snapshot; Infinity if it does not wait for that. */
   #repairAt = Infinity;
   /** Repairs in a row, each soon after the previous one, and when the last one ended. */
   #repairs = 0;
   #repairedAt = -Infinity;
 
-  constructor(deps: ComparisonDeps) {
+  constructor(deps: ComparisonDeps, digests: ReplicaDigests) {
     this.#deps = deps;
+    this.#digests = digests;
   }
 
   get status(): DivergenceStatus | undefined {
@@ -53,11 +57,44 @@ export class Divergence {
     return this.#repairAt;
   }
 
-  /** Goes on with a repair that a restart has interrupted. */
+  /** Whether the replica was outvoted before the start, and its replay may still prove that it agrees now. */
+  get isReplaying(): boolean {
+    return this.#isReplaying;
+  }
+
+  /**
+   * The replica was outvoted before the start. It replays its log up to the mark of that finding, because a start with
+   * the previous code must cure it without a peer.
+   */
   resume(index: number): void {
-    const what = `its replica differed from the majority before the restart, from index ${index} at the earliest`;
-    this.#announce(index, true, `${what}. It serves no calls until it has the snapshot of a peer. ${ACCEPT}`);
+    const message = `${this.#subject}: ${describeNoted(index)}. It replays its log to see whether it still does.`;
+    this.#status = { index, repairing: true, message };
+    this.#isReplaying = true;
+  }
+
+  /** Only the majority's digest ends the divergence: a replay that has no comparable digest proves nothing. */
+  #checkReplay(index: number, mark: number, expected: number): void {
+    const { applier, host } = this.#deps;
+    const { round, digesting } = this.#digests;
+    if (applier.applied < mark || digesting !== undefined) return;
+    if (round?.mark === mark && round.digests.some((digest) => fingerprint(digest) === expected)) {
+      this.#deps.step({ type: 'divergenceEnded', now: host.now() });
+      this.#end(mark, 'agrees with the majority');
+    } else this.#resumeRepair(index);
+    this.#deps.wake();
+  }
+
+  #resumeRepair(index: number): void {
+    this.#isReplaying = false;
+    const what = `${describeNoted(index)}, and its replay does not show that it agrees now`;
+    this.#refuseCalls(index, `${what}. It serves no calls until it has the snapshot of a peer. ${REPLAY_ADVICE}`);
+    void this.#deps.snapshots?.stopTaking();
     this.#repairAt = this.#deps.host.now();
+  }
+
+  #refuseCalls(index: number, text: string): void {
+    this.#announce(index, true, `${text} ${ACCEPT}`);
+    this.#deps.failCalls(this.#status?.message ?? '');
   }
 
   /** @param mayRepair whether the app and the settings want a repair. */
@@ -66,9 +103,11 @@ export class Divergence {
     const repairing = mayRepair && finding.isOutvoted;
     const isKnown =
       this.#status !== undefined && !repairing && (this.#finding?.isOutvoted !== false || !finding.isOutvoted);
+    const index = Math.min(finding.index, this.#status?.index ?? Infinity);
+    // A replay that is outvoted at an earlier mark is wrong, whatever digest it would have at the noted one.
+    if (repairing && this.#isReplaying) this.#resumeRepair(index);
     if (isKnown || consensus.state.divergence !== undefined) return;
     this.#finding = finding;
-    const index = Math.min(finding.index, this.#status?.index ?? Infinity);
     const advice = finding.isReplay ? REPLAY_ADVICE : ADVICE;
     if (!repairing) {
       const keep = finding.isReplay ? ` To keep the new results, ${KEEP}` : '';
@@ -76,35 +115,22 @@ export class Divergence {
       this.#announce(index, false, text);
       return;
     }
-    this.#deps.step({ type: 'diverged', now: host.now(), index, isDurable: this.#needsNote(finding) });
+    this.#deps.step({ type: 'diverged', now: host.now(), index, mark: finding.mark, expected: finding.expected });
     const repair =
       snapshots === undefined
         ? 'It serves no calls, and cannot be repaired without a snapshot store: restart it.'
         : 'It serves no calls until it has the snapshot of a peer, and keeps its own state in the snapshot store ' +
           `under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
-    this.#announce(index, true, `${describe(finding)}. ${repair} ${advice} ${ACCEPT}`);
-    this.#deps.failCalls(this.#status?.message ?? '');
-    void this.#prepareRepair(finding);
+    this.#refuseCalls(index, `${describe(finding)}. ${repair} ${advice}`);
+    void this.#prepareRepair();
   }
 
-  /** If a replay finds the difference again, a restart needs no note: then a restart with the right code is the cure. */
-  #needsNote({ reproducibleFrom }: Finding): boolean {
-    return this.#deps.consensus.state.snapshot.index > reproducibleFrom;
-  }
-
-  async #prepareRepair(finding: Finding): Promise<void> {
+  async #prepareRepair(): Promise<void> {
     const { consensus, host, snapshots } = this.#deps;
     const { divergence } = consensus.state;
     if (snapshots === undefined || divergence === undefined) return;
     await snapshots.stopTaking();
     if (consensus.state.divergence !== divergence) return;
-    // A snapshot may have been recorded meanwhile.
-    this.#deps.step({
-      type: 'diverged',
-      now: host.now(),
-      index: divergence.index,
-      isDurable: this.#needsNote(finding),
-    });
     await snapshots.keepDivergedState();
     if (consensus.state.divergence !== divergence) return;
     // Code that differs for good diverges after each repair.
@@ -118,12 +144,16 @@ export class Divergence {
   update(mayRepair: boolean): void {
     const { consensus, host } = this.#deps;
     const status = this.#status;
-    if (status?.repairing !== true || consensus.state.divergence === undefined) return;
+    const { divergence } = consensus.state;
+    if (status?.repairing !== true || divergence === undefined) return;
     if (!mayRepair) {
+      this.#isReplaying = false;
       this.#repairAt = Infinity;
-      this.#deps.step({ type: 'divergenceAccepted', now: host.now() });
+      this.#deps.step({ type: 'divergenceEnded', now: host.now() });
       const what = `its replica may differ from index ${status.index} on, and repair is switched off`;
       this.#announce(status.index, false, `${what}. It serves its own state. To keep that, ${KEEP}`);
+    } else if (this.#isReplaying) {
+      this.#checkReplay(divergence.index, divergence.mark, divergence.expected);
     } else if (host.now() >= this.#repairAt) {
       this.#repairAt = Infinity;
       this.#deps.step({ type: 'repair', now: host.now() });
@@ -148,6 +178,7 @@ export class Divergence {
   #end(index: number, what: string): void {
     this.#status = undefined;
     this.#finding = undefined;
+    this.#isReplaying = false;
     const { group, host } = this.#deps;
     host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
   }
@@ -160,6 +191,10 @@ export class Divergence {
   get #subject(): string {
     return `node ${this.#deps.consensus.state.identity.node}, group ${this.#deps.group}`;
   }
+}
+
+function describeNoted(index: number): string {
+  return `its replica differed from the majority before the restart, from index ${index} at the earliest`;
 }
 
 function describe({ kind, index, mark, isOutvoted, isReplay }: Finding): string {

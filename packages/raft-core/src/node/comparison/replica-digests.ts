@@ -69,6 +69,7 @@ export class ReplicaDigests {
 
   #digestsState({ withState }: Mark, index: number, batch: EntryBatch): boolean {
     if (!withState || this.#digesting !== undefined) return false;
+    if (index === this.#deps.consensus.state.divergence?.mark) return true;
     // A replay digests the last state that it can compare, and not one state for each second of its log.
     if (index <= this.#stored.lastStateMark) return index === this.#stored.lastStateMark;
     return this.#deps.consensus.state.log.lastTime - batch.time(index) <= MAX_STATE_LAG;

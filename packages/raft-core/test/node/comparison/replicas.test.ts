@@ -175,6 +175,68 @@ describe('the comparison of replicas', () => {
     expect([await readLocally(odd), ...sums()]).to.deep.equal(['done', 1, 1, 1]);
   });
 
+  for (const kind of ['state', 'results']) {
+    it(`rule 23: goes on with a repair after a restart, if no later report confirms its other ${kind}`, async () => {
+      const options = { respondsWithSum: kind === 'results', withState: kind === 'state' };
+      const [leader, odd, away] = await three(options);
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(3000);
+      loseOffers();
+      appOf(odd).sum = 50;
+      await end(odd.group.takeSnapshot());
+      await cluster.write(leader, '1');
+      await cluster.until('the alarm', () => !isWell(odd));
+      await cluster.stop(away.id);
+      const reported = leader.group.status().lastIndex + 3;
+      await cluster.write(leader, '1');
+      await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
+      // A replay with another format has no digest that it can compare with a report.
+      for (const format of ['', 'next']) {
+        await restart(odd, { ...options, format });
+        expect(await readLocally(odd)).to.equal('UNAVAILABLE');
+        expect(odd.group.status().divergence).to.include({ repairing: true });
+      }
+      cluster.lose = () => false;
+      await cluster.until('the repair', () => isWell(odd));
+      expect([await readLocally(odd), appOf(odd).sum]).to.deep.equal(['done', 3]);
+    });
+
+    it(`ends a repair without a snapshot if the replay has the ${kind} of the majority`, async () => {
+      const options = { respondsWithSum: kind === 'results', withState: kind === 'state' };
+      const [leader, odd] = await three(options);
+      loseOffers();
+      appOf(odd).sum = 50;
+      await cluster.write(leader, '1');
+      await cluster.until('the alarm', () => !isWell(odd));
+      const reported = leader.group.status().lastIndex + 3;
+      await cluster.write(leader, '1');
+      await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
+      await restart(odd, options);
+      expect([await readLocally(odd), isWell(odd), appOf(odd).sum]).to.deep.equal(['done', true, 2]);
+      await end(odd.group.takeSnapshot());
+      await restart(odd, options);
+      expect([await readLocally(odd), isWell(odd)]).to.deep.equal(['done', true]);
+    });
+  }
+
+  it('rule 23: ends no repair by a replay that is outvoted at an earlier mark', async () => {
+    const options = { withState: false };
+    const [leader, odd] = await three(options);
+    loseOffers();
+    const reported = leader.group.status().lastIndex + 3;
+    await cluster.write(leader, '1');
+    await cluster.until('the report', () => odd.group.status().commitIndex >= reported);
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the alarm', () => !isWell(odd));
+    const changed = new SumApp(options);
+    const apply = changed.apply.bind(changed);
+    changed.apply = async (commands) =>
+      (await apply(commands)).map((response) => (response[0] === bytes('1')[0] ? bytes('other') : response));
+    await restart(odd, changed);
+    expect(await readLocally(odd)).to.equal('UNAVAILABLE');
+  });
+
   it('rule 23: overwrites nothing if no majority agrees, and repairs once one does', async () => {
     const [leader, odd, away] = await three();
     await cluster.stop(away.id);
@@ -355,6 +417,29 @@ describe('the comparison of replicas', () => {
       await restart(node, { ...options, fee: 1 });
       await cluster.leader();
       expect(node.group.status().divergence?.message).to.include('the replay of its log gives other results');
+    });
+
+    it('cures a single node by the previous code, also after crashes with changed code', async () => {
+      const [node] = await up('a');
+      await cluster.write(node, '1');
+      await restart(node, {});
+      for (let starts = 1; starts <= 2; starts++) {
+        await cluster.stop(node.id);
+        await start(node.id, { fee: 1 });
+        await cluster.until('the alarm', () => !isWell(node));
+        expect(await readLocally(node)).to.equal('UNAVAILABLE');
+        expect(node.group.status().divergence?.message).to.include('start the previous code again');
+      }
+      await cluster.stop(node.id);
+      const previous = new SumApp();
+      let finishDigest: (() => void) | undefined;
+      previous.beforeDigest = () => (finishDigest ? undefined : new Promise((resolve) => (finishDigest = resolve)));
+      await start(node.id, previous);
+      await cluster.until('the digest', () => finishDigest !== undefined);
+      const read = readLocally(node);
+      finishDigest?.();
+      expect([await read, isWell(node), ...sums()]).to.deep.equal(['done', true, 1]);
+      await cluster.write(await cluster.leader(), '1');
     });
 
     it('repairs all replicas from the one whose new results an operator accepts', async () => {
