@@ -17,6 +17,7 @@ import {
 } from '@lolraft/raft-core';
 import { GroupWatch, type ImageOf } from './checks/group-watch.js';
 import type { Ledger } from './checks/ledger.js';
+import { OutvotedWatch } from './checks/repair-watch.js';
 import type { SimCalls } from './calls.js';
 import type { Kernel } from './kernel.js';
 import { SimProcess, type ProcessSettings } from './process.js';
@@ -95,6 +96,7 @@ export class SimNode {
   /** Whether that build knows groups at rest. */
   knowsRest = true;
   readonly #around: NodeSurroundings;
+  readonly #outvoted = new OutvotedWatch();
   #life: Life | undefined;
   #lives = 0;
 
@@ -159,6 +161,7 @@ export class SimNode {
     const { kernel, network, ledgers, members } = this.#around;
     const { settings, id } = this;
     this.#lives++;
+    if (!this.knowsRest) this.#outvoted.forget();
     this.#note(Happening.Start, `starts, life ${this.#lives}`);
     const process = new SimProcess(kernel, settings.process);
     const clock = new SimClock(
@@ -235,7 +238,11 @@ export class SimNode {
     this.#tellSnapshots(host);
     host.events.on('diverged', ({ group, repairing, message }) => {
       this.#note(Happening.Fault, message);
-      ledgers.find((ledger) => ledger.group === group)?.diverges(this.id, repairing, message);
+      const ledger = ledgers.find((each) => each.group === group);
+      if (ledger === undefined) return;
+      ledger.diverges(this.id, repairing, message);
+      const state = this.group(ledgers.indexOf(ledger))?.consensusState;
+      if (repairing && state !== undefined) this.#outvoted.outvoted(ledger, state);
     });
     host.events.on('stopped', ({ group, error }) => {
       // Whether it was removed indeed is for the watch to say, once it has seen this step.
@@ -327,7 +334,8 @@ export class SimNode {
       onApply: ({ index }, command, response, digest) => {
         if (command.group !== group)
           ledger.violate('groups apart', `${this.id} applies a command of group ${command.group}`);
-        if (this.isInRepair(group) && applyMax === 0) ledger.violate('diverged replica', `${this.id} applies ${index}`);
+        if (applyMax === 0 && this.#isPastOutvotedMark(group, index))
+          ledger.violate('diverged replica', `${this.id} applies ${index}`);
         this.lookAtCommit(group);
         ledger.applies(this.id, index, command, response, digest);
         calls.refusedIsApplied(ledger, command.id);
@@ -341,6 +349,7 @@ export class SimNode {
       },
       onQuery: () => {
         if (this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} serves a query`);
+        if (app.isCorrupt) this.#outvoted.servesCorruptState(ledger, this.id);
       },
       onBroken: (what) => {
         ledger.violate('app', `${this.id}: ${what}`);
@@ -354,7 +363,8 @@ export class SimNode {
               });
             },
     };
-    return new SimApp(watcher, snapshotPadding);
+    const app = new SimApp(watcher, snapshotPadding);
+    return app;
   }
 
   /** The process ends between two events, without a word: its disk keeps what is synced. */
@@ -376,6 +386,7 @@ export class SimNode {
   loseDisk(): void {
     this.crash();
     this.disk.replace();
+    this.#outvoted.forget();
     this.lost = true;
     this.hasOldCopy = false;
     this.#note(Happening.Fault, 'has lost its disk');
@@ -385,6 +396,7 @@ export class SimNode {
   putBackDisk(): void {
     this.crash();
     this.disk.putBack();
+    this.#outvoted.forget();
     this.lost = true;
     this.hasOldCopy = true;
     this.#note(Happening.Fault, 'has an old copy of its disk');
@@ -402,6 +414,11 @@ export class SimNode {
   /** Whether a replica knows that it differs from the majority, and waits for a snapshot. */
   isInRepair(group: number): boolean {
     return this.group(group)?.consensusState.divergence !== undefined;
+  }
+
+  /** An outvoted replica applies no new entry. After a restart it replays those before the mark of the finding. */
+  #isPastOutvotedMark(group: number, index: number): boolean {
+    return index > (this.group(group)?.consensusState.divergence?.mark ?? Infinity);
   }
 
   /** Faults were injected that may stop groups of this life. */
