@@ -6,6 +6,14 @@ const RULE = 'rule 23';
 /** Faults in the comparison of replicas, and in their repair. */
 export const COMPARISON: readonly Mutant[] = [
   core(
+    'a-dispute-about-results-is-not-checked-again',
+    RULE,
+    'node/comparison/check-writer',
+    ' || this.#needsStateCheck(digests)',
+    '',
+  ),
+  core('unconfirmed-results-are-not-checked-again', RULE, 'node/comparison/check-writer', " || !has('majority')", ''),
+  core(
     'any-replay-ends-a-repair',
     RULE,
     'node/comparison/divergence',

@@ -13,7 +13,7 @@ import { asVote, tally } from './tally.js';
 const STATE_BYTES_PER_MARK = 64 * 1024;
 /** So many bytes of the log pay for one more byte. */
 const LOG_BYTES_PER_STATE_BYTE = 8;
-/** The longest wait before a check of the state without a majority is repeated, in milliseconds. */
+/** The longest wait before the state is checked after a report without a majority, in milliseconds. */
 const MAX_RECHECK_DELAY = 3_600_000;
 
 /** A shutdown that waits until the commands up to `index` are in a report. */
@@ -37,7 +37,7 @@ export class CheckWriter {
   #stateBudget = 0;
   #isStateWanted = false;
   #lastMarkHasState = false;
-  /** When the state is checked again, because its last report had no majority; Infinity if it had one. */
+  /** When the state is checked, because a report had no majority; Infinity if no such check is needed. */
   #recheckAt = Infinity;
   /** Such checks in a row. */
   #rechecks = 0;
@@ -97,8 +97,18 @@ export class CheckWriter {
   reported({ digests }: Report): void {
     this.#dueAt = Infinity;
     if (digests.some(({ kind, support }) => kind === 'state' && support === 'majority')) this.#rechecks = 0;
-    else if (this.#lastMarkHasState) this.#scheduleRecheck();
+    else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
     if (this.#isStateWanted || this.#digests.firstUnmarked !== Infinity) this.#schedule();
+  }
+
+  /**
+   * Whether a report may leave replicas that differ without a decision. Only a check of the state decides that later,
+   * because the results of a mark are compared once.
+   */
+  #needsStateCheck(digests: readonly Digest[]): boolean {
+    if (this.#deps.app.comparison?.state === undefined) return false;
+    const has = (support: Digest['support']): boolean => digests.some((digest) => digest.support === support);
+    return has('disputed') || !has('majority');
   }
 
   /** A voter has connected, so a majority may be possible now. */

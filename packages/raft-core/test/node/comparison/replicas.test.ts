@@ -354,6 +354,24 @@ describe('the comparison of replicas', () => {
     expect(sums()).to.deep.equal([1, 1, 1]);
   });
 
+  for (const cause of ['disputed', 'unconfirmed']) {
+    it(`checks a large state without a write if the results were ${cause}`, async () => {
+      const [leader, follower, away] = await three({ padding: 1024 * 1024 });
+      const reported = leader.group.status().lastIndex + 3;
+      await cluster.write(leader, '1');
+      await cluster.until('the first report', () => leader.group.status().commitIndex >= reported);
+      if (cause === 'disputed') cluster.cut(away.id);
+      else cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
+      appOf(cause === 'disputed' ? follower : leader).sum = 50;
+      await cluster.write(leader, '1');
+      await cluster.until('the alarm', () => !isWell(follower));
+      expect([appOf(leader).digests, alarms.some(({ repairing }) => repairing)]).to.deep.equal([1, false]);
+      cluster.heal();
+      cluster.lose = () => false;
+      await cluster.until('the repair', () => sums().every((sum) => sum === 2) && [leader, follower].every(isWell));
+    });
+  }
+
   it('waits longer before each repair of code that differs for good', async () => {
     const [, odd] = await three();
     await restart(odd, { fee: 1 });
