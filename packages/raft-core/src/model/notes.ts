@@ -14,8 +14,8 @@ export interface Notes {
   /** The group is being removed from this store: it never runs here again, and what is left of it goes. */
   readonly removing?: boolean;
   /**
-   * The replica was outvoted, and may differ from `index` on. That ends with a peer's snapshot of at least `needed`, or
-   * with a replay that has the majority's digest at `mark`. `expected` is the fingerprint of that digest.
+   * The replica was outvoted, and may differ from `index` on. That ends with a peer's snapshot of at least `needed`,
+   * or with a replay that has the majority's digest at `mark`. `expected` is the fingerprint of that digest.
    */
   readonly diverged?:
     | { readonly index: number; readonly needed: number; readonly mark: number; readonly expected: number }

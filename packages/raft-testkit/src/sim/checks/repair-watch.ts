@@ -16,8 +16,8 @@ export class RepairWatch {
 }
 
 /**
- * Rule 23: a replica that was outvoted serves nothing from that state, also after a restart. One watch lasts as long as
- * one node's disk. It does not read the notes, so it also notices if none were written.
+ * Rule 23: a replica that was outvoted serves nothing from that state, also after a restart. One watch lasts as long
+ * as one node's disk. It does not read the notes, so it also notices if none were written.
  */
 export class OutvotedWatch {
   /** For each group, the last write that the replica had begun when it was outvoted. A crash may lose that write. */
