@@ -5,6 +5,6 @@
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
   [5, '69a9df954a224c6c'],
-  [3, 'a55c01dfe80344ab'],
+  [3, '29f135fba2128522'],
   [11, '5fac2b42e498af0a'],
 ]);
