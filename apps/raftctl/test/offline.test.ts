@@ -2,7 +2,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { formatNamed, openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
-import { type Entry, EntryBatch, groupId, RaftError } from '@lolraft/raft-core';
+import { type Entry, EntryBatch, groupId, RaftError, StorageFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
@@ -251,6 +251,50 @@ for (const storage of STORAGE_NAMES)
         const after = await dump(leader, '--payload');
         const cleared = before.filter(({ kind, payload }, i) => kind === 'no-op' && payload !== after[i]?.payload);
         expect(cleared).to.have.length.above(0);
+        await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
+        expect(await list()).to.equal('two');
+        await everywhere((await cluster.leader()).lastIndex);
+        for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
+      });
+
+      it('skip: keeps the command if it is interrupted, and finishes if it is repeated', async () => {
+        await write('one', 'two');
+        const { clusterId, id: leader } = await cluster.leader();
+        // A leader appends a report before it shuts down.
+        await cluster.nodes.get(leader)?.shutdown();
+        await stopAll();
+        const before = await dump(leader, '--payload');
+        const index = before.find(({ payload }) => payload === 'one')?.index ?? 0;
+        const skip = (id: string): Promise<Said> => ctl('log', 'skip', cluster.directory(id), String(index), '--yes');
+        await writeFile(path.join(cluster.directory(leader), `skipped-main-${index}.entry`), '');
+
+        // Each call fails at its first write after one that has changed an entry.
+        const format = formatNamed(storage);
+        const replaceEntry = format.replaceEntry.bind(format);
+        let hasChanged = false;
+        format.replaceEntry = (directory, group, at, replacement) =>
+          replaceEntry(directory, group, at, async (entry) => {
+            if (hasChanged) throw new StorageFailedError('interrupted');
+            const next = await replacement(entry);
+            hasChanged = next.payload.length !== entry.payload.length;
+            return next;
+          });
+        let interruptions = 0;
+        try {
+          for (let said = await skip(leader); said.code !== 0; said = await skip(leader)) {
+            expect(said.err).to.include('interrupted');
+            expect((await dump(leader, '--payload')).find((each) => each.index === index)?.payload).to.equal('one');
+            interruptions++;
+            hasChanged = false;
+          }
+        } finally {
+          format.replaceEntry = replaceEntry;
+        }
+        expect(interruptions).to.be.above(0);
+        const backup = await readFile(path.join(cluster.directory(leader), `skipped-main-${index}.entry`));
+        expect(text(EntryBatch.decode(index, new Uint8Array(backup)).payload(index))).to.equal('one');
+
+        for (const id of ['n1', 'n2', 'n3']) if (id !== leader) expect((await skip(id)).code).to.equal(0);
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         expect(await list()).to.equal('two');
         await everywhere((await cluster.leader()).lastIndex);

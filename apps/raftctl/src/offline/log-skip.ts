@@ -1,4 +1,4 @@
-import { open } from 'node:fs/promises';
+import { open, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli-kit';
 import { existingFormat } from '@lolraft/data-directory';
@@ -31,9 +31,11 @@ const WARNING = [
 const NOTHING = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 /**
- * Makes a command that the app cannot apply an entry that does nothing, and each copy of it behind: as no leader could answer it, its
- * client has sent it to the next one, and with the first gone, the second would be applied.
- * The reports of the comparison after it do nothing either: their digests include the command, so a replay would differ.
+ * Turns a command that the app cannot apply into a no-op. It also clears the later copies of the command, because the
+ * first of them would be applied instead, and the later reports of the comparison, because their digests include it.
+ *
+ * A storage replaces one entry at a time. The reports go first and the command goes last, so after an interruption
+ * the log still replays as before, and the same call finishes the work.
  */
 export async function logSkip(call: Call<SkipFlags>, directory: string, indexText: string): Promise<number> {
   const { terminal, options } = call;
@@ -47,16 +49,17 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const backup = options.backup ?? path.join(directory, `skipped-${group}-${index}.entry`);
   let skipped: Entry | undefined;
   const format = await existingFormat(directory);
+  // This call changes no entry: the storage checks that the index is replaceable before any report is cleared.
   await format.replaceEntry(directory, group, index, async (entry) => {
     if (entry.kind !== EntryKind.Command)
       throw new InvalidArgumentError(`entry ${index} is a ${kindName(entry.kind)}: only a command can be skipped`);
     await writeBackup(backup, entry);
     skipped = entry;
-    return NOTHING;
+    return entry;
   });
   const { copies, reports } =
     skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, group, skipped);
-  for (const each of [...copies, ...reports]) await format.replaceEntry(directory, group, each, () => NOTHING);
+  for (const each of [...reports, ...copies, index]) await format.replaceEntry(directory, group, each, () => NOTHING);
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
@@ -88,12 +91,17 @@ async function dependentsOf(
   return { copies, reports };
 }
 
-/** The entry as it was stored. @throws {LocalFileError} where the file is there already, or cannot be written. */
+/** Saves the entry as it was stored. @throws {LocalFileError} if the file has other contents, or cannot be written. */
 async function writeBackup(file: string, { index, term, time, ...proposal }: Entry): Promise<void> {
+  const { bytes } = EntryBatch.pack(index, term, time, [proposal]);
   try {
-    const handle = await open(file, 'wx');
+    // An interrupted call leaves the backup, or the start of it.
+    const found = await stat(file).catch(() => undefined);
+    const existing = found?.isFile() === true && found.size <= bytes.length ? await readFile(file) : undefined;
+    const isResumed = existing?.equals(bytes.subarray(0, existing.length)) === true;
+    const handle = await open(file, isResumed ? 'r+' : 'wx');
     try {
-      await handle.writeFile(EntryBatch.pack(index, term, time, [proposal]).bytes);
+      await handle.writeFile(bytes);
       await handle.sync();
     } finally {
       await handle.close();
