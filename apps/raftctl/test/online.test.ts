@@ -280,38 +280,68 @@ describe('commands against a cluster', function () {
     });
 
     for (const command of ['renew', 'replace'])
-      it(`${command} gives the vote back if it is repeated after the leader has given up`, async () => {
+      it(`${command} --voter gives the vote back after the leader has given up`, async () => {
         const lost = await follower();
         const { id: leader } = await cluster.leader();
         expect((await cluster.ctl(['tune', '--all', 'consensus.snapshotPatience=1000'])).code).to.equal(0);
         await cluster.stop(lost);
         const first = await cluster.ctl([command, lost]);
         expect(first.code).to.equal(1);
-        expect(first.err).to.include('has not been met: start it, then ask again');
+        expect(first.err).to.include('has not been met: start it, then ask again').and.to.include('with --voter');
         expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
         await cluster.join(lost);
         if (command === 'replace')
           await until('the new directory is bound', async () =>
             (await members()).members.every(({ store }) => store !== undefined),
           );
-        expect((await cluster.ctl([command, lost, '--learner'])).code).to.equal(2);
+        const repeated = await cluster.ctl([command, lost]);
+        expect(repeated.code).to.equal(2);
+        expect(repeated.err).to.include('with --voter');
         expect(await roles()).to.include({ [lost]: 'learner' });
-        expect((await cluster.ctl([command, lost])).code).to.equal(0);
+        expect((await cluster.ctl([command, lost, '--voter'])).code).to.equal(0);
         expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter' });
         expect((await cluster.ctl([command, lost])).err).to.include('it is not lost');
       });
 
-    it('renew succeeds if it is repeated while the leader still waits', async () => {
+    it('renew --voter succeeds while the leader still waits for the first renewal', async () => {
       const lost = await follower();
       await cluster.stop(lost);
       const first = cluster.ctl(['renew', lost]);
       await until('it is a learner', async () => (await roles())[lost] === 'learner');
-      const second = cluster.ctl(['renew', lost]);
+      const second = cluster.ctl(['renew', lost, '--voter']);
       await roles();
       await cluster.join(lost);
       expect([(await first).code, (await second).code]).to.deep.equal([0, 0]);
       expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter' });
     });
+
+    it('renew and replace refuse a deliberate learner that has lost nothing, and change nothing', async () => {
+      const learner = await follower();
+      await succeeds('demote', learner);
+      await succeeds('add', 'n4', 'mem:n4', '--learner');
+      const before = await members();
+      for (const command of ['renew', 'replace'])
+        for (const id of [learner, 'n4']) expect((await cluster.ctl([command, id])).code).to.equal(2);
+      expect((await members()).index).to.equal(before.index);
+      expect(await roles()).to.include({ [learner]: 'learner', n4: 'learner' });
+    });
+
+    for (const [role, flags] of [
+      ['learner', []],
+      ['voter', ['--voter']],
+    ] as const)
+      it(`${['renew', ...flags].join(' ')} brings a learner with a lost directory back as a ${role}`, async () => {
+        const lost = await follower();
+        await succeeds('demote', lost);
+        await cluster.stop(lost);
+        const renewing = cluster.ctl(['renew', lost, ...flags]);
+        await until('the old data directory counts no more', async () =>
+          (await members()).members.some(({ id, store }) => id === lost && store === undefined),
+        );
+        await cluster.join(lost);
+        expect((await renewing).code).to.equal(0);
+        expect(await roles()).to.include({ [lost]: role });
+      });
 
     it('move and prioritize, several at once, and only if nobody else was faster', async () => {
       const one = await follower();

@@ -12,7 +12,7 @@ function changing(name: string, description: string): Command {
   return addChangeOptions(new Command(name).description(description));
 }
 
-const STAY_LEARNER = 'for a renewal: the member is a learner, and a repeated command must not promote it';
+const AS_VOTER = 'for a renewal: make the member a voter, also if an unfinished renewal has left it a learner';
 
 interface ReplaceFlags extends RenewFlags {
   readonly with?: string;
@@ -20,12 +20,12 @@ interface ReplaceFlags extends RenewFlags {
 }
 
 function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
-  const { with: by, address, learner } = call.options;
+  const { with: by, address, voter } = call.options;
   if (by === undefined && address === undefined) return renew(call, nodeId(id));
   if (by === undefined || address === undefined)
     throw new InvalidArgumentError('--with and --address go together: the id and the address of the new member');
-  if (learner === true)
-    throw new InvalidArgumentError('--learner does not go with --with: the new member gets the role of the old one');
+  if (voter === true)
+    throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
   return makeChangeAsked(call, [{ type: 'replace', id: nodeId(id), by: { id: nodeId(by), address } }]);
 }
 
@@ -61,11 +61,11 @@ export function changeCommands(calls: Calls): Command[] {
       .argument('<id>')
       .option('--with <id>', 'id of the new member')
       .option('--address <address>', 'address at which others reach the new member')
-      .option('--learner', STAY_LEARNER)
+      .option('--voter', AS_VOTER)
       .action(calls.online(replace)),
     changing('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
-      .option('--learner', STAY_LEARNER)
+      .option('--voter', AS_VOTER)
       .action(calls.online((call: ChangeCall<RenewFlags>, id: string) => renew(call, nodeId(id)))),
     changing('move', 'reach a member at another address')
       .argument('<id>')

@@ -1,29 +1,40 @@
 import { EXIT } from '@lolraft/cli-kit';
-import { type NodeId, RaftError } from '@lolraft/raft-core';
+import { LearnerBehindError, type NodeId, RaftError } from '@lolraft/raft-core';
 import type { OnlineCall } from '../command.js';
 import { type ChangeFlags, makeChange, makeChangeAsked } from './change.js';
 
 export interface RenewFlags {
-  /** The member is to stay a learner. */
-  readonly learner?: true;
+  /** The member is to be a voter in the end, whatever it is now. */
+  readonly voter?: true;
 }
 
+type RenewCall = OnlineCall<ChangeFlags & RenewFlags>;
+
 /**
- * Renews a member, or finishes a renewal that has ended early. Such a renewal leaves a former voter as a learner with
- * no directory to lose, and the cluster does not store that it was a voter. So that learner is promoted.
+ * Renews a member in the role that it has. A renewal that ends early leaves a former voter as a learner, and the
+ * cluster does not store that it was a voter. That learner looks like a deliberate one, so only `--voter` promotes it.
  */
-export async function renew(call: OnlineCall<ChangeFlags & RenewFlags>, id: NodeId): Promise<number> {
-  const wasLearner = !(await standingOf(call, id)).isVoter;
+export async function renew(call: RenewCall, id: NodeId): Promise<number> {
+  if (call.options.voter === true && (await standingOf(call, id)).isLearner) return renewAsVoter(call, id);
   try {
     return await makeChangeAsked(call, [{ type: 'renew', id }]);
   } catch (error) {
-    if (!isRefusal(error) || !wasLearner || call.options.learner === true) throw error;
-    const { isVoter, isLearner } = await standingOf(call, id);
-    if (!isVoter && !isLearner) throw error;
+    if (await needsAdvice(call, id, error))
+      call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and repeat the command with --voter`);
+    throw error;
+  }
+}
+
+async function renewAsVoter(call: RenewCall, id: NodeId): Promise<number> {
+  const promotion = { type: 'promote', id } as const;
+  try {
+    return await makeChangeAsked(call, [{ type: 'renew', id }, promotion]);
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
   }
   call.terminal.note(`raftctl: ${id} has no lost data directory, so only its promotion to a voter is left`);
   try {
-    return await makeChange(call, [{ type: 'promote', id }]);
+    return await makeChange(call, [promotion]);
   } catch (error) {
     if (!isRefusal(error)) throw error;
     // The leader goes on with the change of an interrupted command, and may have finished it.
@@ -35,6 +46,13 @@ export async function renew(call: OnlineCall<ChangeFlags & RenewFlags>, id: Node
     );
     return EXIT.ok;
   }
+}
+
+/** Whether the failed command leaves a learner that may have been a voter. */
+async function needsAdvice(call: RenewCall, id: NodeId, error: unknown): Promise<boolean> {
+  if (call.json || !(isRefusal(error) || error instanceof LearnerBehindError)) return false;
+  // A failure of this request must not hide that of the renewal.
+  return (await standingOf(call, id).catch(() => undefined))?.isLearner === true;
 }
 
 function isRefusal(error: unknown): boolean {

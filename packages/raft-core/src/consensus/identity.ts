@@ -116,7 +116,8 @@ function refused({ identity: { node } }: ConsensusState, why: string, isOldCopy 
   return new StoreRefusedError(
     `${why}. If other nodes have lost their directories too, remove nothing, and read docs/runbooks/damaged-directory.md. ` +
       `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, start ${node} with an empty directory ` +
-      `and --join (in an app, join: true). If the command has ended before, start ${node} and run it again`,
+      `and --join (in an app, join: true). If the command has ended before, start ${node} and run it again ` +
+      '(for a voter, with --voter)',
     isOldCopy,
   );
 }
