@@ -60,7 +60,7 @@ describe('the codec', () => {
   it('keeps shared references and cycles within one value', () => {
     const shared = { list: [] as unknown[] };
     shared.list.push(shared);
-    const copy = roundTrip({ a: shared, b: shared }) as any;
+    const copy = roundTrip({ a: shared, b: shared }) as Record<'a' | 'b', typeof shared>;
     expect(copy.a).to.equal(copy.b).and.equal(copy.a.list[0]);
   });
 

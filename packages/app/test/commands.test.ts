@@ -7,8 +7,11 @@ import { type Context, defineApp, effect, Table } from '../src/index.js';
 import { encodeMessage } from '../src/machine/messages.js';
 import { START, TestLog, thrown } from './support/log.js';
 
-const state = () => ({ total: 0, list: [] as unknown[], rows: new Table<string, any>() });
+const state = () => ({ total: 0, list: [] as unknown[], rows: new Table<string, unknown>() });
 type State = ReturnType<typeof state>;
+/** The row that `seed` stores. */
+type Row = { n: number };
+const rowOf = ({ rows }: State, key: string): Row => rows.get(key) as Row;
 
 /** A replica whose command `run` calls `body`, after one row has been stored. */
 function running(body: (state: State, context: Context) => unknown) {
@@ -38,7 +41,7 @@ describe('a command that fails changes nothing', () => {
     ['a value without a text', () => raise(Object.create(null)), 'COMMAND_FAILED', 'no text'],
     ['a table used as an object', (state) => Object.assign(state.rows, { c: 1 }), 'COMMAND_FAILED', 'not extensible'],
     ['a copy of a table', (state) => structuredClone(state), 'COMMAND_FAILED', 'a Table is no plain object'],
-    ['a bug', (state) => state.rows.get('none').n, 'COMMAND_FAILED', 'undefined'],
+    ['a bug', (state) => rowOf(state, 'none').n, 'COMMAND_FAILED', 'undefined'],
     [
       'endless recursion',
       function again(): unknown {
@@ -83,7 +86,7 @@ describe('a command that fails changes nothing', () => {
     it(`with ${what}`, async () => {
       const log = running((state, { after, emit }) => {
         state.total++;
-        state.rows.get('a').n++;
+        rowOf(state, 'a').n++;
         state.rows.set('b', { n: 2 });
         after(1, 'seed');
         emit('mail', undefined);
@@ -97,7 +100,7 @@ describe('a command that fails changes nothing', () => {
     });
 
   it('and a bug is logged with its stack, but not for each call', () => {
-    const log = running((state) => state.rows.get('none').n);
+    const log = running((state) => rowOf(state, 'none').n);
     for (let i = 0; i < 3; i++) thrown(() => log.call('run'));
     expect(log.lines).to.have.lengthOf(1);
     expect(log.lines[0]).to.match(/the command run at index 2 has failed.*commands\.test/s);
@@ -120,12 +123,12 @@ describe('the state', () => {
     const frozen = Object.freeze({ n: 1 });
     const log = running((state, { now }) => void state.rows.set('a', [now, frozen]).set('b', [now, frozen]));
     log.call('run');
-    expect(log.query('all').rows).to.have.lengthOf(2);
+    expect(log.query('all')).to.have.property('rows').with.lengthOf(2);
   });
 
   it('cannot be changed through what a command has kept', () => {
-    let kept: any;
-    const log = running((state, context) => void (kept = { state, context, row: state.rows.get('a') }));
+    let kept!: { state: State; context: Context; row: Row };
+    const log = running((state, context) => void (kept = { state, context, row: rowOf(state, 'a') }));
     log.call('run');
     kept.state.total = 5;
     kept.row.n = 5;
@@ -142,7 +145,7 @@ describe('the state', () => {
   it('cannot be changed by a query', () => {
     const log = running((state) => {
       state.list.push(1);
-      state.rows.get('a').n++;
+      rowOf(state, 'a').n++;
       state.rows.delete('a');
     });
     expect(thrown(() => log.query('look')).appCode).to.equal('OUTSIDE_COMMAND');
@@ -164,8 +167,8 @@ describe('the context', () => {
       numbers: [random(), random()],
       ids: [uuid(), uuid(), uuid()],
     }));
-    const results = [log.call('run'), log.call('run')];
-    expect(results[0].now).to.deep.equal(new Date(START));
+    const results = [log.call('run'), log.call('run')] as { now: Date; numbers: number[]; ids: string[] }[];
+    expect(results[0]?.now).to.deep.equal(new Date(START));
     const ids = results.flatMap((result) => result.ids);
     expect(new Set(ids).size).to.equal(6);
     for (const id of ids) expect(z.uuidv4().parse(id)).to.equal(id);

@@ -135,7 +135,8 @@ describe('a transaction', () => {
   });
 
   it('stores each change of a state that has no objects', () => {
-    const changes: ((state: any) => unknown)[] = [
+    type State = { a?: number; b?: string; c?: undefined; rows: Table<Key, unknown> };
+    const changes: ((state: State) => unknown)[] = [
       (state) => (state.a = -0),
       (state) => (state.c = undefined),
       (state) => delete state.b,
@@ -147,7 +148,7 @@ describe('a transaction', () => {
       const initial = () => ({ a: 0, b: 'x', rows: new Table() });
       const transaction = new Transaction(storeState(initial()), 'write');
       const expected = initial();
-      for (const state of [transaction.state, expected]) change(state);
+      for (const state of [transaction.state, expected]) change(state as State);
       const [stored, fresh] = [transaction.commit(), storeState(expected)];
       expect([stored.fields, rowsIn(stored)]).to.deep.equal([fresh.fields, rowsIn(fresh)]);
     }

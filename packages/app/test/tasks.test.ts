@@ -25,7 +25,7 @@ const app = defineApp({
 describe('the entries of tasks', () => {
   it('fire a timer once, however often the entry is written, and never before its date', () => {
     const log = new TestLog(app);
-    const id = log.call('set', 'a');
+    const id = log.call('set', 'a') as string;
     for (let i = 0; i < 2; i++) log.operate({ type: 'fire', id, version: 1 });
     expect(log.query('fired')).to.deep.equal([['a', 1_000]]);
     expect(log.call('cancel', id)).to.equal(false);
@@ -33,7 +33,7 @@ describe('the entries of tasks', () => {
 
   it('do not fire a cancelled timer', () => {
     const log = new TestLog(app);
-    const id = log.call('set', 'a');
+    const id = log.call('set', 'a') as string;
     expect([log.call('cancel', id), log.call('setAndCancel')]).to.deep.equal([true, true]);
     log.operate({ type: 'fire', id, version: 1 });
     expect(log.query('fired')).to.deep.equal([]);
@@ -49,7 +49,7 @@ describe('the entries of tasks', () => {
 
   it('keep a timer whose command throws as a failure', () => {
     const log = new TestLog(app);
-    const id = log.call('set', 'bad');
+    const id = log.call('set', 'bad') as string;
     expect(thrown(() => log.operate({ type: 'fire', id, version: 1 })).message).to.equal('no');
     log.operate({ type: 'fire', id, version: 1 });
     expect([...log.machine.tasks.inOrder(FAILED)]).to.have.lengthOf(1);
@@ -58,7 +58,7 @@ describe('the entries of tasks', () => {
 
   it('count a failed attempt once, however often the entry is written', () => {
     const log = new TestLog(app);
-    const id = log.call('mail');
+    const id = log.call('mail') as string;
     expect(log.call('cancel', id)).to.equal(false);
     for (let i = 0; i < 2; i++) log.operate({ type: 'settle', id, due: START, error: 'down', retryAt: START + 5 });
     expect(log.machine.tasks.get('', id)).to.include({ attempts: 1, due: START + 5 });
@@ -85,13 +85,13 @@ describe('the entries of tasks', () => {
 
   it('do not fire a timer whose input another version has checked', () => {
     const log = new TestLog(app);
-    log.operate({ type: 'fire', id: log.call('set', 'a'), version: 2 });
+    log.operate({ type: 'fire', id: log.call('set', 'a') as string, version: 2 });
     expect(log.machine.tasks.size(TIMERS)).to.equal(1);
   });
 
   it('run no schema, so a replay with other schemas gives the same results', async () => {
     const log = new TestLog(app);
-    log.operate({ type: 'fire', id: log.call('set', 'a'), version: 1 });
+    log.operate({ type: 'fire', id: log.call('set', 'a') as string, version: 1 });
     log.call('mail');
     const strict = defineApp({ ...app, input: { fire: z.never() }, effects: { mail: z.never() } } as never);
     expect(await log.replay(strict as typeof app).snapshot()).to.deep.equal(await log.snapshot());

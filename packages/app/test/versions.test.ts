@@ -62,7 +62,7 @@ describe('versions', () => {
   });
 
   it('run all migrations between two versions, and begin a new cluster at the latest', () => {
-    expect(upgrade(deployed(v3)).query('all').fees).to.equal(200);
+    expect(upgrade(deployed(v3)).query('all')).to.include({ fees: 200 });
     expect(new TestLog(v3).call('fee')).to.equal(1);
   });
 
@@ -74,7 +74,7 @@ describe('versions', () => {
     expect(thrown(() => log.append(first)).appCode).to.equal('VERSION_PENDING');
     log.operate({ type: 'upgrade', target });
     expect(thrown(() => log.append(second)).appCode).to.equal('VERSION_PENDING');
-    expect(log.query('all').balance).to.equal(798);
+    expect(log.query('all')).to.include({ balance: 798 });
   });
 
   it('ignore an upgrade without its pause, and a repeated pause or upgrade', () => {
@@ -103,7 +103,7 @@ describe('versions', () => {
     ['forgets an old field', () => ({ fees: 0 }), 'without balance, payments (Table), settings'],
     ['turns a table into an object', (old) => ({ ...old, fees: 0, payments: {} }), 'without payments (Table)'],
     ['forgets a nested field', (old) => ({ ...old, fees: 0, settings: {} }), 'without settings.currency'],
-    ['misspells a field', (old: any) => ({ ...old, fees: old.fee }), 'without fees'],
+    ['misspells a field', (old: { fee?: number }) => ({ ...old, fees: old.fee }), 'without fees'],
     ['is asynchronous', async (old) => old, 'must be synchronous'],
     ['stores a function', (old) => ({ ...old, fees: () => 1 }), 'state.fees is a function'],
   ];

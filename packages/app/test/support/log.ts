@@ -1,4 +1,4 @@
-import { type AppliedCommand, readAnswer, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
+import { type AppError, type AppliedCommand, readAnswer, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
 import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import type { DeclaredApp } from '../../src/index.js';
@@ -36,7 +36,7 @@ export class TestLog {
     return this.replica.requests.prepare(this.request('call', name, input));
   }
 
-  append(payload: Uint8Array): any {
+  append(payload: Uint8Array): unknown {
     const entry = { index: this.entries.length + 1, term: 1, time: 0, payload };
     const [response] = this.replica.app.apply([entry]) as Uint8Array[];
     this.entries.push(entry);
@@ -44,15 +44,15 @@ export class TestLog {
     return decode(textOf(readAnswer(response!)));
   }
 
-  call(name: string, input?: unknown): any {
+  call(name: string, input?: unknown): unknown {
     return this.append(this.prepare(name, input));
   }
 
-  operate(operation: Operation): any {
+  operate(operation: Operation): unknown {
     return this.append(this.replica.requests.entry(operation));
   }
 
-  query(name: string, input?: unknown): any {
+  query(name: string, input?: unknown): unknown {
     return decode(textOf(this.replica.requests.query(this.request('query', name, input)) as Uint8Array));
   }
 
@@ -92,18 +92,18 @@ export function stored(bytes: Uint8Array, pieceLength = 1_000): StoredSnapshot {
   return { index: 1, term: 1, time: 0, read };
 }
 
-export function thrown(call: () => unknown): any {
+export function thrown(call: () => unknown): AppError {
   try {
     call();
   } catch (error) {
-    return error;
+    return error as AppError;
   }
   throw new Error('the call did not throw');
 }
 
-export function rejection(promise: Promise<unknown>): Promise<any> {
+export function rejection(promise: Promise<unknown>): Promise<AppError> {
   return promise.then(
     () => Promise.reject(new Error('the promise was not rejected')),
-    (error: unknown) => error,
+    (error: unknown) => error as AppError,
   );
 }
