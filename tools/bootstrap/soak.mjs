@@ -90,6 +90,25 @@ function steps(scale) {
       tells: /everything held|FAILED/,
     },
     {
+      name: 'chaos-nodes',
+      what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',
+      command: ['node', 'tools/chaos/chaos.mjs', '--node-versions', '20,22,24,26', '--seconds', count(900)],
+      tells: /everything held|FAILED/,
+    },
+    {
+      name: 'chaos-builds',
+      what: 'kvs processes of this build and of the released 9881a79 in one cluster, under faults',
+      command: ['node', 'tools/chaos/chaos.mjs', '--released', '9881a79', '--seconds', count(900)],
+      tells: /everything held|FAILED/,
+    },
+    {
+      name: 'chaos-app',
+      what: 'a declared app on Node 20 to 26 with restarts, and the tests of how chaos checks the comparison',
+      command: npm('tools/chaos', '--grep', 'comparison of real processes'),
+      env: { LOL_CHAOS_RESTARTS: count(200) },
+      tells: /comparisons|passing|failing/,
+    },
+    {
       name: 'flow',
       what: 'a restart with a log of 2 GiB, and 1 GiB past a follower that reads nothing',
       command: npm('tools/flow-control', '--timeout', '3600000'),

@@ -8,6 +8,7 @@ Real kvs processes with a proxy on every link. Nodes are killed, paused and cut 
 answer is checked: whether one order of the calls explains them, whether each write took effect once, whether local reads
 saw what they had asked for, whether watches told every change once and in order, whether
 leases kept their keys, whether the cluster serves once it is whole, and whether all nodes have the same state.
+The nodes must have compared their replicas, and none may have reported a divergence.
 
   --seconds N        how long things go wrong (${String(DEFAULTS.seconds)})
   --seed N           decides the faults and the calls, though not their timing (drawn from the time)
@@ -18,6 +19,9 @@ leases kept their keys, whether the cluster serves once it is whole, and whether
   --reads LIST       ${READS.join(', ')} (all but stale, which must be found out; with
                      shards none are local)
   --serve "ARGS"     more arguments for kvs serve
+  --node-versions LIST
+                     major versions of Node.js, such as 20,26; a node takes the next one at each start
+  --released COMMIT  some nodes run this released commit, and some change their build at each start
   --json             the result as one line of JSON
   --help
 
@@ -33,6 +37,8 @@ const OPTIONS = {
   watchers: { type: 'string' },
   reads: { type: 'string' },
   serve: { type: 'string' },
+  'node-versions': { type: 'string' },
+  released: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -69,8 +75,14 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
     watchers: whole('watchers', standard.watchers, 0, 100),
     reads,
     serve: [...DEFAULTS.serve, ...(values.serve?.split(/\s+/).filter((part) => part !== '') ?? [])],
+    nodeVersions: values['node-versions']?.split(',').map(nodeVersion) ?? [],
+    ...(values.released !== undefined && { released: values.released }),
     json: values.json ?? false,
   };
+}
+
+function nodeVersion(text: string): number {
+  return numberIn('--node-versions', text, { min: 20, max: 99, whole: true });
 }
 
 function readKind(text: string): ReadKind {

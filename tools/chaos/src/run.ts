@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ChaosCluster } from './cluster/chaos-cluster.js';
 import { checkAgreement } from './cluster/agreement.js';
+import { checkComparisons, takeBaseline } from './cluster/comparisons.js';
+import { prepareRuntimes } from './cluster/runtimes.js';
 import { runNemesis } from './faults/nemesis.js';
 import { Caller, type ReadKind, type Tally } from './load/caller.js';
 import { epochKeys, spread } from './load/epoch-keys.js';
@@ -30,6 +32,10 @@ export interface RunOptions {
   readonly writeTimeout: number;
   /** More arguments for `kvs serve`. */
   readonly serve: readonly string[];
+  /** Major versions of Node.js that the nodes take in turn. Empty: that of this process. */
+  readonly nodeVersions: readonly number[];
+  /** A released commit that some nodes run. */
+  readonly released?: string;
 }
 
 export const DEFAULTS: RunOptions = {
@@ -44,6 +50,7 @@ export const DEFAULTS: RunOptions = {
   writeTimeout: 4_000,
   // Small snapshots, so that nodes that were away for long need one.
   serve: ['--snapshot-entries', '2000', '--snapshot-trailing', '200', '--snapshot-bytes', '1048576'],
+  nodeVersions: [],
 };
 
 /** With what a store without shards alone can do left out. */
@@ -70,6 +77,10 @@ export interface RunResult extends Readonly<Tally> {
   readonly moved: Readonly<Moved>;
   /** How often it was checked that no key is served by two groups. */
   readonly looks: number;
+  /** Comparisons of replicas that were found in the logs. */
+  readonly comparisons: number;
+  /** The builds and versions of Node.js that ran. */
+  readonly ran: readonly string[];
 }
 
 /** Milliseconds for which the same keys are used: a history that can be checked at once. */
@@ -92,6 +103,7 @@ interface Part {
  */
 export async function run(options: RunOptions, tell: (line: string) => void): Promise<RunResult> {
   const { seed, seconds, nodes, shards, callers, watchers, serve } = options;
+  const runtimes = await prepareRuntimes(options.nodeVersions, options.released);
   const begun = performance.now();
   const epochs = new Epochs();
   const told = new ToldChanges();
@@ -103,6 +115,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
   };
   await using cluster = await ChaosCluster.start({
     nodes,
+    runtimes,
     serve: [
       ...serve,
       ...(options.reads.includes('lease') ? ['--leases', 'true'] : []),
@@ -153,6 +166,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     await Promise.all(holding.map((holder) => holder.expectNone(RECOVERY)));
     await store?.rest(1, MOVES);
     await store?.checkAll();
+    const baseline = await takeBaseline(cluster);
     const revision = await checkAgreement(cluster, RECOVERY);
     await Promise.all(watching.map((watcher) => watcher.watchAll(revision, AbortSignal.timeout(RECOVERY))));
     told.check();
@@ -160,7 +174,9 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     epochs.next();
     epochs.check();
     await checkLastValues(cluster, epochs.last);
-    cluster.checkNoDivergence();
+    say('all answers are checked');
+    await checkComparisons(cluster, RECOVERY, baseline);
+    say('the replicas are compared');
     return {
       ...{
         seed,
@@ -172,6 +188,8 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
       counted: counting.reduce((sum, { count }) => sum + count, 0),
       leases: holding.reduce((sum, { count }) => sum + count, 0),
       ...{ ...tally, moved, looks: store?.looks ?? 0 },
+      comparisons: cluster.comparisons,
+      ran: cluster.ran,
     };
   } finally {
     await Promise.all(clients.map((client) => client[Symbol.asyncDispose]()));

@@ -16,4 +16,11 @@ describe('the options of a run', () => {
     });
     expect(() => parseOptions(['--shards', '8', '--reads', 'leader,local'])).to.throw(UsageError, /no local reads/);
   });
+
+  it('name the versions of Node.js and the released commit to mix', () => {
+    const options = parseOptions(['--node-versions', '20,26', '--released', '9881a79']);
+    expect(options).to.deep.include({ nodeVersions: [20, 26], released: '9881a79' });
+    for (const list of ['18', '20,', 'latest'])
+      expect(() => parseOptions(['--node-versions', list])).to.throw(UsageError, /--node-versions/);
+  });
 });

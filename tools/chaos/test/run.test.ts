@@ -28,6 +28,7 @@ describe('real processes under kills, pauses and cuts', () => {
     expect(result.faults).to.be.above(0);
     expect(result.checked).to.be.above(0);
     expect(result.watched).to.be.above(0);
+    expect(result.comparisons).to.be.above(0);
     console.log(`      ${JSON.stringify(result)}`);
   }).timeout((SECONDS + 120) * 1_000);
 
@@ -38,6 +39,7 @@ describe('real processes under kills, pauses and cuts', () => {
     expect(result.checked).to.be.above(0);
     expect(result.counted).to.be.above(0);
     expect(result.looks).to.be.above(0);
+    expect(result.comparisons).to.be.above(0);
     console.log(`      ${JSON.stringify(result)}`);
   }).timeout((SHARDED_SECONDS + 600) * 1_000);
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { DEFAULT_GROUP, groupId, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { Links } from '../links/links.js';
 import { NodeProxy } from '../links/node-proxy.js';
 import type { Place } from './place.js';
+import { buildFor, engineFor, OWN_RUNTIME, type Runtimes } from './runtimes.js';
+import { type StoredReport, storedReports } from './stored-reports.js';
 
-const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 const STATUS_TIMEOUT = 1_000;
 
 /** One node: where it listens, and the proxy through which everybody reaches it. */
@@ -20,12 +20,15 @@ interface ChaosNode {
   readonly proxy: NodeProxy;
   server: ServerProcess | undefined;
   paused: boolean;
+  starts: number;
 }
 
 export interface ChaosClusterOptions {
   readonly nodes: number;
   /** More arguments for `kvs serve`. */
   readonly serve: readonly string[];
+  /** Default: this build, on the Node.js of this process. */
+  readonly runtimes?: Runtimes;
 }
 
 /** Real processes of `kvs serve`, with a proxy on every link. */
@@ -34,15 +37,22 @@ export class ChaosCluster implements AsyncDisposable {
   readonly transport = new WsClientTransport();
   readonly #nodes = new Map<string, ChaosNode>();
   readonly #folder = makeDataFolder(undefined, 'chaos');
+  /** The reports of the comparison that were seen in any log, by group and mark. */
+  readonly #reports = new Map<string, StoredReport>();
+  readonly #ran = new Set<string>();
+  #runtimes: Runtimes;
+  #isUpgraded = false;
   /** Where keys are, as far as is known: whoever looks at the shards of a store keeps it up to date. */
   places: readonly Place[] = [];
   /** Whose leaders faults are about, those that matter most first. */
   groups: readonly string[] = [DEFAULT_GROUP];
 
-  private constructor() {}
+  private constructor(runtimes: Runtimes) {
+    this.#runtimes = runtimes;
+  }
 
-  static async start({ nodes, serve }: ChaosClusterOptions): Promise<ChaosCluster> {
-    const cluster = new ChaosCluster();
+  static async start({ nodes, serve, runtimes = OWN_RUNTIME }: ChaosClusterOptions): Promise<ChaosCluster> {
+    const cluster = new ChaosCluster(runtimes);
     try {
       const ports = await freePorts(2 * nodes);
       const ids = Array.from({ length: nodes }, (_, i) => `n${String(i + 1)}`);
@@ -55,13 +65,14 @@ export class ChaosCluster implements AsyncDisposable {
           id,
           args: [
             ...['serve', '--id', id, '--members', members, '--listen', listen],
-            ...['--data-dir', path.join(cluster.#folder.path, id), ...serve],
+            ...['--data-dir', cluster.directoryOf(id), ...serve],
           ],
           log: path.join(cluster.#folder.path, `${id}.log`),
           address: `ws://127.0.0.1:${String(place.public)}`,
           proxy: await NodeProxy.start(id, place.public, place.private, cluster.links),
           server: undefined,
           paused: false,
+          starts: 0,
         });
       }
       cluster.places = [{ group: DEFAULT_GROUP, from: '', nodes: ids }];
@@ -81,6 +92,33 @@ export class ChaosCluster implements AsyncDisposable {
     return [...this.#nodes.values()].map(({ address }) => address);
   }
 
+  /** Comparisons that were found so far. A log is read only at a restart and at the end, so there may be more. */
+  get comparisons(): number {
+    return this.#reports.size;
+  }
+
+  /** Whether a majority had the same state in one of them. */
+  get hasComparedState(): boolean {
+    return [...this.#reports.values()].some(({ state }) => state === 'majority');
+  }
+
+  get hasReleased(): boolean {
+    return this.#runtimes.released !== undefined;
+  }
+
+  get isMixed(): boolean {
+    return this.hasReleased || this.#runtimes.engines.length > 1;
+  }
+
+  /** The builds and versions of Node.js with which nodes were started. */
+  get ran(): string[] {
+    return [...this.#ran].sort();
+  }
+
+  directoryOf(id: string): string {
+    return path.join(this.#folder.path, id);
+  }
+
   addressOf(id: string): string {
     return this.#node(id).address;
   }
@@ -96,7 +134,33 @@ export class ChaosCluster implements AsyncDisposable {
     const node = this.#node(id);
     if (node.server?.isRunning === true) return;
     node.paused = false;
-    node.server = await ServerProcess.start(`kvs ${id}`, process.execPath, [KVS, ...node.args], node.log);
+    const start = { position: this.ids.indexOf(id), nodes: this.#nodes.size, restarts: node.starts++ };
+    if (start.restarts > 0) await this.readReports(id);
+    const engine = engineFor(this.#runtimes, start);
+    const build = this.#isUpgraded && start.position > 0 ? this.#runtimes.current : buildFor(this.#runtimes, start);
+    this.#ran.add(engine.name).add(build.name);
+    const name = `${id} (${build.name}, ${engine.name})`;
+    node.server = await ServerProcess.start(name, engine.file, [build.file, ...node.args], node.log);
+  }
+
+  /** Kills all nodes, and starts them again. Only the first one may still run the released build. */
+  async restartAll(): Promise<void> {
+    this.check();
+    await Promise.all(this.ids.map((id) => this.kill(id)));
+    this.#isUpgraded = true;
+    await Promise.all(this.ids.map((id) => this.launch(id)));
+  }
+
+  /** From its next start on, the first node runs this build too. */
+  dropReleased(): void {
+    this.#runtimes = { ...this.#runtimes, released: undefined };
+  }
+
+  /** The reports of the comparison in the log of a node. */
+  async readReports(id: string): Promise<StoredReport[]> {
+    const reports = await storedReports(this.directoryOf(id));
+    for (const report of reports) this.#reports.set(`${report.group} ${report.mark}`, report);
+    return reports;
   }
 
   async kill(id: string): Promise<void> {

@@ -1,0 +1,94 @@
+import { until } from '@lolraft/tool-process-kit';
+import type { ChaosCluster } from './chaos-cluster.js';
+import type { Place } from './place.js';
+import type { StoredReport } from './stored-reports.js';
+
+/** For each group, the highest index that one of its nodes had applied at some moment. */
+export type Baseline = ReadonlyMap<Place, number>;
+
+/** Milliseconds to wait for the reports of the last writes, before a restart asks for new ones. */
+const REPORT_WAIT = 3_000;
+
+export async function takeBaseline(cluster: ChaosCluster): Promise<Baseline> {
+  const baseline = new Map<Place, number>();
+  for (const place of cluster.places) baseline.set(place, Math.max(...(await appliedIndexes(cluster, place))));
+  return baseline;
+}
+
+/**
+ * Proves that the replicas are compared, and that they agree: the absence of alarms alone would also hold with the
+ * comparison switched off. If the logs do not prove it, or if versions are mixed, all nodes restart. Then each checks
+ * the replay of its log, and asks for a comparison of the state, whatever its size.
+ * @param baseline taken before a write to each group.
+ * @throws if a node has reported a divergence, or if a group has no comparison within `bound` milliseconds.
+ */
+export async function checkComparisons(cluster: ChaosCluster, bound: number, baseline?: Baseline): Promise<void> {
+  cluster.checkNoDivergence();
+  if (baseline !== undefined && !cluster.isMixed && (await hasProof(cluster, baseline))) return;
+  if (cluster.hasReleased) {
+    // A released build gives no digests and a copy has no vote, so a majority may be impossible here.
+    await compareAfterRestart(cluster, bound, ({ state }) => state !== undefined);
+    cluster.dropReleased();
+  }
+  await compareAfterRestart(cluster, bound, ({ state }) => state === 'majority');
+}
+
+/** Whether a majority has agreed in each group since the baseline, and on a state at any time. */
+async function hasProof(cluster: ChaosCluster, baseline: Baseline): Promise<boolean> {
+  const open = new Map(baseline);
+  const end = performance.now() + REPORT_WAIT;
+  const isDone = async (): Promise<boolean> =>
+    (await removeCompared(cluster, open, ({ hasMajority }) => hasMajority)) || performance.now() > end;
+  await until(isDone, 'the logs are read');
+  return open.size === 0 && cluster.hasComparedState;
+}
+
+type Counts = (report: StoredReport) => boolean;
+
+async function compareAfterRestart(cluster: ChaosCluster, bound: number, counts: Counts): Promise<void> {
+  const open = new Map(await takeBaseline(cluster));
+  await cluster.restartAll();
+  const [first = ''] = cluster.ids;
+  const isDone = async (): Promise<boolean> => {
+    // A released build appends no marks. It hands its leadership over when it shuts down.
+    for (const { group } of cluster.hasReleased ? open.keys() : []) {
+      if ((await cluster.status(first, group))?.role !== 'leader') continue;
+      await cluster.terminate(first);
+      await cluster.launch(first);
+    }
+    return removeCompared(cluster, open, counts);
+  };
+  await until(isDone, 'the replicas of each group have compared their state', bound);
+}
+
+/** Removes the groups in which every node has applied a report after the baseline. Returns whether none is left. */
+async function removeCompared(cluster: ChaosCluster, open: Map<Place, number>, counts: Counts): Promise<boolean> {
+  cluster.check();
+  const logs = new Map<string, StoredReport[]>();
+  const applied = new Map<Place, number>();
+  // An entry that was applied before the log is read is committed, so every node has applied that same entry.
+  for (const place of open.keys()) applied.set(place, Math.min(...(await appliedIndexes(cluster, place))));
+  for (const [place, baseline] of open) {
+    const last = applied.get(place) ?? 0;
+    const id = place.nodes.at(-1);
+    if (id === undefined || last <= baseline) continue;
+    const reports = logs.get(id) ?? (await cluster.readReports(id));
+    logs.set(id, reports);
+    const later = reports.filter(({ group, mark, index }) => group === place.group && mark > baseline && index <= last);
+    if (later.some(counts)) open.delete(place);
+  }
+  cluster.checkNoDivergence();
+  return open.size === 0;
+}
+
+/** Of each node of the group; 0 if it does not respond. @throws if one has a divergence in its status. */
+function appliedIndexes(cluster: ChaosCluster, { group, nodes }: Place): Promise<number[]> {
+  return Promise.all(
+    nodes.map(async (id) => {
+      const status = await cluster.status(id, group);
+      if (status?.divergence !== undefined)
+        throw new Error(`${id} reports that replicas differ: ${status.divergence.message}`);
+      return status?.appliedIndex ?? 0;
+    }),
+  );
+}
