@@ -69,4 +69,28 @@ export const COMPARISON: readonly Mutant[] = [
     'return batch.slice(batch.firstIndex, index);',
     'return batch;',
   ),
+  core(
+    'a-copy-counts-in-the-tally',
+    RULE,
+    'node/comparison/tally',
+    "=== 'copied' ? 0 : 1",
+    "=== 'copied' && !voteOf(id) ? 0 : 1",
+  ),
+  core('a-copy-is-not-noted', RULE, 'consensus/state', 'this.copiedAt = record.index;', ''),
+  core('a-copy-is-forgotten-at-a-restart', RULE, 'consensus/state', 'this.copiedAt = copiedAt;', 'void copiedAt;'),
+  core(
+    'a-copy-votes-as-a-follower',
+    RULE,
+    'node/comparison/comparison',
+    'asVote(round.digests, state.copiedAt)',
+    'asVote(round.digests, undefined)',
+  ),
+  core(
+    'a-copy-votes-as-the-leader',
+    RULE,
+    'node/comparison/check-writer',
+    'asVote(own, copiedAt)',
+    'asVote(own, copiedAt === 0 ? 0 : undefined)',
+  ),
+  core('a-copy-is-never-confirmed', RULE, 'consensus/divergence', 's.copiedAt = undefined;', ''),
 ];

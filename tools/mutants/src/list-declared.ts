@@ -5,6 +5,8 @@ const ATOMIC = 'a command is atomic';
 const EXACT = 'a value comes back as it was';
 const VERSIONS = 'an entry is applied by the version in force';
 const TASKS = 'a timer fires once, and an effect runs at least once';
+const MOVES = 'a move keeps the data of its keys, and no other';
+const KEYS = 'a shard key stays apart, and small enough to move';
 
 /** Faults of declared apps. */
 export const DECLARED: readonly Mutant[] = [
@@ -94,5 +96,117 @@ export const DECLARED: readonly Mutant[] = [
     'machine/task-entries',
     'if (task?.due !== due || task.error',
     'if (task === undefined || due < 0 || task.error',
+  ),
+  app(
+    'shard-import-keeps-old-rows',
+    MOVES,
+    'shards/shard-replica',
+    'for (const tree of trees) for (const [row] of entriesOf(tree, key)) tree.delete(row);',
+    '',
+  ),
+  app(
+    'shard-import-keeps-old-tasks',
+    MOVES,
+    'shards/shard-replica',
+    'for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);',
+    '',
+  ),
+  app(
+    'shard-import-loses-tasks',
+    MOVES,
+    'shards/shard-replica',
+    'for (const task of piece.tasks) machine.tasks.put(task, false);',
+    '',
+  ),
+  app(
+    'shard-import-queues-tasks-before-it-serves',
+    TASKS,
+    'shards/shard-replica',
+    'machine.tasks.put(task, false)',
+    'machine.tasks.put(task, true)',
+  ),
+  app(
+    'shard-tasks-stay-queued-after-their-key-left',
+    TASKS,
+    'shards/shard-replica',
+    'tasks.setQueued(task, isServed);',
+    'if (isServed) tasks.setQueued(task, true);',
+  ),
+  app(
+    'shard-import-sets-the-date-back',
+    MOVES,
+    'shards/shard-replica',
+    'now: Math.max(meta.now, now),',
+    'now: Math.min(meta.now, now),',
+  ),
+  app(
+    'shard-import-sets-the-sequence-back',
+    MOVES,
+    'shards/shard-replica',
+    'sequence: Math.max(meta.sequence, sequence),',
+    'sequence: Math.min(meta.sequence, sequence),',
+  ),
+  app(
+    'shard-import-keeps-the-trial-of-a-migration',
+    VERSIONS,
+    'shards/shard-replica',
+    '      pausedFor: undefined,\n      pause: undefined,\n',
+    '',
+  ),
+  app(
+    'shard-import-skips-the-trial-migration',
+    VERSIONS,
+    'shards/import-gate',
+    '      tryMigration();',
+    '      void tryMigration;',
+  ),
+  app(
+    'shard-import-of-a-newer-version-passes',
+    VERSIONS,
+    'shards/import-gate',
+    'manifest !== undefined && !covers(manifest, source)',
+    'manifest?.version === 0',
+  ),
+  app(
+    'shard-command-replaces-a-table',
+    KEYS,
+    'shards/shard-runner',
+    'findChangedField(copy, result.state) ??',
+    'findChangedField(copy, copy) ??',
+  ),
+  app(
+    'shard-rows-of-a-key-have-no-limit',
+    KEYS,
+    'shards/shard-runner',
+    'size > MAX_ROW_BYTES && growth > 0',
+    'size < 0',
+  ),
+  app(
+    'shard-tasks-of-a-key-have-no-limit',
+    KEYS,
+    'shards/shard-runner',
+    'size <= MAX_TASK_BYTES',
+    'size >= -MAX_TASK_BYTES',
+  ),
+  app(
+    'shard-key-sizes-outlive-an-import',
+    KEYS,
+    'shards/shard-runner',
+    'this.#sizesOf !== before',
+    'this.#sizesOf === undefined',
+  ),
+  app(
+    'shard-migration-moves-rows-to-another-key',
+    KEYS,
+    'shards/shard-runner',
+    'shardKeyOf(decodeKey(row)) !== key',
+    'shardKeyOf(decodeKey(row)) === undefined',
+  ),
+  app(
+    'shard-snapshot-without-keys-is-installed',
+    KEYS,
+    'shards/shard-runner',
+    'if (meta.manifest === undefined) return false;',
+    'if (meta.manifest?.version !== 0) return false;',
   ),
 ];

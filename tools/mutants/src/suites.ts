@@ -92,7 +92,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-ws': [WS],
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
-  'packages/app': [{ project: 'packages/app' }, { project: 'packages/lolraft', only: /^declared\/deploy\b/ }],
+  'packages/app': [
+    { project: 'packages/sharding', only: /^declared\b/, sources: /\/shards\// },
+    { project: 'packages/app' },
+    { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
+  ],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/health-kit': [{ project: 'packages/health-kit', only: /^http\b/ }],
   'packages/node-kit': [

@@ -125,10 +125,35 @@ describe('a group of a declared app', () => {
     expect(timers).to.deep.equal([0, 1, 0]);
   });
 
+  it('keeps the later date and the higher sequence of tasks at an import, whichever side has them', () => {
+    for (const [here, there] of [
+      [1, 2],
+      [2, 1],
+    ] as const) {
+      const [target, source] = [here, there].map((value) => {
+        const group = new Group(bank1);
+        group.call('deposit', { owner: 'fig', amount: 1 });
+        group.machine.meta = { ...group.machine.meta, now: 1_000 * value, sequence: value };
+        return group;
+      }) as [Group, Group];
+      target.shard.importKeys(ALL_KEYS, source.piece());
+      expect(target.machine.meta).to.include({ now: 2_000, sequence: 2 });
+    }
+  });
+
+  it('keeps a piece of a newer version out of the log, also if the leader has that code', () => {
+    const old = new Group(bank1);
+    old.call('deposit', { owner: 'fig', amount: 1 });
+    const { app } = version2();
+    const source = new Group(app);
+    source.call('deposit', { owner: 'fig', amount: 1 });
+    expect(() => upgrading(app, old).shard.checkImport(source.piece())).to.throw('wait until all members');
+  });
+
   it('refuses the same write for its size, whether it has counted the key all along or has imported it', () => {
     const source = new Group(bank1);
     const fill = (group: Group, first: number): number => {
-      for (let id = first; ; id++) {
+      for (let id = first; id < 200; id++) {
         try {
           group.call('note', { owner: 'fig', id: id - 1, value: 'é'.repeat(5_000) });
           group.call('note', { owner: 'fig', id, value: 'x' });
@@ -137,6 +162,7 @@ describe('a group of a declared app', () => {
           return id;
         }
       }
+      throw new Error('the key has taken 2 MB');
     };
     const last = fill(source, 0);
     expect(source.piece().length).to.be.within(1_000_000, 1024 * 1024);
@@ -189,6 +215,14 @@ describe('a group of a declared app', () => {
     expect(check('fig')).to.throw('cannot migrate to version 2: no figs');
     expect(check('kiwi')).to.throw('the limit is 1 MiB');
     expect(check('pear')).not.to.throw();
+  });
+
+  it('fails a migration that gives a row another shard key', () => {
+    const source = new Group(bank1);
+    source.call('deposit', { owner: 'fig', amount: 1 });
+    const target = upgrading(version2((_, cents) => ['kiwi', { cents }]).app, source);
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    expect(() => target.machine.tryMigration(target.machine.latest)).to.throw('rows must keep their shard key');
   });
 
   it('applies no command that was prepared before its key arrived', () => {

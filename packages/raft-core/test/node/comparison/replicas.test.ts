@@ -206,6 +206,24 @@ describe('the comparison of replicas', () => {
     expect(alarms.filter(({ repairing }) => repairing)).to.deep.equal([]);
   });
 
+  it('rule 23: gives a copy no vote if it leads', async () => {
+    const [leader, right, late] = await three();
+    await cluster.stop(late.id);
+    leader.group.tuneCompaction({ trailingEntries: 0 });
+    appOf(leader).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the dispute', () => !isWell(right));
+    await end(leader.group.takeSnapshot());
+    await start(late.id);
+    await cluster.until('the copy', () => appOf(late).sum === 51);
+    await end(leader.group.transferLeadership(late.id));
+    expect((await cluster.leader()).id).to.equal(late.id);
+    await cluster.write(late, '1');
+    await cluster.clock.advance(10_000);
+    expect([leader, right, late].map((node) => appOf(node).sum)).to.deep.equal([52, 2, 52]);
+    expect(alarms.filter(({ repairing }) => repairing)).to.deep.equal([]);
+  });
+
   it('rule 23: lets no copy of an outvoted leader without repair make a majority', async () => {
     const [leader, right, late] = await three({ repair: false });
     appOf(leader).sum = 50;
