@@ -135,7 +135,7 @@ describe('a transaction', () => {
   });
 
   it('stores each change of a state that has no objects', () => {
-    type State = { a?: number; b?: string; c?: undefined; rows: Table<Key, unknown> };
+    type State = { a?: number; b?: string; c?: undefined; rows: Table<Key> };
     const changes: ((state: State) => unknown)[] = [
       (state) => (state.a = -0),
       (state) => (state.c = undefined),

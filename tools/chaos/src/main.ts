@@ -10,8 +10,14 @@ function summary(result: RunResult): string {
   const commands = Object.entries(moved).map(([name, count]) => `${String(count)} ${name}`);
   const shards =
     commands.length === 0 ? '' : `, raftctl shards: ${commands.join(', ')}; ${String(looks)} looks at who serves`;
-  const compared = `; ${String(result.comparisons)} comparisons of replicas; ${result.ran.join(', ')}`;
-  return `seed ${String(seed)}, ${String(seconds)} s: ${String(faults)} faults; ${String(writes)} writes, ${String(reads)} linearizable and ${String(localReads)} local reads, ${String(ranges)} of ranges, ${String(refused)} refused, ${String(unknown)} with an unknown end; ${String(checked)} calls, ${String(counted)} counts and ${String(watched)} watched changes checked, ${String(leases)} leases${shards}${compared}: everything held`;
+  return [
+    `seed ${seed}, ${seconds} s: ${faults} faults`,
+    `${writes} writes, ${reads} linearizable and ${localReads} local reads, ${ranges} of ranges, ` +
+      `${refused} refused, ${unknown} with an unknown end`,
+    `${checked} calls, ${counted} counts and ${watched} watched changes checked, ${leases} leases${shards}`,
+    `${result.comparisons} comparisons of replicas`,
+    `${result.ran.join(', ')}: everything held`,
+  ].join('; ');
 }
 
 async function main(): Promise<number> {

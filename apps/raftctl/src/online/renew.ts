@@ -20,7 +20,7 @@ export async function renew(call: RenewCall, id: NodeId): Promise<number> {
     return await makeChangeAsked(call, [{ type: 'renew', id }]);
   } catch (error) {
     if (await needsAdvice(call, id, error))
-      call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and repeat the command with --voter`);
+      call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and run this again with --voter`);
     throw error;
   }
 }

@@ -74,7 +74,7 @@ async function removeCompared(cluster: ChaosCluster, open: Map<Place, number>, c
     if (id === undefined || last <= baseline) continue;
     const reports = logs.get(id) ?? (await cluster.readReports(id));
     logs.set(id, reports);
-    const later = reports.filter(({ group, mark, index }) => group === place.group && mark > baseline && index <= last);
+    const later = reports.filter((each) => each.group === place.group && each.mark > baseline && each.index <= last);
     if (later.some(counts)) open.delete(place);
   }
   cluster.checkNoDivergence();

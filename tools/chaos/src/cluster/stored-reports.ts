@@ -16,8 +16,8 @@ export interface StoredReport {
 }
 
 /**
- * The reports in the log of a data directory. It reads a copy, so the node may run, and the next start
- * of a killed node finds its files untouched. If the copy is incomplete, reports are missing from the result.
+ * The reports in the log of a data directory. It reads a copy, so the node may run, and the next start of a killed
+ * node finds its files untouched. If the copy is incomplete, reports are missing from the result.
  */
 export async function storedReports(directory: string): Promise<StoredReport[]> {
   const copy = makeDataFolder(undefined, 'chaos-log');
