@@ -227,7 +227,10 @@ for (const storage of STORAGE_NAMES)
             throw new Error('only read');
           });
           await read.catch(() => undefined);
-          await format.replaceEntry(directory, groupId('main'), three, (entry) => first ?? entry);
+          await format.replaceEntry(directory, groupId('main'), three, (entry) => ({
+            ...(first ?? entry),
+            payload: Buffer.from('one, with a later date'),
+          }));
           const { code, out, err } = await ctl('log', 'skip', directory, String(one), '--yes');
           expect(code, err).to.equal(0);
           expect(out.split('\n').at(-1)).to.equal(`nor do its copies, which its client had sent again: ${three}`);

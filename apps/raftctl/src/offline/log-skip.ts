@@ -76,7 +76,7 @@ async function dependentsOf(
   format: DirectoryFormat,
   directory: string,
   group: GroupId,
-  { index, session, sequence, payload }: Entry,
+  { index, session, sequence }: Entry,
 ): Promise<{ copies: number[]; reports: number[] }> {
   const copies: number[] = [];
   const reports: number[] = [];
@@ -85,8 +85,9 @@ async function dependentsOf(
     const { header, problem } = entry;
     if (problem !== undefined) continue;
     if (header?.kind === EntryKind.Noop && decodeCheck(payloadOf(entry))?.type === 'report') reports.push(entry.index);
+    // The payloads of copies may differ: a leader adds the date to each attempt of a declared app's command.
     const isCopy = header?.kind === EntryKind.Command && header.session === session && header.sequence === sequence;
-    if (session !== 0 && isCopy && Buffer.compare(payloadOf(entry), payload) === 0) copies.push(entry.index);
+    if (session !== 0 && isCopy) copies.push(entry.index);
   }
   return { copies, reports };
 }
