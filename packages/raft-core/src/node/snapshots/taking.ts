@@ -241,7 +241,10 @@ export class Taking {
     this.#failures = 0;
     this.#failure = undefined;
     this.#lastAt = now;
-    this.#site.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
+    const trailing = trailingOf(this.#options());
+    // An operator keeps a state that differs by asking for a snapshot. The log would give a new member another state.
+    const entries = this.#waiters.length > 0 && this.#site.comparison.status !== undefined ? 0 : trailing.entries;
+    this.#site.step({ type: 'snapshotRecorded', now, record, trailing: { ...trailing, entries } });
     if (this.#stopped) return;
     this.#hooks.recorded(record);
     events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });

@@ -251,6 +251,17 @@ describe('the comparison of replicas', () => {
     expect(alarms.filter(({ repairing }) => repairing).map(({ node }) => node)).to.deep.equal([odd.id]);
   });
 
+  it('gives a member without data the state of a disputed leader that was asked for a snapshot', async () => {
+    const [leader, other, late] = await three();
+    await cluster.stop(late.id);
+    appOf(leader).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the dispute', () => !isWell(leader) && !isWell(other));
+    await end(leader.group.takeSnapshot());
+    await start(late.id);
+    await cluster.until('it has the state of the leader', () => appOf(late).sum === 51);
+  });
+
   it('rule 23: lets no copy of a replica outvote another one, also after a restart', async () => {
     const [leader, right, late] = await three();
     await cluster.stop(late.id);
