@@ -7,13 +7,14 @@ export { errorMessage } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
+export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
 export { decode } from './state/codec.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/sharding/declared.
-export { Caller, decodeResult, type Route } from './client/caller.js';
+export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';
 export { MAX_FAILURES } from './host/requests.js';
 export { checkShardKey } from './shards/shard-keys.js';

@@ -11,8 +11,8 @@ export interface Manifest {
   readonly commands: readonly string[];
   /** Sorted paths of the fields of the initial state: see `fieldsOf`. */
   readonly fields: readonly string[];
-  /** A hash of the source text of the commands and of `migrate`. A build tool may change it, so no node stops for it. */
-  readonly source: string;
+  /** Hashes of source texts: of each command, and last of `migrate`. A build tool may change them, so no node stops. */
+  readonly sources: readonly string[];
 }
 
 /** An initial state may hold data. These bounds keep the manifest small then. */
@@ -40,10 +40,17 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
 
 export function manifestOf({ name, version, state, commands }: DeclaredApp, migrate: unknown): Manifest {
   const names = Object.keys(commands).sort();
-  const hash = createHash('sha256');
-  for (const each of [...names.map((command) => commands[command]), migrate])
-    hash.update(String(each).replaceAll(/\s+/g, ''));
-  return { name, version, commands: names, fields: fieldsOf(state()), source: hash.digest('hex').slice(0, 16) };
+  const sources = [...names.map((command) => commands[command]), migrate].map((each) =>
+    createHash('sha256').update(String(each).replaceAll(/\s+/g, '')).digest('hex').slice(0, 8),
+  );
+  return { name, version, commands: names, fields: fieldsOf(state()), sources };
+}
+
+/** The commands that both have, with different source texts. */
+export function changedCommands(a: Manifest, b: Manifest): string[] {
+  return a.commands.filter(
+    (name, i) => b.commands.includes(name) && a.sources[i] !== b.sources[b.commands.indexOf(name)],
+  );
 }
 
 /** The items of `list` that `other` lacks. */
@@ -65,5 +72,5 @@ export function isSameVersion(a: Manifest, b: Manifest): boolean {
 }
 
 export function isSameCode(a: Manifest, b: Manifest): boolean {
-  return a.source === b.source && isSameVersion(a, b);
+  return a.sources.join() === b.sources.join() && isSameVersion(a, b);
 }

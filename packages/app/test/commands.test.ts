@@ -255,3 +255,47 @@ describe('input', () => {
       expect(thrown(() => log.replica.requests.prepare(payload)).outcome).to.equal('not_applied');
   });
 });
+
+describe('the response to a command', () => {
+  type Change = (state: { count: number; rows: Table<string, number> }, context: Context) => unknown;
+  const responseOf = async (change: Change, restored = false) => {
+    const app = defineApp({
+      name: 'rows',
+      state: () => ({ count: 0, rows: new Table(Object.entries({ a: 1, b: 2 })) }),
+      commands: { change: (state, _: undefined, context) => void change(state, context as Context), wait: () => 0 },
+    });
+    const first = new TestLog(app);
+    first.call('wait');
+    const log = restored ? await first.restore(app) : first;
+    log.call('change');
+    return Buffer.from(log.responses.at(-1)!).toString();
+  };
+
+  it('differs if the command stores something else, although its result is the same', async () => {
+    const changes: Change[] = [
+      () => 0,
+      (state) => state.count++,
+      ({ rows }) => rows.set('a', 2),
+      ({ rows }) => rows.set('a', 2).set('b', 1),
+      ({ rows }) => rows.set('c', 1),
+      ({ rows }) => rows.delete('a'),
+      ({ rows }) => rows.delete('b'),
+      ({ rows }) => rows.clear(),
+      (_, { after }) => after(1, 'wait'),
+      (_, { after }) => after(2, 'wait'),
+    ];
+    const responses = await Promise.all(changes.map((change) => responseOf(change)));
+    expect(new Set(responses).size).to.equal(changes.length);
+  });
+
+  it('is the same if the state is, however it came about', async () => {
+    const changes: Change[] = [
+      ({ rows }) => rows.delete('a'),
+      ({ rows }) => rows.set('b', 2).set('c', 3).delete('c') && rows.delete('a'),
+      ({ rows }) => [rows.clear(), rows.set('b', 2)],
+      (state, { after, cancel }) => [(state.rows = new Table([['b', 2]])), cancel(after(1, 'wait'))],
+    ];
+    const responses = changes.flatMap((change) => [responseOf(change), responseOf(change, true)]);
+    expect(new Set(await Promise.all(responses)).size).to.equal(1);
+  });
+});

@@ -4,8 +4,9 @@ import { AppError, checkOptionNames, InvalidArgumentError, readAnswer, systemClo
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
-import { encodeMessage, type Request, textOf } from '../machine/messages.js';
-import { decode, encode } from '../state/codec.js';
+import { encodeMessage, type Request } from '../machine/messages.js';
+import { decodeResult } from '../machine/response.js';
+import { encode } from '../state/codec.js';
 import { watch, type WatchOptions, type WatchSource } from './watch.js';
 
 /** Brings the requests of a client to its cluster. `key` is the shard key, or undefined without shards. */
@@ -118,10 +119,6 @@ export class Caller<K extends string | undefined> {
   }
 }
 
-export function decodeResult(bytes: Uint8Array): unknown {
-  return decode(textOf(bytes));
-}
-
 const CALL_OPTIONS = {
   signal: true,
   timeout: true,
@@ -136,6 +133,9 @@ function checkCallOptions(name: string, options: unknown): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidArgumentError(`${name} takes one input, and then options: pass several values as one object`);
   checkOptionNames<Partial<typeof CALL_OPTIONS>>(`a call of ${name}`, options, CALL_OPTIONS, { only: true });
+  const { timeout = 0 } = options as CallerOptions;
+  if (typeof timeout !== 'number' || Number.isNaN(timeout))
+    throw new InvalidArgumentError(`the timeout of ${name} must be a number of milliseconds, such as 5_000`);
 }
 
 function methods(functions: object, call: (name: string, input: unknown, options?: object) => unknown): unknown {

@@ -13,6 +13,7 @@ import { errorStack } from '../errors.js';
 import { Machine } from '../machine/machine.js';
 import { isMessage } from '../machine/messages.js';
 import { type Guard, Runner } from '../machine/runner.js';
+import { changedCommands, type Manifest } from '../manifest.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { newDescription } from './members.js';
@@ -118,9 +119,10 @@ export class Replica {
     const { meta, rules, latest } = this.machine;
     if (this.#hasCheckedSource || meta.now < this.#startedAt) return;
     this.#hasCheckedSource = true;
-    if (rules === latest && meta.manifest?.source !== latest.manifest.source)
+    const changed = rules === latest ? changedCommands(meta.manifest as Manifest, latest.manifest) : [];
+    if (changed.length > 0)
       this.#options.log(
-        `this node runs version ${latest.app.version} with another source text than the cluster has recorded. If a command behaves differently, go back and declare a new version: the nodes would differ, and their majority would win`,
+        `this node runs version ${latest.app.version} with another source text of ${changed.join(', ')} than the cluster has recorded. If a command behaves differently, go back and declare a new version: the nodes would differ, and their majority would win`,
       );
   }
 

@@ -2,7 +2,7 @@ import { waitFor } from '@lolraft/raft-core';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
 import { TIMERS } from '../machine/tasks.js';
-import { isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
+import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
 
@@ -171,13 +171,15 @@ function newFailure(
 /** All members run the version in force. It has more commands or another source text, or a deploy was taken back. */
 async function amend(leader: Leader, inForce: Manifest): Promise<void> {
   const target = leader.machine.latest.manifest;
-  if (!(await writeEntry(leader, { type: 'upgrade', target })) || isSameCode(inForce, target)) return;
-  const added = target.commands.filter((name) => !inForce.commands.includes(name));
-  leader.log(
-    `the code of the commands of ${target.name} has changed, and its version is still ${target.version}` +
-      (added.length > 0 ? `; these commands are new: ${added.join(', ')}` : '') +
-      '. If an existing command behaves differently now, that needs a new version: a replay would give other results',
-  );
+  if (!(await writeEntry(leader, { type: 'upgrade', target }))) return;
+  const added = missingFrom(inForce.commands, target.commands);
+  if (added.length > 0) leader.log(`these commands are new: ${added.join(', ')}`);
+  const changed = changedCommands(inForce, target);
+  if (changed.length > 0)
+    leader.log(
+      `the code of ${changed.join(', ')} has changed, and the version of ${target.name} is still ${target.version}. ` +
+        'If a command behaves differently now, that needs a new version: a replay would give other results',
+    );
 }
 
 /** A command that the new version removes, and for which a timer waits. */

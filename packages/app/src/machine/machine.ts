@@ -13,9 +13,10 @@ import type { ClassVersion } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
 import { isSameVersion, type Manifest } from '../manifest.js';
-import { type StoredState, storeState } from '../state/transaction.js';
+import { digestOf, type StoredState, storeState } from '../state/transaction.js';
 import type { CommandInfo } from './context.js';
 import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
+import { encodeResponse } from './response.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { begin, dismiss, retry, schedule, settle } from './task-entries.js';
@@ -197,11 +198,11 @@ export class Machine implements Contents {
       this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
       return this.meta.sequence;
     });
-    return result.response === '' ? NO_RESPONSE : Buffer.from(result.response);
+    return encodeResponse(result.response, digestOf(this.state) ^ this.tasks.digest);
   }
 
   /** An entry that another version has prepared has no effect, and the leader writes it again. */
-  #fire(entry: Extract<Entry, { type: 'fire' }>, input: string, info: CommandInfo): AppError | undefined {
+  #fire(entry: Extract<Entry, { type: 'fire' }>, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
     const { manifest, pausedFor } = this.meta;
     const task = this.tasks.get(info.key ?? '', entry.id);
     if (task?.kind !== 'timer' || task.error !== undefined) return undefined;
@@ -214,7 +215,7 @@ export class Machine implements Contents {
             now: Math.max(info.now, task.due),
           })
         : new AppError('INVALID_INPUT', entry.error);
-    if (!(result instanceof AppError)) return undefined;
+    if (!(result instanceof AppError)) return result;
     // Of an error in the command only the code is stored: the message may differ between versions of Node.
     this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: entry.error ?? result.appCode });
     return result;

@@ -1,6 +1,6 @@
 import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
-import { newRowTree, type RowTree } from '../state/rows.js';
+import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/transaction.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { type Task, Tasks } from './tasks.js';

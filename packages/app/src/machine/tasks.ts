@@ -1,6 +1,7 @@
 import { newTree, type Tree } from '../state/tree.js';
 import { invalidValue } from '../errors.js';
 import { encode } from '../state/codec.js';
+import { hashText } from '../state/digest.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
@@ -52,12 +53,19 @@ function byDueDate(a: Task, b: Task): number {
   return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
 }
 
+/** Of the fields that a command sets. */
+function hashOf({ id, name, input, due }: Task): number {
+  return hashText(input, hashText(`${id} ${name} ${due}`));
+}
+
 /** The tasks of an app: part of its replicated state. */
 export class Tasks {
   /** By the encoded tuple of key and id. */
   readonly byId = newTree<string, Task>(compareStrings);
   /** Grows with each change on this node. */
   changes = 0;
+  /** Equal for equal tasks, however they came about. */
+  digest = 0;
   readonly #queues = new Map<string, Tree<Task, undefined>>();
 
   get(key: string, id: string): Task | undefined {
@@ -71,6 +79,7 @@ export class Tasks {
   put(task: Task, isQueued = true): void {
     this.delete(task.key, task.id);
     this.byId.set(encodeKey([task.key, task.id]), task);
+    this.digest = (this.digest + hashOf(task)) | 0;
     this.setQueued(task, isQueued);
   }
 
@@ -89,6 +98,7 @@ export class Tasks {
     const task = this.get(key, id);
     if (task === undefined) return;
     this.byId.delete(encodeKey([key, id]));
+    this.digest = (this.digest - hashOf(task)) | 0;
     this.setQueued(task, false);
   }
 

@@ -3,7 +3,7 @@ import { decodeMessage, encodeMessage, isMessage, type Message } from '../machin
 import type { Contents } from '../machine/snapshot.js';
 import type { Task } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
-import { newRowTree, type RowTree } from '../state/rows.js';
+import { newRowTree, type RowTree } from '../state/tree.js';
 import type { StoredState } from '../state/transaction.js';
 import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
 

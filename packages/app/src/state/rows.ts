@@ -1,15 +1,8 @@
 import { AppError } from '@lolraft/raft-core';
-import { newTree, type Tree } from './tree.js';
+import { newRowTree, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
-import { compareStrings, decodeKey, type Key } from './keys.js';
-
-/** Encoded rows by encoded key. */
-export type RowTree = Tree<string, string>;
-
-export function newRowTree(): RowTree {
-  return newTree<string, string>(compareStrings);
-}
+import { decodeKey, type Key } from './keys.js';
 
 /** What a command or query may do with the tables of the state. */
 export interface Access {

@@ -1,9 +1,11 @@
 import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
+import { hashText } from './digest.js';
 import type { Key } from './keys.js';
-import { type Access, Rows, type RowTree } from './rows.js';
+import { type Access, Rows } from './rows.js';
 import { rowsOf, Table, tableOver } from './table.js';
+import type { RowTree } from './tree.js';
 
 /**
  * The state of an app between two commands. It exists only in encoded form, so nothing outside of a command can change
@@ -18,6 +20,13 @@ export interface StoredState {
 /** A copy that later commands do not change. It takes constant time for each table. */
 export function cloneState({ fields, tables }: StoredState): StoredState {
   return { fields, tables: new Map([...tables].map(([name, tree]) => [name, tree.clone()])) };
+}
+
+/** Takes the time of the fields that are no tables, as each command does. */
+export function digestOf({ fields, tables }: StoredState): number {
+  let digest = hashText(fields);
+  for (const [name, tree] of tables) digest = (digest + hashText(name, tree.digest)) | 0;
+  return digest;
 }
 
 const stateName = (): string => 'state';

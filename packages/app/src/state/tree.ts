@@ -1,5 +1,7 @@
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
+import { hashText } from './digest.js';
+import { compareStrings } from './keys.js';
 
 /**
  * A sorted map. `clone` takes constant time, and a copy does not see later changes.
@@ -30,6 +32,45 @@ export interface Tree<K, V> {
 
 export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
   return new btree.default<K, V>(undefined, compare);
+}
+
+/** Encoded rows by encoded key. */
+export interface RowTree extends Tree<string, string> {
+  /** Equal for equal rows, however they came about. */
+  readonly digest: number;
+  clone(): RowTree;
+}
+
+/** The other methods of `Tree` that change it call `set`. */
+class DigestedTree extends btree.default<string, string> {
+  digest = 0;
+
+  constructor() {
+    super(undefined, compareStrings);
+  }
+
+  override set(key: string, text: string, overwrite = true): boolean {
+    const old = this.get(key);
+    if (old === text || (old !== undefined && !overwrite)) return false;
+    const seed = hashText(key);
+    this.digest = (this.digest + hashText(text, seed) - (old === undefined ? 0 : hashText(old, seed))) | 0;
+    return super.set(key, text);
+  }
+
+  override delete(key: string): boolean {
+    const old = this.get(key);
+    if (old === undefined) return false;
+    this.digest = (this.digest - hashText(old, hashText(key))) | 0;
+    return super.delete(key);
+  }
+
+  override clone(): this {
+    return Object.assign(new DigestedTree(), super.clone(), { digest: this.digest });
+  }
+}
+
+export function newRowTree(): RowTree {
+  return new DigestedTree();
 }
 
 /** Calls back for each key that was removed, added or changed. It skips the nodes that the trees share. */

@@ -3,6 +3,7 @@ import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import type { DeclaredApp } from '../../src/index.js';
 import { encodeMessage, type Operation, textOf } from '../../src/machine/messages.js';
+import { decodeResult } from '../../src/machine/response.js';
 import { decode, encode } from '../../src/state/codec.js';
 
 export const START = Date.UTC(2030, 0, 1);
@@ -41,7 +42,7 @@ export class TestLog {
     const [response] = this.replica.app.apply([entry]) as Uint8Array[];
     this.entries.push(entry);
     this.responses.push(response!);
-    return decode(textOf(readAnswer(response!)));
+    return decodeResult(readAnswer(response!));
   }
 
   call(name: string, input?: unknown): unknown {

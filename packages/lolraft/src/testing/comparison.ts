@@ -1,5 +1,5 @@
 import type { SnapshotSource } from '@lolraft/raft-core';
-import { bytesOf, type Difference, resultOf, show, stateDifference } from './difference.js';
+import { bytesOf, type Difference, isSameResult, resultOf, show, stateDifference } from './difference.js';
 import { AppTestError } from './errors.js';
 import { describeStep, type Instance, type Step } from './instance.js';
 
@@ -37,7 +37,9 @@ export class Comparison {
       if (step.kind !== 'other') this.lastStep = step;
     } else if (Buffer.compare(first.response, response) !== 0) {
       const values = [show(resultOf(first.response)), show(resultOf(response))] as const;
-      this.#difference ??= differs(step, [first.label, label], { path: 'its result', values });
+      // If only the digests of the states differ, the comparison of the states says more.
+      if (values[0] !== values[1] || !isSameResult(first.response, response))
+        this.#difference ??= differs(step, [first.label, label], { path: 'its result', values });
     }
     const states = step.kind === 'other' ? undefined : this.#recent.get(step.index)?.states;
     const state = states === undefined || states.has(label) ? undefined : instance.state();

@@ -1,6 +1,15 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
-import { type Contents, decode, decodeKey, isMessage, readSnapshot, textOf } from '@lolraft/app/internal';
+import {
+  type Contents,
+  decode,
+  decodeKey,
+  decodeResult,
+  isMessage,
+  readSnapshot,
+  resultText,
+} from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, readAnswer, type SnapshotSource } from '@lolraft/raft-core';
+import { comparedLength } from '@lolraft/raft-core/internal';
 import { decodeState } from '../class-app/state.js';
 
 /** A part of the state, and its two values as text. */
@@ -21,11 +30,23 @@ export function show(value: unknown): string {
 /** The value of a response of a declared app or a class app, or its `AppError`. */
 export function resultOf(response: Uint8Array): unknown {
   try {
-    return decode(textOf(readAnswer(response)));
+    return decodeResult(readAnswer(response));
   } catch (error) {
     if (error instanceof AppError) return error;
     throw error;
   }
+}
+
+/**
+ * Compares two responses without the digest of the state. Of an error only the code counts, because its message may
+ * differ between versions of Node.
+ */
+export function isSameResult(a: Uint8Array, b: Uint8Array): boolean {
+  const textOf = (response: Uint8Array): string =>
+    comparedLength(response) < response.length
+      ? Buffer.from(response.subarray(0, comparedLength(response))).toString()
+      : resultText(response);
+  return textOf(a) === textOf(b);
 }
 
 /** Reads a snapshot. The caller releases it. */

@@ -1,15 +1,7 @@
 import { type EntryBatch, type SessionTable, systemClock } from '@lolraft/raft-core';
-import {
-  areComparable,
-  checkAt,
-  comparedLength,
-  type Digest,
-  digestState,
-  hashBytes,
-  ResultDigest,
-} from '@lolraft/raft-core/internal';
+import { areComparable, checkAt, type Digest, digestState, hashBytes, ResultDigest } from '@lolraft/raft-core/internal';
 import { decode } from '@lolraft/app/internal';
-import { bytesOf, resultOf, show, stateDifference } from './difference.js';
+import { bytesOf, isSameResult, resultOf, show, stateDifference } from './difference.js';
 import { AppTestError, type ReplayDifference } from './errors.js';
 import { describeStep, type Instance, type Step } from './instance.js';
 import type { SnapshotData } from './stored-data.js';
@@ -32,11 +24,6 @@ function newSpan(): Span {
 
 export function isCommand({ kind }: Step): boolean {
   return kind === 'command' || kind === 'timer';
-}
-
-/** Of an error only the code counts, because its message may differ between versions of Node. */
-export function isSameResponse(a: Uint8Array, b: Uint8Array): boolean {
-  return Buffer.compare(a.subarray(0, comparedLength(a)), b.subarray(0, comparedLength(b))) === 0;
 }
 
 export function differenceAt({ index, name, input }: Step): ReplayDifference {
@@ -82,7 +69,7 @@ export class RecordedResults {
     this.#results.add(step.index, response);
     if (!isCommand(step)) return;
     const isCached = cached !== undefined && 'value' in cached && cached.index === step.index;
-    if (isCached && !isSameResponse(cached.value, response))
+    if (isCached && !isSameResult(cached.value, response))
       throw resultDiffers(step, cached.value, response, this.#code);
     if (isCached) this.compared++;
     else this.#span.uncompared++;
@@ -134,7 +121,7 @@ export class RecordedResults {
       if (digest === undefined) continue;
       if (digest.value !== own.value)
         throw own.kind === 'results'
-          ? this.#differs(`${this.#code} gives another result than the log has recorded`, span)
+          ? this.#differs(`${this.#code} gives another result or another state than the log has recorded`, span)
           : this.#differs(
               `${this.#code} gives another state at index ${index} than the log has recorded`,
               this.#sinceState,

@@ -12,10 +12,10 @@ import {
 } from '@lolraft/raft-core';
 import { judgeBatch } from '@lolraft/raft-core/internal';
 import type { App } from '../class-app/types.js';
-import { bytesOf, type Difference, stateDifference } from './difference.js';
+import { bytesOf, type Difference, isSameResult, stateDifference } from './difference.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { checkCode, type Code, describeStep, Instance, type Step } from './instance.js';
-import { differenceAt, isCommand, isSameResponse, RecordedResults, resultDiffers } from './recorded-results.js';
+import { differenceAt, isCommand, RecordedResults, resultDiffers } from './recorded-results.js';
 import { openData, type SnapshotData, type StoredData } from './stored-data.js';
 
 export interface ReplayOptions {
@@ -195,7 +195,7 @@ class Run {
     }
     this.#throwViolation();
     const { step, response } = old ?? applied;
-    if (!isSameResponse(response, applied.response)) throw resultDiffers(step, response, applied.response);
+    if (!isSameResult(response, applied.response)) throw resultDiffers(step, response, applied.response);
     this.#recorded.applied(step, response, cached);
     this.lastStep = step;
     if (isCommand(step)) this.commands++;

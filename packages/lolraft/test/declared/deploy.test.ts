@@ -162,7 +162,7 @@ describe('the second deploy', function () {
     await service.node.commands.pay('a');
     await service.node.raft.takeSnapshot();
     await service.deploy(defineApp({ ...v1, commands: { pay: (state) => (state.balance += 7) } }));
-    await service.logged('the code of the commands of bank has changed, and its version is still 1');
+    await service.logged('the code of pay has changed, and the version of bank is still 1');
   });
 });
 
