@@ -64,7 +64,7 @@ export const USAGE = `npm run bench -- [options]
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
   --duration SECONDS         what counts (10)
-  --warmup SECONDS           load before it, with at least 64 outstanding (2)
+  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app 15)
   --clients N                connections of the client (kvs 1, etcd 8)
   --rounds N                 repetitions; targets alternate within each (2)
   --keys N                   different keys (10000)
@@ -142,7 +142,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     reads: number('reads', values.reads, 0, { min: 0, max: 1 }),
     readLevel: level,
     duration: number('duration', values.duration, 10, { min: 0.1, max: 86_400 }),
-    warmup: number('warmup', values.warmup, 2, { min: 0, max: 3_600 }),
+    // `start` sets no flags of V8, unlike kvs, so Node 20 takes longer to optimize its code.
+    warmup: number('warmup', values.warmup, values.app === true ? 15 : 2, { min: 0, max: 3_600 }),
     clients:
       values.clients === undefined
         ? undefined
