@@ -288,6 +288,22 @@ describe('the response to a command', () => {
     expect(new Set(responses).size).to.equal(changes.length);
   });
 
+  it('is the same as before a timer was set, once that is cancelled', () => {
+    const log = new TestLog(
+      defineApp({
+        name: 'timers',
+        state: () => ({}),
+        commands: {
+          set: (_state, _: undefined, { after }): string => after(1, 'set'),
+          cancel: (_state, id: string, { cancel }) => void cancel(id),
+        },
+      }),
+    );
+    log.call('cancel', 'none');
+    log.call('cancel', log.call('set'));
+    expect(log.responses[2]).to.deep.equal(log.responses[0]);
+  });
+
   it('is the same if the state is, however it came about', async () => {
     const changes: Change[] = [
       ({ rows }) => rows.delete('a'),

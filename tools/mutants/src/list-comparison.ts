@@ -135,5 +135,12 @@ export const COMPARISON: readonly Mutant[] = [
     'asVote(own, copiedAt)',
     'asVote(own, copiedAt === 0 ? 0 : undefined)',
   ),
+  core(
+    'the-chosen-state-keeps-its-log',
+    RULE,
+    'node/snapshots/taking',
+    '? 0 : trailing.entries',
+    '? trailing.entries : trailing.entries',
+  ),
   core('a-copy-is-never-confirmed', RULE, 'consensus/divergence', 's.copiedAt = undefined;', ''),
 ];

@@ -5,6 +5,7 @@ const ATOMIC = 'a command is atomic';
 const EXACT = 'a value comes back as it was';
 const VERSIONS = 'an entry is applied by the version in force';
 const TASKS = 'a timer fires once, and an effect runs at least once';
+const DIGEST = 'a response has the digest of the state';
 const MOVES = 'a move keeps the data of its keys, and no other';
 const KEYS = 'a shard key stays apart, and small enough to move';
 
@@ -17,6 +18,10 @@ export const DECLARED: readonly Mutant[] = [
     'for (const [, rows] of this.#rows) rows.rollBack()',
     'void this.#rows',
   ),
+  app('response-lacks-the-state', DIGEST, 'machine/machine', 'digestOf(this.state) ^', 'digestOf(NO_STATE) ^'),
+  app('response-lacks-the-tasks', DIGEST, 'machine/machine', ' ^ this.tasks.digest', ''),
+  app('digest-keeps-a-deleted-row', DIGEST, 'state/tree', 'this.digest - hashText(old, hashText(key))', 'this.digest'),
+  app('digest-keeps-a-deleted-task', DIGEST, 'machine/tasks', 'this.digest - hashOf(task)', 'this.digest'),
   app('table-outlives-its-command', ATOMIC, 'state/transaction', "this.#access.mode = 'ended';", ''),
   app(
     'query-may-change-a-table',
