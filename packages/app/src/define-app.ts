@@ -71,7 +71,7 @@ export function defineApp<
   I extends Schemas = None,
   E extends Schemas = None,
   Old = never,
->(definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old>): DeclaredApp<S, C, Q, I, E> {
+>(definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old>): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> {
   return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
 }
 

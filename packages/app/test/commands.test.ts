@@ -308,7 +308,10 @@ describe('the response to a command', () => {
     const changes: Change[] = [
       ({ rows }) => rows.delete('a'),
       ({ rows }) => rows.set('b', 2).set('c', 3).delete('c') && rows.delete('a'),
-      ({ rows }) => [rows.clear(), rows.set('b', 2)],
+      ({ rows }) => {
+        rows.clear();
+        rows.set('b', 2);
+      },
       (state, { after, cancel }) => [(state.rows = new Table([['b', 2]])), cancel(after(1, 'wait'))],
     ];
     const responses = changes.flatMap((change) => [responseOf(change), responseOf(change, true)]);

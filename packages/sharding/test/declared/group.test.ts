@@ -220,7 +220,7 @@ describe('a group of a declared app', () => {
   it('keeps a piece out of the log while its timers wait for a command that the new version lacks', () => {
     const source = new Group(bank1);
     const timer = source.call('promise', { owner: 'fig', delay: 1_000 });
-    const commands = { note: bank1.commands.note };
+    const commands = { note: () => undefined };
     const target = new Group(defineApp({ ...bank1, version: 2, previous: bank1, commands }));
     target.call('note', { owner: 'apple', id: 1, value: 1 });
     target.lead();
