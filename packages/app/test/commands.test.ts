@@ -50,7 +50,11 @@ describe('a command that fails changes nothing', () => {
       'COMMAND_FAILED',
       'no plain object',
     ],
-    ['a copy of a table', (state) => structuredClone(state), 'COMMAND_FAILED', 'a Table is no plain object'],
+    ['a copy of a table', (state) => structuredClone(state), 'COMMAND_FAILED', 'could not be cloned'],
+    ['a row deleted as a property', (state) => Reflect.deleteProperty(state.rows, 'a'), 'COMMAND_FAILED', 'no plain'],
+    ['Object.hasOwn of a table', (state) => Object.hasOwn(state.rows, 'a'), 'COMMAND_FAILED', 'no plain object'],
+    ['Object.keys of a table', (state) => Object.keys(state.rows), 'COMMAND_FAILED', 'no plain object'],
+    ['a row named as a method', (state) => Reflect.set(state.rows, 'values', 1), 'COMMAND_FAILED', 'no plain'],
     ['a bug', (state) => rowOf(state, 'none').n, 'COMMAND_FAILED', 'undefined'],
     [
       'endless recursion',

@@ -136,11 +136,11 @@ export const COMPARISON: readonly Mutant[] = [
     'asVote(own, copiedAt === 0 ? 0 : undefined)',
   ),
   core(
-    'the-chosen-state-keeps-its-log',
+    'a-snapshot-lacks-the-digest-of-results',
     RULE,
-    'node/snapshots/taking',
-    '? 0 : trailing.entries',
-    '? trailing.entries : trailing.entries',
+    'node/snapshots/making',
+    'site.comparison.storeResults()',
+    'undefined',
   ),
   core('a-copy-is-never-confirmed', RULE, 'consensus/divergence', 's.copiedAt = undefined;', ''),
 ];

@@ -42,6 +42,9 @@ export async function save(
   const { client, options, terminal } = call;
   const node = await nodeOf(client, options);
   if (call.namedGroup === undefined) await refuseShards(call, node);
+  const { divergence } = await client.status(node);
+  if (divergence !== undefined)
+    terminal.note(`raftctl: warning: this backup may have a wrong state: ${divergence.message}`);
   using interruption = new Interruption();
   const parts = fresh(client, node, { timeout: call.namedTimeout ?? WAIT_MS, signal: interruption.signal });
   const saved = await saveFile(file, parts, countBytes, options.force === true, progress);

@@ -16,17 +16,26 @@ const MAX_SLEEP = 10_000;
 /** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
 const HANDLER_GRACE = 5_000;
 /**
- * A handler that ends its process would end each next leader too. So a task that this many leaders have begun runs
- * without others of its kind, which tells it from the tasks that ran beside it. After `MAX_STARTS` it has failed.
+ * A handler that ends its process would end each next leader too. So a task that this many leaders have begun is a
+ * suspect. After `MAX_STARTS` it has failed.
  */
-const ISOLATE_AFTER_STARTS = 3;
+const SUSPECT_STARTS = 3;
 const MAX_STARTS = 9;
+/**
+ * Milliseconds that a suspect waits after the start of the term, and after the start of another suspect that still
+ * runs. Meanwhile the cluster serves, and the handlers that ran beside the one that crashes can end.
+ */
+const SUSPECT_DELAY = 10_000;
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
 
 /** Milliseconds to wait after this many failures. */
 export function retryPause(failures: number): number {
   return Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(failures - 1, 20));
+}
+
+function isSuspect({ starts = 0 }: Task): boolean {
+  return starts >= SUSPECT_STARTS;
 }
 
 /** Fires the timers and runs the effects and cron jobs that are due, during one term of the leader. */
@@ -43,8 +52,8 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
-  /** The task that runs after `ISOLATE_AFTER_STARTS`, if any. */
-  #isolated: Task | undefined;
+  /** The date from which the next suspect may start. */
+  #nextSuspectAt: number;
   /** Tasks without a `begin` entry wait for the last one, so that all start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
@@ -54,6 +63,7 @@ export class Scheduler {
     this.#workers = workers;
     this.#serves = serves;
     this.#startedAt = leader.clock.date();
+    this.#nextSuspectAt = this.#startedAt + SUSPECT_DELAY;
     leader.signal.addEventListener('abort', () => this.#stop(), { once: true });
     this.wake();
   }
@@ -85,7 +95,13 @@ export class Scheduler {
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
     const now = clock.date();
     this.#scheduleCronJobs(now);
-    const next = Math.min(...machine.tasks.queues().map((queue) => this.#startQueue(queue, now)));
+    // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
+    const startsOf = (queue: string): number => {
+      const [first] = machine.tasks.inOrder(queue);
+      return first?.starts ?? 0;
+    };
+    const queues = machine.tasks.queues().sort((a, b) => startsOf(a) - startsOf(b));
+    const next = Math.min(...queues.map((queue) => this.#startQueue(queue, now)));
     const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
     if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());
   }
@@ -118,15 +134,18 @@ export class Scheduler {
         break;
       }
       if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, now);
-      if ((task.starts ?? 0) >= ISOLATE_AFTER_STARTS) {
-        if (this.#isolated !== undefined) continue;
-        this.#isolated = task;
+      if (isSuspect(task)) {
+        if (now < this.#nextSuspectAt) {
+          next = this.#nextSuspectAt;
+          break;
+        }
+        this.#nextSuspectAt = now + SUSPECT_DELAY;
       }
       due.push(task);
     }
     for (const task of due) {
       const work = handler ? this.#run(task, handler) : this.#fire(task);
-      this.#track(queue, task.id, task === this.#isolated ? work.finally(() => (this.#isolated = undefined)) : work);
+      this.#track(queue, task.id, isSuspect(task) ? work.finally(() => (this.#nextSuspectAt = 0)) : work);
     }
     return next;
   }

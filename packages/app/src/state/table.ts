@@ -22,31 +22,36 @@ export interface Range<K extends Key> {
 
 const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
 
-/** Also the name of the only property, so that `Object.keys(table)` says what is wrong. */
-const NO_OBJECT = 'a Table is no plain object: use get, set, keys(), values() or [...table], as with a Map';
-
 function refuseObjectUse(): never {
-  throw new TypeError(NO_OBJECT);
+  throw new TypeError(
+    'a Table is no plain object: use get, set, delete, keys(), values() or [...table], as with a Map',
+  );
 }
 
-const NO_PROPERTIES: PropertyDescriptor = { enumerable: true, get: refuseObjectUse };
+/** `await`, `JSON.stringify` and `console.log` probe any object for `then`, `toJSON` and `href`. */
+function isProbe(name: string | symbol): boolean {
+  return typeof name === 'symbol' || name === 'then' || name === 'toJSON' || name === 'href';
+}
 
-/**
- * The end of the prototype chain of a table. `table[key]`, `key in table` and `for...in` reach it, and would find no
- * rows in silence. `await`, `JSON.stringify` and `console.log` probe any object for `then`, `toJSON` and `href`.
- */
-const OBJECT_GUARD: object = new Proxy(
-  {},
-  {
-    get: (base, name, table): unknown => (isProbe(base, name) ? Reflect.get(base, name, table) : refuseObjectUse()),
-    has: (base, name) => (isProbe(base, name) ? name in base : refuseObjectUse()),
-    set: refuseObjectUse,
-    ownKeys: refuseObjectUse,
-  },
-);
+/** `table[key]`, `delete table[key]`, `Object.keys(table)` and the like would miss the rows in silence. */
+const OBJECT_GUARD: ProxyHandler<object> = {
+  get: (target, name, table): unknown =>
+    name in target || isProbe(name) ? Reflect.get(target, name, table) : refuseObjectUse(),
+  has: (target, name) => name in target || (!isProbe(name) && refuseObjectUse()),
+  getOwnPropertyDescriptor: (_target, name) => (isProbe(name) ? undefined : refuseObjectUse()),
+  set: refuseObjectUse,
+  defineProperty: refuseObjectUse,
+  deleteProperty: refuseObjectUse,
+  ownKeys: refuseObjectUse,
+};
 
-function isProbe(base: object, name: string | symbol): boolean {
-  return typeof name === 'symbol' || name in base || ['then', 'toJSON', 'href'].includes(name);
+/** Its constructor returns a proxy, which then gets the private fields of the subclass. */
+// eslint-disable-next-line @typescript-eslint/no-extraneous-class -- Only a base class can replace `this`.
+class Guarded {
+  constructor() {
+    // biome-ignore lint/correctness/noConstructorReturn: see above.
+    return new Proxy(this, OBJECT_GUARD);
+  }
 }
 
 let getRows: (table: Table<Key>) => Rows;
@@ -58,17 +63,15 @@ let storedRows: Rows | undefined;
  *
  * A table is a field of the state itself. In a command, a row may be changed in place, as in a `Map`.
  */
-export class Table<K extends Key = string, V = unknown> implements Iterable<[K, V]> {
+export class Table<K extends Key = string, V = unknown> extends Guarded implements Iterable<[K, V]> {
   readonly #rows: Rows = storedRows ?? new Rows();
 
   static {
     getRows = (table) => table.#rows;
-    Object.setPrototypeOf(Table.prototype, OBJECT_GUARD);
   }
 
   constructor(entries?: Iterable<readonly [K, V]>) {
-    // `Object.values(table)` and `structuredClone(table)` would lose rows in silence.
-    Object.defineProperty(this, NO_OBJECT, NO_PROPERTIES);
+    super();
     if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
   }
 

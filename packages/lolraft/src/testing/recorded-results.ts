@@ -56,12 +56,12 @@ export class RecordedResults {
   /** The commands since the state was last known to be equal. */
   #sinceState = newSpan();
 
-  /** @param code names the code of `instance` in messages. @param after the index at which the replay begins. */
-  constructor(instance: Instance, code: string, after: number) {
+  /** @param code names the code of `instance` in messages. @param base the snapshot with which the replay begins. */
+  constructor(instance: Instance, code: string, base: SnapshotData | undefined) {
     this.#instance = instance;
     this.#code = code;
     this.#format = hashBytes(Buffer.from(instance.app.comparison?.format ?? ''));
-    this.#results = new ResultDigest(after);
+    this.#results = ResultDigest.resume(base?.index ?? 0, this.#format, base?.results);
   }
 
   /** @param cached what the session table of the snapshot knows of the response. */
@@ -101,7 +101,7 @@ export class RecordedResults {
 
   async #mark(index: number, withState: boolean): Promise<void> {
     const format = this.#format;
-    const digests = this.#results.digests(format);
+    const digests = [this.#results.digest(format)];
     const { comparison } = this.#instance.app;
     const view = withState ? comparison?.state?.bind(comparison) : undefined;
     const hash =

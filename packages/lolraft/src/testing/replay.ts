@@ -132,7 +132,7 @@ class Run {
     this.#new = this.#instanceOf(app);
     this.#old = against && this.#instanceOf(against);
     const name = against === undefined ? 'the new code' : 'the code in the option against';
-    this.#recorded = new RecordedResults(this.#old ?? this.#new, name, this.index);
+    this.#recorded = new RecordedResults(this.#old ?? this.#new, name, base);
   }
 
   get compared(): number {

@@ -11,6 +11,7 @@ import {
   type EntryBatch,
   InvalidArgumentError,
   openResource,
+  type ResourceHeader,
   type RaftStorage,
   type StoredGroup,
   type StoredSnapshot,
@@ -20,6 +21,7 @@ import { FsSnapshots } from '@lolraft/snapshot-fs';
 export interface SnapshotData extends StoredSnapshot {
   /** The encoded session table. */
   readonly sessions: readonly Uint8Array[];
+  readonly results: ResourceHeader['results'];
 }
 
 /** The snapshot and the log of a data directory or a backup. */
@@ -63,11 +65,11 @@ async function openSnapshot(
   const { header, sessions, state } = await openResource(open());
   // Reading verifies the checksums, so that damage is not taken for a fault of the app.
   for await (const _ of state);
-  const { index, term, time, configuration } = header;
+  const { index, term, time, configuration, results } = header;
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(open())).state;
   }
-  return { snapshot: { index, term, time, sessions, read }, configuration };
+  return { snapshot: { index, term, time, sessions, results, read }, configuration };
 }
 
 /** Opening a store writes to it, so a copy is opened. */

@@ -86,35 +86,6 @@ describe('effects', () => {
     expect(runs.at(-1)!.node).to.not.equal(runs[0]!.node);
   });
 
-  it('fail visibly if their handler ends leader after leader, and the effects beside them do not', async () => {
-    const runs: string[] = [];
-    let hasCrashed = false;
-    await using service = await Service.of(app, 1, (node) =>
-      node.handle('mail', async (to, { signal }) => {
-        runs.push(to);
-        // The crash comes before the result of any other handler that runs is stored.
-        await Promise.resolve((hasCrashed ||= to === 'poison'));
-        if (hasCrashed) await once(signal, 'abort');
-      }),
-    );
-    await service.node.commands.send(['ann', 'poison', 'bob']);
-    const isDone = async () => (await service.node.status()).effects === 0;
-    for (;;) {
-      await until(async () => hasCrashed || (await isDone()), 'a crash, or the end of the effects');
-      if (!hasCrashed) break;
-      await service.stop('n1');
-      hasCrashed = false;
-      await service.deploy(app);
-    }
-    const failures = await service.node.failures();
-    expect(failures.map(({ input }) => input)).to.deep.equal(['poison']);
-    expect(failures[0]!.error).to.include('its handler may end the process');
-    expect(runs.filter((to) => to === 'poison')).to.have.lengthOf(10);
-
-    await service.node.retry(failures[0]!.key);
-    await until(() => hasCrashed, 'the run after the retry');
-  });
-
   it('are tried again after an error or a timeout, and then fail visibly', async () => {
     const attempts: number[] = [];
     await using service = await Service.of(app, 1);

@@ -49,7 +49,12 @@ export async function* changeSnapshot(
     const term = termOf === undefined ? header.term : termOf(header.term);
     if (!Number.isSafeInteger(term) || term < header.term)
       throw new InvalidArgumentError(`a snapshot of term ${header.term} cannot be restored at term ${term}`);
-    yield* encodeResource({ ...header, index, term }, sessions, stateOf === undefined ? state : stateOf(state));
+    // The digest of results belongs to the log of the old cluster.
+    yield* encodeResource(
+      { ...header, index, term, results: undefined },
+      sessions,
+      stateOf === undefined ? state : stateOf(state),
+    );
   } finally {
     await close();
   }

@@ -39,7 +39,9 @@ export class CheckWriter {
   #lastMarkHasState = false;
   /** When the state is checked, because a report had no majority; Infinity if no such check is needed. */
   #recheckAt = Infinity;
-  /** Such checks in a row. */
+  /** Whether the last report with commands had no majority for their results. */
+  #areResultsOpen = false;
+  /** Checks in a row that followed a report without a majority. */
   #rechecks = 0;
   /** The last check entry that this node has appended. */
   #appended: { readonly term: number; readonly index: number } | undefined;
@@ -94,9 +96,13 @@ export class CheckWriter {
   }
 
   /** The report of the last mark is applied. */
-  reported({ digests }: Report): void {
+  reported({ digests }: Report, { firstCommand }: Round): void {
     this.#dueAt = Infinity;
-    if (digests.some(({ kind, support }) => kind === 'state' && support === 'majority')) this.#rechecks = 0;
+    const hasMajority = (of: Digest['kind']): boolean =>
+      digests.some(({ kind, support }) => kind === of && support === 'majority');
+    if (firstCommand !== Infinity) this.#areResultsOpen = !hasMajority('results');
+    // An app that returns the time has equal states and disputed results for ever, so its back-off must go on.
+    if (hasMajority('state')) this.#rechecks = this.#areResultsOpen ? this.#rechecks : 0;
     else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
     if (this.#isStateWanted || this.#digests.firstUnmarked !== Infinity) this.#schedule();
   }

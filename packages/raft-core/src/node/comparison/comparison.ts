@@ -18,6 +18,7 @@ import { CheckWriter } from './check-writer.js';
 import type { ComparisonDeps } from './deps.js';
 import { Divergence } from './divergence.js';
 import { type DigestListener, ReplicaDigests } from './replica-digests.js';
+import type { StoredResults } from './result-digest.js';
 import type { Round } from './round.js';
 import { asVote } from './tally.js';
 
@@ -143,12 +144,12 @@ export class Comparison implements DigestListener {
     if (batch.lastIndex >= (this.#waiting?.mark ?? Infinity)) this.#wakeRequest();
   }
 
-  snapshotAt(index: number): void {
-    this.#digests.snapshotAt(index);
+  storeResults(): StoredResults | undefined {
+    return this.#isOn ? this.#digests.storeResults() : undefined;
   }
 
-  installed(index: number): void {
-    this.#digests.restartAt(index);
+  installed(index: number, results: StoredResults | undefined): void {
+    this.#digests.restartAt(index, results);
     this.#wantsStateCheck = true;
     this.#askedInTerm = 0;
     this.#wakeRequest();
@@ -247,9 +248,8 @@ export class Comparison implements DigestListener {
   }
 
   reported(round: Round, report: Report, index: number): void {
-    if (round === this.#digests.round) this.#writer.reported(report);
-    // Digests of the results after a snapshot are for a replica that begins with that snapshot.
-    for (const own of round.digests.filter(({ kind }, i) => i === 0 || kind === 'state')) {
+    if (round === this.#digests.round) this.#writer.reported(report, round);
+    for (const own of round.digests) {
       const reported = report.digests.find((digest) => areComparable(digest, own));
       if (reported !== undefined) this.#compare(round, own, reported, index <= this.#stored.lastReport);
     }

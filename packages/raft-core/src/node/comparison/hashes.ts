@@ -17,9 +17,13 @@ export function hashBytes(bytes: Uint8Array): number {
 const [QUOTE, COMMA, BACKSLASH] = [0x22, 0x2c, 0x5c];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
 
+/** Bounds the memory for bytes that are no JSON. In deeper objects the order of members counts. */
+const MAX_DEPTH = 200;
+
 /** A JSON object whose end `hashResponse` has not reached. */
 interface OpenObject {
   readonly outer: OpenObject | undefined;
+  readonly depth: number;
   /** The hash of the text before the object. */
   readonly before: number;
   /** The sum of the hashes of its complete members. */
@@ -44,8 +48,8 @@ export function hashResponse(bytes: Uint8Array, length: number): number {
       isInString = isEscaped || byte !== QUOTE;
       isEscaped = !isEscaped && byte === BACKSLASH;
     } else if (byte === QUOTE) isInString = true;
-    else if (byte === OPEN_OBJECT) {
-      object = { outer: object, before: hash, sum: 0, openArrays: 0 };
+    else if (byte === OPEN_OBJECT && object?.depth !== MAX_DEPTH) {
+      object = { outer: object, depth: (object?.depth ?? 0) + 1, before: hash, sum: 0, openArrays: 0 };
       hash = FNV_BASIS;
     } else if (object === undefined) continue;
     else if (byte === OPEN_ARRAY) object.openArrays++;

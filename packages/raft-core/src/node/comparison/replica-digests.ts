@@ -3,7 +3,7 @@ import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
 import { checkAt, type Digest, type Mark, type Report, type StoredChecks } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
 import { hashBytes } from './hashes.js';
-import { ResultDigest } from './result-digest.js';
+import { ResultDigest, type StoredResults } from './result-digest.js';
 import { Round } from './round.js';
 import { digestState } from './state-digest.js';
 
@@ -89,14 +89,22 @@ export class ReplicaDigests {
     }
   }
 
-  snapshotAt(index: number): void {
-    this.#results.snapshotAt(index);
+  /** For a snapshot of the state that is applied now. */
+  storeResults(): StoredResults {
+    return this.#results.store(this.#format);
   }
 
-  /** Forgets all digests: the state after `index` is not the result of the commands that were digested. */
-  restartAt(index: number): void {
+  get #format(): number {
+    return hashBytes(new TextEncoder().encode(this.#deps.app.comparison?.format ?? ''));
+  }
+
+  /**
+   * Forgets all digests: the state after `index` is not the result of the commands that were digested.
+   * @param stored from the snapshot that the state comes from.
+   */
+  restartAt(index: number, stored?: StoredResults): void {
     this.cancelState();
-    this.#results = new ResultDigest(index);
+    this.#results = stored === undefined ? new ResultDigest(index) : ResultDigest.resume(index, this.#format, stored);
     this.#round = undefined;
   }
 
@@ -106,8 +114,8 @@ export class ReplicaDigests {
 
   #mark(check: Mark, index: number, batch: EntryBatch): void {
     const { comparison } = this.#deps.app;
-    const format = hashBytes(new TextEncoder().encode(comparison?.format ?? ''));
-    const round = new Round(index, this.#results.firstCommand, this.#results.digests(format));
+    const format = this.#format;
+    const round = new Round(index, this.#results.firstCommand, [this.#results.digest(format)]);
     this.#round = round;
     this.#results = new ResultDigest(index);
     const takeView = comparison?.state?.bind(comparison);

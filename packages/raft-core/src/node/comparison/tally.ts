@@ -8,10 +8,7 @@ export function asVote(digests: readonly Digest[], copiedAt: number | undefined)
   return copiedAt === undefined ? digests : digests.map((digest) => ({ ...digest, support: 'copied' }));
 }
 
-/**
- * One digest for each thing that any voter has digested, with its support among the voters (rule 23).
- * @param votes of each voter its complete digest of the results first.
- */
+/** One digest for each thing that any voter has digested, with its support among the voters (rule 23). */
 export function tally(configuration: Configuration, votes: ReadonlyMap<NodeId, readonly Digest[]>): Digest[] {
   const all = [...votes.values()].flat();
   const voters = [...configuration.voters, ...configuration.outgoing];
@@ -24,15 +21,11 @@ export function tally(configuration: Configuration, votes: ReadonlyMap<NodeId, r
       isUnanimous || quorumValue(configuration, (id) => ((voteOf(id)?.support ?? 'copied') === 'copied' ? 0 : 1)) > 0
     );
   };
-  // If a voter has the results of the majority, it also has their part after its snapshot.
-  const parts = [...votes.values()].flatMap(([complete, ...others]) =>
-    complete?.kind === 'results' && hasMajority(complete) ? others.filter(({ kind }) => kind === 'results') : [],
-  );
   const tallied: Digest[] = [];
   for (const digest of all) {
     if (tallied.some((other) => areComparable(other, digest))) continue;
     const rivals = all.filter((other) => areComparable(other, digest));
-    const winner = rivals.find(hasMajority) ?? rivals.find((rival) => parts.includes(rival));
+    const winner = rivals.find(hasMajority);
     if (winner !== undefined) tallied.push({ ...winner, support: 'majority' });
     else if (rivals.every(({ value }) => value === digest.value)) tallied.push({ ...digest, support: 'unconfirmed' });
     else tallied.push({ ...digest, support: 'disputed' });

@@ -68,10 +68,10 @@ export class Installing {
     if (failure?.error instanceof UnknownEntryError) this.#site.stop(failure.error);
     else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
     else if (table === undefined) this.#site.stop(new AppFailedError(record.index, thrown?.error));
-    else this.#installed(record, table, clock.now() - begun);
+    else this.#installed(record, table, snapshot, clock.now() - begun);
   }
 
-  #installed(record: TaggedRecord, table: SessionTable, milliseconds: number): void {
+  #installed(record: TaggedRecord, table: SessionTable, { results }: RecordedSnapshot, milliseconds: number): void {
     const { clock, events, group, applier } = this.#site;
     const { index, time, size } = record;
     this.#rereads = 0;
@@ -79,7 +79,7 @@ export class Installing {
     this.#site.installed(index);
     this.#site.step({ type: 'snapshotInstalled', now: clock.now() });
     if (this.#stopped) return;
-    this.#site.comparison.installed(index);
+    this.#site.comparison.installed(index, results);
     this.#hooks.installed(record);
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }

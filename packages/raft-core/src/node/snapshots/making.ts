@@ -36,6 +36,7 @@ export function makeSnapshot(
     time: applier.appliedTime,
     configuration,
     configurationIndex,
+    results: site.comparison.storeResults(),
   };
   let source: SnapshotSource;
   try {

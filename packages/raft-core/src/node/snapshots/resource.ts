@@ -3,6 +3,7 @@ import { crc32c } from '../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../model/errors.js';
 import { clusterId, groupId, type ClusterId, type GroupId } from '../../model/ids.js';
 import { readU64, writeU64 } from '../../model/u64.js';
+import type { StoredResults } from '../comparison/result-digest.js';
 import { FILL_BYTES, GivenState } from './given-state.js';
 import {
   type Block,
@@ -27,6 +28,8 @@ export interface ResourceHeader {
   readonly time: number;
   readonly configurationIndex: number;
   readonly configuration: Configuration;
+  /** For the comparison of replicas. Older builds write none, and ignore it. */
+  readonly results?: StoredResults | undefined;
 }
 
 /** A resource that is open: its state comes block by block, verified. */
@@ -44,6 +47,10 @@ function encodeHeader({ configuration, ...rest }: ResourceHeader): Uint8Array {
   return new TextEncoder().encode(JSON.stringify({ ...rest, configuration: plainConfiguration(configuration) }));
 }
 
+function isStoredResults(value: unknown): value is StoredResults {
+  return Array.isArray(value) && value.length === 4 && value.every(Number.isSafeInteger);
+}
+
 /** @throws {CorruptionError} where the bytes, which have passed their checksum, are no header all the same. */
 export function decodeHeader(bytes: Uint8Array): ResourceHeader {
   try {
@@ -53,6 +60,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is no index`);
       return value as number;
     };
+    const { results } = parsed;
+    if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are no four integers');
     return {
       cluster: clusterId(parsed['cluster'] as string),
       group: groupId(parsed['group'] as string),
@@ -61,6 +70,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       time: number('time'),
       configurationIndex: number('configurationIndex'),
       configuration: parseConfiguration(parsed['configuration']),
+      ...(results !== undefined && { results }),
     };
   } catch (error) {
     if (error instanceof UnknownEntryError) throw error;

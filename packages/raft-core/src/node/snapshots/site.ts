@@ -9,7 +9,7 @@ import type { RaftApp } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { Applier } from '../applier.js';
-import type { DivergenceStatus } from '../../model/service.js';
+import type { StoredResults } from '../comparison/result-digest.js';
 import type { Events, HostEvents } from '../events.js';
 import type { LogReads } from '../log-reads.js';
 
@@ -17,11 +17,9 @@ import type { LogReads } from '../log-reads.js';
 export interface SnapshotComparison {
   /** Defined while the replica has diverged: then no snapshot of it is given out. */
   readonly refusal: RaftError | undefined;
-  /** Defined while the replica may differ from others, also without a repair. */
-  readonly status: DivergenceStatus | undefined;
   blocksSnapshot(isAsked: boolean): boolean;
-  snapshotAt(index: number): void;
-  installed(index: number): void;
+  storeResults(): StoredResults | undefined;
+  installed(index: number, results: StoredResults | undefined): void;
 }
 
 /** What a group gives to those who look after its snapshots. */

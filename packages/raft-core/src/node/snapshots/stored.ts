@@ -8,7 +8,7 @@ import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../abortable.js';
 import { Breath } from './breath.js';
 import { readTable } from './read-table.js';
-import { openResource } from './resource.js';
+import { openResource, type ResourceHeader } from './resource.js';
 import type { SummedBytes } from './resource-blocks.js';
 
 /** A recorded snapshot as an app reads it, which remembers when the reading failed: whose fault it was matters. */
@@ -16,6 +16,8 @@ export class RecordedSnapshot implements StoredSnapshot {
   readonly index: number;
   readonly term: number;
   readonly time: number;
+  /** From the header, once the resource was opened. */
+  results: ResourceHeader['results'];
   readonly #store: SnapshotStore;
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
@@ -85,6 +87,7 @@ export class RecordedSnapshot implements StoredSnapshot {
           `the snapshot at ${this.index} of term ${this.term} turns out to be that at ${header.index} of term ${header.term}`,
         );
       this.#sessions = sessions;
+      this.results = header.results;
       yield* state;
     } finally {
       await close();

@@ -190,7 +190,6 @@ export class Taking {
     const { signal } = stop;
     this.#wanted = false;
     const method = this.#isBaseLost ? 'copy' : this.#options().method;
-    this.#site.comparison.snapshotAt(this.#site.applier.applied);
     const made = makeSnapshot(this.#site, method, signal, this.#keeping.quiet(), () => this.#isAsked);
     const done = made.then(
       (record) => {
@@ -241,10 +240,7 @@ export class Taking {
     this.#failures = 0;
     this.#failure = undefined;
     this.#lastAt = now;
-    const trailing = trailingOf(this.#options());
-    // An operator keeps a state that differs by asking for a snapshot. The log would give a new member another state.
-    const entries = this.#waiters.length > 0 && this.#site.comparison.status !== undefined ? 0 : trailing.entries;
-    this.#site.step({ type: 'snapshotRecorded', now, record, trailing: { ...trailing, entries } });
+    this.#site.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
     if (this.#stopped) return;
     this.#hooks.recorded(record);
     events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });

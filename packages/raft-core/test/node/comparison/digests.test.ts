@@ -20,12 +20,17 @@ function streamHash(...pieces: Uint8Array[]): number {
 function resultsOf(...responses: Uint8Array[]): number | undefined {
   const digest = new ResultDigest(0);
   for (const [i, response] of responses.entries()) digest.add(i + 1, response);
-  return digest.digests(0)[0]?.value;
+  return digest.digest(0).value;
 }
 
 const state = (value: number): Digest => ({ kind: 'state', format: 7, after: 0, value, support: 'unconfirmed' });
 
 describe('digests', () => {
+  it('of responses still tell bytes apart that open a million objects', () => {
+    const of = (text: string) => resultsOf(bytes('{'.repeat(1_000_000) + text));
+    expect(of('{"a":1},"b":2}')).not.to.equal(of('{"a":2},"b":1}'));
+  });
+
   it('of responses ignore the order of keys in JSON, and nothing else', () => {
     const reversed = (_key: string, value: unknown) =>
       typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -251,17 +251,6 @@ describe('the comparison of replicas', () => {
     expect(alarms.filter(({ repairing }) => repairing).map(({ node }) => node)).to.deep.equal([odd.id]);
   });
 
-  it('gives a member without data the state of a disputed leader that was asked for a snapshot', async () => {
-    const [leader, other, late] = await three();
-    await cluster.stop(late.id);
-    appOf(leader).sum = 50;
-    await cluster.write(leader, '1');
-    await cluster.until('the dispute', () => !isWell(leader) && !isWell(other));
-    await end(leader.group.takeSnapshot());
-    await start(late.id);
-    await cluster.until('it has the state of the leader', () => appOf(late).sum === 51);
-  });
-
   it('rule 23: lets no copy of a replica outvote another one, also after a restart', async () => {
     const [leader, right, late] = await three();
     await cluster.stop(late.id);
@@ -401,6 +390,21 @@ describe('the comparison of replicas', () => {
     });
   }
 
+  it('waits longer before each check of a large state that is equal, while the results stay disputed', async () => {
+    const nodes = await three({ padding: 8 << 20 });
+    const [leader] = nodes;
+    for (const node of nodes) {
+      const app = appOf(node);
+      const apply = app.apply.bind(app);
+      app.apply = async (commands) => (await apply(commands)).map(() => bytes(node.id));
+    }
+    for (let second = 0; second < 60; second++) {
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(1_000);
+    }
+    expect(appOf(leader).digests).to.be.within(2, 7);
+  });
+
   it('waits longer before each repair of code that differs for good', async () => {
     const [, odd] = await three();
     await restart(odd, { fee: 1 });
@@ -465,6 +469,32 @@ describe('the comparison of replicas', () => {
       await cluster.leader();
       expect(node.group.status().divergence?.message).to.include('the replay of its log gives other results');
     });
+
+    for (const position of [0, 1, 2])
+      it(`rule 23: checks a replay from a snapshot between two marks, on node ${position + 1} of 3`, async () => {
+        const large = { padding: 200_000 };
+        const nodes = await three(large);
+        const [leader] = nodes;
+        const restartAll = async (options: SumAppOptions): Promise<void> => {
+          for (const { id } of nodes) await cluster.stop(id);
+          for (const { id } of nodes) await start(id, options);
+          await cluster.clock.advance(60_000);
+        };
+        // These rounds use up the first checks of the state.
+        for (let round = 0; round < 3; round++) {
+          await cluster.write(leader, '0');
+          await cluster.clock.advance(3_000);
+        }
+        await cluster.write(leader, '100');
+        await cluster.clock.advance(150);
+        await end(nodes[position]?.group.takeSnapshot());
+        await cluster.write(leader, '100', '100');
+        await cluster.clock.advance(10_000);
+        await restartAll({ ...large, fee: 1 });
+        expect([nodes.filter(isWell), repairs]).to.deep.equal([[], []]);
+        await restartAll(large);
+        expect(sums()).to.deep.equal([300, 300, 300]);
+      });
 
     it('cures a single node by the previous code, also after crashes with changed code', async () => {
       const [node] = await up('a');
