@@ -299,6 +299,7 @@ describe('commands against a cluster', function () {
         expect(repeated.err).to.include('with --voter');
         expect(await roles()).to.include({ [lost]: 'learner' });
         expect((await cluster.ctl([command, lost, '--voter'])).code).to.equal(0);
+        expect((await cluster.ctl([command, lost, '--voter'])).out).to.include('is a voter already');
         expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter' });
         expect((await cluster.ctl([command, lost])).err).to.include('it is not lost');
       });

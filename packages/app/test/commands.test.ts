@@ -5,7 +5,9 @@ import * as v from 'valibot';
 import { z } from 'zod';
 import { type Context, defineApp, effect, Table } from '../src/index.js';
 import { encodeMessage } from '../src/machine/messages.js';
-import { START, TestLog, thrown } from './support/log.js';
+import { encode } from '../src/state/codec.js';
+import { hashEncoded } from '../src/state/digest.js';
+import { bytesOf, START, TestLog, thrown } from './support/log.js';
 
 const state = () => ({ total: 0, list: [] as unknown[], rows: new Table<string, unknown>() });
 type State = ReturnType<typeof state>;
@@ -290,6 +292,62 @@ describe('the response to a command', () => {
     ];
     const responses = await Promise.all(changes.map((change) => responseOf(change)));
     expect(new Set(responses).size).to.equal(changes.length);
+  });
+
+  it('has the same digest if the code only lists properties in another order', async () => {
+    const partsOf = async (order: <T extends object>(object: T) => T) => {
+      const value = () =>
+        order({ id: 1, at: new Date(5), inner: [order({ a: 1, b: [new Map([[1, order({ c: 1, d: 2 })]])] })] });
+      const app = defineApp({
+        name: 'order',
+        state: () => order({ n: 0, m: 1, rows: new Table(), more: new Table() }),
+        commands: {
+          put(state, _: undefined, { after }) {
+            state.rows.set('plain', order({ a: 1, b: 'x' })).set('rich', value());
+            after(1, 'put', value());
+            return value();
+          },
+        },
+      });
+      const log = new TestLog(app, 'seed');
+      log.call('put');
+      const { comparison } = log.replica.app;
+      const restored = (await log.restore(app)).machine.comparableState();
+      const states = await Promise.all([comparison!.state!(), restored].map((state) => bytesOf(state.read())));
+      return [Buffer.from(comparison!.comparedPart!(log.responses[0]!)), ...states].map(String);
+    };
+    const reversed = <T extends object>(object: T) => Object.fromEntries(Object.entries(object).reverse()) as T;
+    expect(await partsOf(reversed)).to.deep.equal(await partsOf((object) => object));
+  });
+
+  it('has another digest for each other value', () => {
+    const cycle: unknown[] = [];
+    cycle.push({ cycle });
+    const values = [
+      ...[
+        0,
+        1,
+        0.5,
+        NaN,
+        1n,
+        '1',
+        '',
+        true,
+        null,
+        undefined,
+        [],
+        {},
+        [1, 2],
+        [2, 1],
+        { 0: 1, 1: 2 },
+        new Array(2),
+        cycle,
+      ],
+      ...[{ a: 1, b: 2 }, { a: 2, b: 1 }, { a: { b: 1 } }, { b: { a: 1 } }, new Date(0), new Date(1), Uint8Array.of(1)],
+      ...[Uint8Array.of(2), new Set([1, 2]), new Set([2, 1]), new Map([[1, 2]]), new Map([[2, 1]]), new Set([[1, 2]])],
+    ];
+    const digests = values.map((value) => hashEncoded(encode({ value }, () => 'value')));
+    expect(new Set(digests).size).to.equal(values.length);
   });
 
   it('is the same as before a timer was set, once that is cancelled', () => {

@@ -18,6 +18,7 @@ export type {
   QueryContext,
   Range,
   Run,
+  StandardSchemaV1,
   StateOf,
 } from '@lolraft/app';
 export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js';

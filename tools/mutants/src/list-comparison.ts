@@ -52,8 +52,8 @@ export const COMPARISON: readonly Mutant[] = [
     'a-single-digest-is-a-majority',
     RULE,
     'node/comparison/tally',
-    'rivals.find(hasMajority) ??',
-    'rivals.find(hasMajority) ?? rivals[0] ??',
+    'rivals.find(hasMajority)',
+    'rivals.find(hasMajority) ?? rivals[0]',
   ),
   core(
     'a-dispute-overwrites-a-replica',

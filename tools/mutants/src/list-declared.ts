@@ -20,7 +20,13 @@ export const DECLARED: readonly Mutant[] = [
   ),
   app('response-lacks-the-state', DIGEST, 'machine/machine', 'digestOf(this.state) ^', 'digestOf(NO_STATE) ^'),
   app('response-lacks-the-tasks', DIGEST, 'machine/machine', ' ^ this.tasks.digest', ''),
-  app('digest-keeps-a-deleted-row', DIGEST, 'state/tree', 'this.digest - hashText(old, hashText(key))', 'this.digest'),
+  app(
+    'digest-keeps-a-deleted-row',
+    DIGEST,
+    'state/tree',
+    'this.digest - hashEncoded(old, hashText(key))',
+    'this.digest',
+  ),
   app('digest-keeps-a-deleted-task', DIGEST, 'machine/tasks', 'this.digest - hashOf(task)', 'this.digest'),
   app('table-outlives-its-command', ATOMIC, 'state/transaction', "this.#access.mode = 'ended';", ''),
   app(

@@ -16,6 +16,7 @@ import { decodeCheck } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
 import { payloadOf } from './log-dump.js';
+import { asFailedTimer } from './timer-entry.js';
 
 export interface SkipFlags {
   readonly backup?: string;
@@ -57,13 +58,18 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
     skipped = entry;
     return entry;
   });
+  const failedTimer = skipped && asFailedTimer(skipped.payload);
   const { copies, reports } =
     skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, group, skipped);
-  for (const each of [...reports, ...copies, index]) await format.replaceEntry(directory, group, each, () => NOTHING);
+  for (const each of [...reports, ...copies]) await format.replaceEntry(directory, group, each, () => NOTHING);
+  await format.replaceEntry(directory, group, index, (entry) =>
+    failedTimer === undefined ? NOTHING : { ...entry, payload: failedTimer },
+  );
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
       `entry ${index} of group ${group} does nothing now; what it was, a command of ${size} bytes, is in ${backup}`,
+      ...(failedTimer === undefined ? [] : ['it fired a timer, which the app lists as a failure now']),
       ...(copies.length > 0 ? [`nor do its copies, which its client had sent again: ${copies.join(', ')}`] : []),
     ],
     () => ({ group, index, term: skipped?.term, bytes: size, backup, copies }),

@@ -19,6 +19,7 @@ export async function renew(call: RenewCall, id: NodeId): Promise<number> {
   try {
     return await makeChangeAsked(call, [{ type: 'renew', id }]);
   } catch (error) {
+    if (call.options.voter === true && isRefusal(error)) return confirmVoter(call, id, error);
     if (await needsAdvice(call, id, error))
       call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and run this again with --voter`);
     throw error;
@@ -37,15 +38,19 @@ async function renewAsVoter(call: RenewCall, id: NodeId): Promise<number> {
     return await makeChange(call, [promotion]);
   } catch (error) {
     if (!isRefusal(error)) throw error;
-    // The leader goes on with the change of an interrupted command, and may have finished it.
-    const { isVoter, index } = await standingOf(call, id);
-    if (!isVoter) throw error;
-    call.show(
-      () => `done: the membership is that of index ${index}`,
-      () => ({ index }),
-    );
-    return EXIT.ok;
+    return confirmVoter(call, id, error);
   }
+}
+
+/** The leader goes on with the change of an interrupted command, and may have finished it. @throws `refusal` if not. */
+async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Promise<number> {
+  const { isVoter, index } = await standingOf(call, id);
+  if (!isVoter) throw refusal;
+  call.show(
+    () => `done: ${id} is a voter already, in the membership of index ${index}`,
+    () => ({ index }),
+  );
+  return EXIT.ok;
 }
 
 /** Whether the failed command leaves a learner that may have been a voter. */

@@ -12,6 +12,7 @@ import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
 import { Machine } from '../machine/machine.js';
 import { isMessage } from '../machine/messages.js';
+import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { runLead } from './lead.js';
@@ -94,7 +95,12 @@ export class Replica {
       describeCode: () => description,
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [watches.service],
-      comparison: { state: () => machine.comparableState(), format: COMPARISON_FORMAT, repair: true },
+      comparison: {
+        state: () => machine.comparableState(),
+        comparedPart: digestIn,
+        format: COMPARISON_FORMAT,
+        repair: true,
+      },
     };
   }
 

@@ -99,9 +99,22 @@ export class Machine implements Contents {
     return this.meta.pausedFor === undefined ? source : writeSnapshot(this, source);
   }
 
-  /** The state for the comparison of replicas. The snapshots of a class app may differ between correct replicas. */
+  /** The state for the comparison of replicas. Snapshots may differ between correct replicas, in the order of keys. */
   comparableState(): SnapshotSource {
-    return writeSnapshot(this, this.classApp?.comparison?.state?.());
+    const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = this.meta;
+    const own = Buffer.from(JSON.stringify([manifest, pausedFor, pause, upgradeFailure, now, sequence, this.#digest]));
+    const ofClass = this.classApp?.comparison?.state?.();
+    return {
+      async *read() {
+        yield own;
+        yield* ofClass?.read() ?? [];
+      },
+      release: () => ofClass?.release?.(),
+    };
+  }
+
+  get #digest(): number {
+    return digestOf(this.state) ^ this.tasks.digest;
   }
 
   /** @throws {AppFailedError} if this code cannot apply the entry. A command that throws is a response. */
@@ -198,7 +211,7 @@ export class Machine implements Contents {
       this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
       return this.meta.sequence;
     });
-    return encodeResponse(result.response, digestOf(this.state) ^ this.tasks.digest);
+    return encodeResponse(result.response, this.#digest);
   }
 
   /** An entry that another version has prepared has no effect, and the leader writes it again. */

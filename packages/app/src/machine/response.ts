@@ -1,21 +1,25 @@
 import { decode } from '../state/codec.js';
+import { hashEncoded } from '../state/digest.js';
 import { textOf } from './messages.js';
 
+const LINE_FEED = 0x0a;
+
 /**
- * The response to a command: its encoded result, a line feed, and the digest of the state after it. Replicas and
- * replays compare responses, so they notice a command that stores something else and returns the same.
+ * The response to a command: its encoded result, a line feed, and a digest of that result and of the state after it.
+ * So replicas and replays notice a command that stores something else and returns the same.
  */
-export function encodeResponse(result: string, digest: number): Uint8Array {
-  return Buffer.from(`${result}\n${digest}`);
+export function encodeResponse(result: string, stateDigest: number): Uint8Array {
+  return Buffer.from(`${result}\n${hashEncoded(result, stateDigest)}`);
 }
 
-/** The encoded result in the response to a command or query. */
-export function resultText(response: Uint8Array): string {
+/** See `AppComparison.comparedPart`. A response of a class app has no line feed, and is compared as a whole. */
+export function digestIn(response: Uint8Array): Uint8Array {
+  return response.subarray(response.lastIndexOf(LINE_FEED) + 1);
+}
+
+/** The result in the response to a command or query. */
+export function decodeResult(response: Uint8Array): unknown {
   const text = textOf(response);
   const end = text.indexOf('\n');
-  return end < 0 ? text : text.slice(0, end);
-}
-
-export function decodeResult(response: Uint8Array): unknown {
-  return decode(resultText(response));
+  return decode(end < 0 ? text : text.slice(0, end));
 }

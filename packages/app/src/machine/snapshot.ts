@@ -42,7 +42,7 @@ const LINE_LENGTH = 32 * 1024;
 const LINE_FEED = 0x0a;
 
 /**
- * A view of the state that later entries do not change. Equal states give equal bytes, so replicas are compared by it.
+ * A view of the state that later entries do not change.
  *
  * The first line is a message whose header has the `Meta`. Each further line is a JSON array.
  * @param classSnapshot the state of a class app, while its upgrade is under way.

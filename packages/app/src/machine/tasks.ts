@@ -1,7 +1,7 @@
 import { newTree, type Tree } from '../state/tree.js';
 import { invalidValue } from '../errors.js';
 import { encode } from '../state/codec.js';
-import { hashText } from '../state/digest.js';
+import { hashEncoded, hashText } from '../state/digest.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
@@ -53,9 +53,9 @@ function byDueDate(a: Task, b: Task): number {
   return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
 }
 
-/** Of the fields that a command sets. */
-function hashOf({ id, name, input, due }: Task): number {
-  return hashText(input, hashText(`${id} ${name} ${due}`));
+function hashOf({ id, key, kind, name, input, due, sequence, attempts, starts, schedule, error }: Task): number {
+  const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
+  return hashEncoded(input, hashText(others.join()));
 }
 
 /** The tasks of an app: part of its replicated state. */

@@ -1,4 +1,7 @@
-/**
+import { types } from 'node:util';
+import { decode } from './codec.js';
+
+/*
  * The digest of a state is a sum of one hash for each of its parts, so a change costs only the parts that it changes.
  * It finds accidents, not attacks. Its values are in responses: see `COMPARISON_FORMAT`.
  */
@@ -11,7 +14,52 @@ export function hashText(text: string, seed = 0): number {
   return mix(mix(hash, at === text.length ? text.charCodeAt(at - 1) : 0), 0);
 }
 
+/**
+ * Adds an encoded value to a hash. The order of the properties of an object does not count: code that only lists them
+ * in another order behaves the same.
+ */
+export function hashEncoded(text: string, seed = 0): number {
+  if (!text.includes('{')) return hashText(text, seed);
+  // JSON has no object twice.
+  return mix(mix(seed, hashValue(decode(text), text.startsWith('~') ? new Map() : undefined)), 0);
+}
+
 function mix(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e3779b1);
   return product ^ (product >>> 15);
+}
+
+const float = new DataView(new ArrayBuffer(8));
+
+/** @param seen the hashes of the objects met so far, which ends a cycle. */
+function hashValue(value: unknown, seen: Map<object, number> | undefined): number {
+  if (typeof value === 'string') return hashText(value, 1 << 24);
+  if (typeof value === 'number' && !Number.isNaN(value)) {
+    float.setFloat64(0, value === 0 ? 0 : value);
+    return mix(mix(mix(2, float.getInt32(0)), float.getInt32(4)), 0);
+  }
+  if (typeof value !== 'object' || value === null) return hashText(String(value), 3 << 24);
+  const known = seen?.get(value);
+  if (known !== undefined) return known;
+  seen?.set(value, 0);
+  const hash = hashObject(value, seen);
+  seen?.set(value, hash);
+  return hash;
+}
+
+function hashObject(object: object, seen: Map<object, number> | undefined): number {
+  if (seen !== undefined) {
+    if (object instanceof Map || object instanceof Set) {
+      let hash = object instanceof Map ? 4 : 5;
+      for (const item of object) hash = mix(hash, hashValue(item, seen));
+      return hash;
+    }
+    if (types.isDate(object)) return hashText(String(object.getTime()), 6 << 24);
+    if (types.isUint8Array(object)) return hashText(Buffer.from(object).toString('latin1'), 7 << 24);
+  }
+  // The keys of an array are its indexes, so its order counts, and a sparse one takes the time of its items.
+  let sum = Array.isArray(object) ? mix(8, object.length) : 9;
+  for (const key of Object.keys(object))
+    sum = (sum + hashText(key, hashValue((object as Readonly<Record<string, unknown>>)[key], seen))) | 0;
+  return sum;
 }

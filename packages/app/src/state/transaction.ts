@@ -1,7 +1,7 @@
 import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
-import { hashText } from './digest.js';
+import { hashEncoded, hashText } from './digest.js';
 import type { Key } from './keys.js';
 import { type Access, Rows } from './rows.js';
 import { rowsOf, Table, tableOver } from './table.js';
@@ -22,9 +22,13 @@ export function cloneState({ fields, tables }: StoredState): StoredState {
   return { fields, tables: new Map([...tables].map(([name, tree]) => [name, tree.clone()])) };
 }
 
+/** Most commands change only rows. */
+let lastFields = { text: '', hash: 0 };
+
 /** Takes the time of the fields that are no tables, as each command does. */
 export function digestOf({ fields, tables }: StoredState): number {
-  let digest = hashText(fields);
+  if (fields !== lastFields.text) lastFields = { text: fields, hash: hashEncoded(fields) };
+  let digest = lastFields.hash;
   for (const [name, tree] of tables) digest = (digest + hashText(name, tree.digest)) | 0;
   return digest;
 }

@@ -1,6 +1,6 @@
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
-import { hashText } from './digest.js';
+import { hashEncoded, hashText } from './digest.js';
 import { compareStrings } from './keys.js';
 
 /**
@@ -53,14 +53,14 @@ class DigestedTree extends btree.default<string, string> {
     const old = this.get(key);
     if (old === text || (old !== undefined && !overwrite)) return false;
     const seed = hashText(key);
-    this.digest = (this.digest + hashText(text, seed) - (old === undefined ? 0 : hashText(old, seed))) | 0;
+    this.digest = (this.digest + hashEncoded(text, seed) - (old === undefined ? 0 : hashEncoded(old, seed))) | 0;
     return super.set(key, text);
   }
 
   override delete(key: string): boolean {
     const old = this.get(key);
     if (old === undefined) return false;
-    this.digest = (this.digest - hashText(old, hashText(key))) | 0;
+    this.digest = (this.digest - hashEncoded(old, hashText(key))) | 0;
     return super.delete(key);
   }
 

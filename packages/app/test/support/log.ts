@@ -16,9 +16,9 @@ export class TestLog {
   readonly responses: Uint8Array[] = [];
   date = START;
 
-  constructor(app: DeclaredApp) {
+  constructor(app: DeclaredApp, seed?: string) {
     const clock = Object.assign(Object.create(systemClock()), { date: () => this.date });
-    this.replica = new Replica(app, { log: (line) => this.lines.push(line), workers: new Workers(app), clock });
+    this.replica = new Replica(app, { log: (line) => this.lines.push(line), workers: new Workers(app), clock, seed });
   }
 
   get machine() {

@@ -4,12 +4,11 @@ import {
   decode,
   decodeKey,
   decodeResult,
+  digestOf,
   isMessage,
   readSnapshot,
-  resultText,
 } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, readAnswer, type SnapshotSource } from '@lolraft/raft-core';
-import { comparedLength } from '@lolraft/raft-core/internal';
 import { decodeState } from '../class-app/state.js';
 
 /** A part of the state, and its two values as text. */
@@ -38,15 +37,15 @@ export function resultOf(response: Uint8Array): unknown {
 }
 
 /**
- * Compares two responses without the digest of the state. Of an error only the code counts, because its message may
- * differ between versions of Node.
+ * Compares the results in two responses. The order of properties does not count. Of an error only the code counts,
+ * because its message may differ between versions of Node.
  */
 export function isSameResult(a: Uint8Array, b: Uint8Array): boolean {
-  const textOf = (response: Uint8Array): string =>
-    comparedLength(response) < response.length
-      ? Buffer.from(response.subarray(0, comparedLength(response))).toString()
-      : resultText(response);
-  return textOf(a) === textOf(b);
+  if (Buffer.compare(a, b) === 0) return true;
+  const [one, other] = [resultOf(a), resultOf(b)];
+  return one instanceof AppError
+    ? other instanceof AppError && one.appCode === other.appCode
+    : isDeepStrictEqual(one, other);
 }
 
 /** Reads a snapshot. The caller releases it. */
@@ -56,15 +55,11 @@ export async function bytesOf(source: SnapshotSource): Promise<Buffer> {
   return Buffer.concat(pieces);
 }
 
-/** The first difference between two snapshots, if any. */
+/** The first difference between two snapshots, if any. The order of properties does not count. */
 export async function stateDifference(a: Buffer, b: Buffer): Promise<Difference | undefined> {
   if (a.equals(b)) return undefined;
   if (!isMessage(a) || !isMessage(b)) return classDifference(a, b);
-  const found = declaredDifference(await contentsOf(a), await contentsOf(b));
-  if (found !== undefined) return found;
-  const at = a.findIndex((byte, i) => byte !== b[i]);
-  const excerpt = (bytes: Buffer): string => show(bytes.toString('utf8', Math.max(0, at - 40), at + 40));
-  return { path: 'the snapshot', values: [excerpt(a), excerpt(b)] };
+  return declaredDifference(await contentsOf(a), await contentsOf(b));
 }
 
 function contentsOf(bytes: Buffer): Promise<Contents> {
@@ -75,14 +70,15 @@ function contentsOf(bytes: Buffer): Promise<Contents> {
 }
 
 function declaredDifference(a: Contents, b: Contents): Difference | undefined {
-  if (a.state.fields !== b.state.fields)
-    return valueDifference('state', decode(a.state.fields), decode(b.state.fields));
+  const inFields = valueDifference('state', decode(a.state.fields), decode(b.state.fields));
+  if (inFields !== undefined) return inFields;
   for (const [name, rows] of a.state.tables) {
     const others = b.state.tables.get(name);
     for (const key of [...rows.keys(), ...(others?.keys() ?? [])]) {
       const [row = '', other = ''] = [rows.get(key), others?.get(key)];
-      if (row !== other)
-        return valueDifference(`state.${name}.get(${show(decodeKey(key))})`, decode(row), decode(other));
+      if (row === other) continue;
+      const inRow = valueDifference(`state.${name}.get(${show(decodeKey(key))})`, decode(row), decode(other));
+      if (inRow !== undefined) return inRow;
     }
   }
   for (const id of [...a.tasks.byId.keys(), ...b.tasks.byId.keys()]) {
@@ -91,7 +87,10 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
     const { kind = '', name = '' } = tasks[0] ?? tasks[1] ?? {};
     if (!isDeepStrictEqual(task, other)) return { path: `the ${kind} ${name}`, values: [show(task), show(other)] };
   }
-  return undefined;
+  // What the values above do not show: a row that holds undefined, the order in a Map, or the name of a timer.
+  const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
+  if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
+  return valueDifference('the snapshot', a.meta, b.meta);
 }
 
 /** Snapshots that a class makes itself are not compared: they need not be equal. */

@@ -66,7 +66,7 @@ export class RecordedResults {
 
   /** @param cached what the session table of the snapshot knows of the response. */
   applied(step: Step, response: Uint8Array, cached: ReturnType<SessionTable['answered']>): void {
-    this.#results.add(step.index, response);
+    this.#results.add(step.index, response, this.#instance.app.comparison);
     if (!isCommand(step)) return;
     const isCached = cached !== undefined && 'value' in cached && cached.index === step.index;
     if (isCached && !isSameResult(cached.value, response))

@@ -31,7 +31,7 @@ export function comparedLength(response: Uint8Array): number {
   return codeEnd < 0 ? response.length : codeEnd;
 }
 
-function isError(bytes: Uint8Array): boolean {
+export function isError(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && MARK.every((byte, i) => bytes[i] === byte);
 }
 

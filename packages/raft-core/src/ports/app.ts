@@ -68,6 +68,8 @@ export interface AppComparison {
    * with the promises of `RaftApp.snapshot`. Without it, only the responses are compared.
    */
   state?(): SnapshotSource;
+  /** The part of a response that is compared, if correct replicas may differ in the rest. It gets no `AppError`. */
+  readonly comparedPart?: (response: Uint8Array) => Uint8Array;
   /**
    * Names the encoding of the responses and of `state`. Digests of different formats are not compared, so change it
    * if a new build gives other bytes for the same results.

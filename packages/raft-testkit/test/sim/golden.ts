@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '082ff097cc290d43'],
-  [5, '69a9df954a224c6c'],
-  [3, '29f135fba2128522'],
+  [5, '8e494d4f429f3bd8'],
+  [3, 'ff1a68ab2bd9e861'],
   [11, '5fac2b42e498af0a'],
 ]);

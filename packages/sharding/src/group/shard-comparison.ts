@@ -9,6 +9,7 @@ export function shardComparison(app: AppComparison, holdings: () => StoredHoldin
     get format() {
       return `shard 1 ${app.format ?? ''}`;
     },
+    ...(app.comparedPart !== undefined && { comparedPart: app.comparedPart }),
     ...(app.repair !== undefined && { repair: app.repair }),
     ...(state !== undefined && { state: () => withHoldings(holdings(), state()) }),
   };

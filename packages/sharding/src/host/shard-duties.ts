@@ -52,7 +52,7 @@ export interface ShardDutyOptions {
   readonly clock?: Clock;
   /** Told what does not go on, and is tried again. */
   readonly onTrouble?: (what: string, error: unknown) => void;
-  /** Gets the warning that the host has no snapshot store. Default: `console.warn`. */
+  /** Gets warnings about the host, such as that it has no snapshot store. Default: `console.warn`. */
   readonly log?: ((line: string) => void) | undefined;
 }
 

@@ -35,7 +35,11 @@ export class ShardHost implements AsyncDisposable {
       ...options,
       groups: {},
       storedGroups: duties.storedGroups,
-      services: (owner) => [...(typeof services === 'function' ? services(owner) : services), ...duties.services],
+      services: (owner) => {
+        // A group may stop before `start` resolves.
+        logGroupFailures(owner, log);
+        return [...(typeof services === 'function' ? services(owner) : services), ...duties.services];
+      },
     });
     try {
       return new ShardHost(host, duties, await duties.begin(host, options));
@@ -58,4 +62,14 @@ export class ShardHost implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+/** A host goes on if one of its groups stops or differs, so nothing else would show that. */
+function logGroupFailures({ events }: RaftHost, log: ShardDutyOptions['log'] = (line) => console.warn(line)): void {
+  events.on('diverged', ({ message }) => log(`lol sharding: ${message}`));
+  events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
+  events.on('stopped', ({ group, error }) => {
+    // Moves remove members as a matter of course.
+    if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${error.message}`);
+  });
 }

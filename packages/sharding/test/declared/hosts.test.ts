@@ -1,6 +1,7 @@
+import { defineApp, Table } from '@lolraft/app';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import type { ShardedAppClient } from '../../src/declared/index.js';
+import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
 import { type bank1, rejection, sharded1, version2 } from './support/bank.js';
 import { DeclaredService } from './support/service.js';
 
@@ -64,6 +65,20 @@ describe('a declared app on shards', function () {
     expect(await Promise.all(OWNERS.map((owner) => client.queries.balance(owner)))).to.deep.equal(balances);
     expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
     expect(cluster.lines).to.deep.equal([]);
+  });
+
+  it('logs that the replicas of a shard differ', async () => {
+    let calls = 0;
+    const app = defineApp({
+      name: 'map',
+      state: () => ({ rows: new Table<string, number>() }),
+      commands: { count: ({ rows }, key: string) => void rows.set(key, ++calls) },
+    });
+    const sharded = shardApp(app, { count: (key) => key });
+    await using service = await new DeclaredService().deploy(sharded);
+    await service.connect(sharded).commands.count('fig');
+    await until(() => service.lines.filter((line) => line.includes('no majority agrees')).length === 3, 'three logs');
+    expect(service.divergences.splice(0)).to.have.lengthOf(3);
   });
 
   it('changes nothing if a command throws, or reaches beyond its key', async () => {

@@ -77,10 +77,11 @@ export class ReplicaDigests {
 
   /** The app has applied a batch, and is idle. */
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
+    const { comparison } = this.#deps.app;
     let next = 0;
     for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
       if (commands[next]?.index === index) {
-        this.#results.add(index, responses[next++] as Uint8Array);
+        this.#results.add(index, responses[next++] as Uint8Array, comparison);
         continue;
       }
       const check = checkAt(batch, index);

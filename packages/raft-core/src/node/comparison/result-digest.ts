@@ -1,4 +1,5 @@
-import { comparedLength } from '../app-answers.js';
+import type { AppComparison } from '../../ports/app.js';
+import { comparedLength, isError } from '../app-answers.js';
 import type { Digest } from './check-entry.js';
 import { avalanche, hashResponse } from './hashes.js';
 
@@ -31,9 +32,10 @@ export class ResultDigest {
     return digest;
   }
 
-  add(index: number, response: Uint8Array): void {
+  add(index: number, response: Uint8Array, comparison?: AppComparison): void {
     if (index < this.firstCommand) this.firstCommand = index;
-    const hash = avalanche(hashResponse(response, comparedLength(response)) ^ Math.imul(index, 0x9e3779b1));
+    const part = isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);
+    const hash = avalanche(hashResponse(part, comparedLength(part)) ^ Math.imul(index, 0x9e3779b1));
     this.#sum = (this.#sum + hash) | 0;
   }
 

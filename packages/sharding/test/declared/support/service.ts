@@ -15,7 +15,8 @@ export class DeclaredService implements AsyncDisposable {
   readonly admin = new ShardAdmin(this.#connection());
   /** What the app has logged. */
   readonly lines: string[] = [];
-  readonly #divergences: unknown[] = [];
+  /** The end of the service fails unless this is empty. */
+  readonly divergences: unknown[] = [];
   readonly #clients: AsyncDisposable[] = [this.admin];
 
   #connection() {
@@ -33,8 +34,8 @@ export class DeclaredService implements AsyncDisposable {
       ids.map(async (id) => {
         const app = hostShardedApp(sharded, { log: (line) => this.lines.push(line) });
         register?.(app);
-        await this.service.start([id], { app });
-        this.service.hosts.get(id)?.host.events.on('diverged', (event) => this.#divergences.push(event));
+        await this.service.start([id], { app, log: (line) => this.lines.push(line) });
+        this.service.hosts.get(id)?.host.events.on('diverged', (event) => this.divergences.push(event));
       }),
     );
     await this.service.until('the hosts are known', ({ hosts }) => ids.every((id) => id in hosts));
@@ -57,6 +58,6 @@ export class DeclaredService implements AsyncDisposable {
     for (const client of this.#clients) await client[Symbol.asyncDispose]();
     // A leader compares its replicas before it shuts down.
     await this.service[Symbol.asyncDispose]();
-    expect(this.#divergences, 'replicas that differ').to.deep.equal([]);
+    expect(this.divergences, 'replicas that differ').to.deep.equal([]);
   }
 }
