@@ -7,11 +7,12 @@ export { errorMessage } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
-export { decodeResult } from './machine/response.js';
+export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
 export { decode } from './state/codec.js';
+export { hashEncoded } from './state/digest.js';
 export { digestOf } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/sharding/declared.

@@ -320,6 +320,23 @@ describe('the response to a command', () => {
     expect(await partsOf(reversed)).to.deep.equal(await partsOf((object) => object));
   });
 
+  it('ignores the order of properties also without a prototype, and in a cycle', () => {
+    const digestOf = (value: unknown) => hashEncoded(encode(value, () => 'value'));
+    const bare = (object: object): unknown => Object.assign(Object.create(null), object);
+    expect(digestOf(bare({ a: 1, b: 2 }))).to.equal(digestOf(bare({ b: 2, a: 1 })));
+    const a = { name: 'a', peer: {} };
+    const b = { name: 'b', peer: a };
+    a.peer = b;
+    expect(digestOf({ a, b })).to.equal(digestOf({ b, a }));
+  });
+
+  it('hashes a string once that the codec stores once', () => {
+    // Hashing it at each use would not end within the timeout.
+    const body = 'x'.repeat(2_000_000);
+    const digestOf = (text: string) => hashEncoded(encode([new Date(0), Array(200_000).fill(text)], () => 'value'));
+    expect(digestOf(body)).not.to.equal(digestOf(`${body}y`));
+  });
+
   it('has another digest for each other value', () => {
     const cycle: unknown[] = [];
     cycle.push({ cycle });

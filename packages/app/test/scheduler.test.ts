@@ -72,14 +72,14 @@ describe('a handler that ends its process', () => {
       const leaders = new Leaders();
       const { log, workers } = leaders;
       const sent: number[] = [];
-      workers.handle('mail', (id) => leaders.sleep(2_000).then(() => sent.push(id)));
+      workers.handle('mail', (id) => leaders.sleep(15_000).then(() => sent.push(id)));
       workers.handle('pdf', () => leaders.sleep(1).then(() => leaders.crash()));
       for (let id = 0; id < count; id++) log.call('emit', ['pdf', id]);
       for (const id of [1, 2]) log.call('emit', ['mail', id]);
       const terms: number[] = [];
       for (let term = await leaders.lead(60_000); term !== undefined; term = await leaders.lead(60_000)) {
         terms.push(term);
-        if (terms.length === 5) expect(sent).to.deep.equal([1, 2]);
+        if (terms.length === 6) expect(sent).to.deep.equal([1, 2]);
       }
       const failures = [...log.machine.tasks.inOrder(FAILED)];
       expect(failures.map(({ name }) => name)).to.deep.equal(Array.from({ length: count }, () => 'pdf'));

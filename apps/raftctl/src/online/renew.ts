@@ -19,7 +19,7 @@ export async function renew(call: RenewCall, id: NodeId): Promise<number> {
   try {
     return await makeChangeAsked(call, [{ type: 'renew', id }]);
   } catch (error) {
-    if (call.options.voter === true && isRefusal(error)) return confirmVoter(call, id, error);
+    if (call.options.voter === true && isNotLost(error)) return confirmVoter(call, id, error);
     if (await needsAdvice(call, id, error))
       call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and run this again with --voter`);
     throw error;
@@ -47,8 +47,8 @@ async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Prom
   const { isVoter, index } = await standingOf(call, id);
   if (!isVoter) throw refusal;
   call.show(
-    () => `done: ${id} is a voter already, in the membership of index ${index}`,
-    () => ({ index }),
+    () => `nothing was changed: ${id} is a voter already, with its data directory, since index ${index}`,
+    () => ({ index, changed: false }),
   );
   return EXIT.ok;
 }
@@ -58,6 +58,11 @@ async function needsAdvice(call: RenewCall, id: NodeId, error: unknown): Promise
   if (call.json || !(isRefusal(error) || error instanceof LearnerBehindError)) return false;
   // A failure of this request must not hide that of the renewal.
   return (await standingOf(call, id).catch(() => undefined))?.isLearner === true;
+}
+
+/** The refusal of a renewal has no code of its own. */
+function isNotLost(error: unknown): boolean {
+  return isRefusal(error) && (error as RaftError).message.includes('it is not lost');
 }
 
 function isRefusal(error: unknown): boolean {

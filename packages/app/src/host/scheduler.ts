@@ -22,8 +22,8 @@ const HANDLER_GRACE = 5_000;
 const SUSPECT_STARTS = 3;
 const MAX_STARTS = 9;
 /**
- * Milliseconds that a suspect waits after the start of the term, and after the start of another suspect that still
- * runs. Meanwhile the cluster serves, and the handlers that ran beside the one that crashes can end.
+ * Milliseconds that suspects wait after the start of the term, so that the cluster serves between two crashes. Then
+ * they run one at a time, so that those which only ran beside the one that crashes can end.
  */
 const SUSPECT_DELAY = 10_000;
 const FIRST_RETRY = 1_000;
@@ -52,7 +52,7 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
-  /** The date from which the next suspect may start. */
+  /** The date from which the next suspect may start; Infinity while one runs. */
   #nextSuspectAt: number;
   /** Tasks without a `begin` entry wait for the last one, so that all start in order. */
   #lastBegin: Promise<unknown> | undefined;
@@ -96,11 +96,13 @@ export class Scheduler {
     const now = clock.date();
     this.#scheduleCronJobs(now);
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
+    // Among equals, one with a short timeout does not wait for a long job.
     const startsOf = (queue: string): number => {
       const [first] = machine.tasks.inOrder(queue);
       return first?.starts ?? 0;
     };
-    const queues = machine.tasks.queues().sort((a, b) => startsOf(a) - startsOf(b));
+    const timeoutOf = (queue: string): number => this.#workers.handlers.get(queue)?.timeout ?? 0;
+    const queues = machine.tasks.queues().sort((a, b) => startsOf(a) - startsOf(b) || timeoutOf(a) - timeoutOf(b));
     const next = Math.min(...queues.map((queue) => this.#startQueue(queue, now)));
     const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
     if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());
@@ -139,7 +141,7 @@ export class Scheduler {
           next = this.#nextSuspectAt;
           break;
         }
-        this.#nextSuspectAt = now + SUSPECT_DELAY;
+        this.#nextSuspectAt = Infinity;
       }
       due.push(task);
     }

@@ -17,9 +17,13 @@ export function digestIn(response: Uint8Array): Uint8Array {
   return response.subarray(response.lastIndexOf(LINE_FEED) + 1);
 }
 
-/** The result in the response to a command or query. */
-export function decodeResult(response: Uint8Array): unknown {
+/** The encoded result in the response to a command or query. */
+export function resultText(response: Uint8Array): string {
   const text = textOf(response);
   const end = text.indexOf('\n');
-  return decode(end < 0 ? text : text.slice(0, end));
+  return end < 0 ? text : text.slice(0, end);
+}
+
+export function decodeResult(response: Uint8Array): unknown {
+  return decode(resultText(response));
 }

@@ -41,8 +41,13 @@ export function encode(value: unknown, name: () => string, owners?: Owners): str
   return text;
 }
 
+/** Whether an encoded value is JSON, or empty. */
+export function isJson(text: string): boolean {
+  return !text.startsWith(DEVALUE);
+}
+
 /** Returns a new copy of the encoded value. @throws {Error} if `encode` did not make the text. */
 export function decode(text: string): unknown {
   if (text === '') return undefined;
-  return text.startsWith(DEVALUE) ? parse(text.slice(1), REVIVERS) : JSON.parse(text);
+  return isJson(text) ? JSON.parse(text) : parse(text.slice(1), REVIVERS);
 }

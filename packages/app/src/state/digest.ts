@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { decode } from './codec.js';
+import { decode, isJson } from './codec.js';
 
 /*
  * The digest of a state is a sum of one hash for each of its parts, so a change costs only the parts that it changes.
@@ -19,9 +19,9 @@ export function hashText(text: string, seed = 0): number {
  * in another order behaves the same.
  */
 export function hashEncoded(text: string, seed = 0): number {
-  if (!text.includes('{')) return hashText(text, seed);
-  // JSON has no object twice.
-  return mix(mix(seed, hashValue(decode(text), text.startsWith('~') ? new Map() : undefined)), 0);
+  const isPlain = isJson(text);
+  if (isPlain && !text.includes('{')) return hashText(text, seed);
+  return mix(mix(seed, hashValue(decode(text), isPlain ? undefined : new Map())), 0);
 }
 
 function mix(hash: number, word: number): number {
@@ -31,23 +31,27 @@ function mix(hash: number, word: number): number {
 
 const float = new DataView(new ArrayBuffer(8));
 
-/** @param seen the hashes of the objects met so far, which ends a cycle. */
-function hashValue(value: unknown, seen: Map<object, number> | undefined): number {
-  if (typeof value === 'string') return hashText(value, 1 << 24);
+/**
+ * @param seen the hashes so far, unless the value comes from JSON. devalue stores a repeated object, string or BigInt
+ * once, so it must be hashed once. That also ends a cycle.
+ */
+function hashValue(value: unknown, seen: Map<unknown, number> | undefined): number {
   if (typeof value === 'number' && !Number.isNaN(value)) {
     float.setFloat64(0, value === 0 ? 0 : value);
     return mix(mix(mix(2, float.getInt32(0)), float.getInt32(4)), 0);
   }
-  if (typeof value !== 'object' || value === null) return hashText(String(value), 3 << 24);
   const known = seen?.get(value);
   if (known !== undefined) return known;
   seen?.set(value, 0);
-  const hash = hashObject(value, seen);
+  const hash =
+    typeof value === 'object' && value !== null
+      ? hashObject(value, seen)
+      : hashText(String(value), typeof value === 'string' ? 1 << 24 : 3 << 24);
   seen?.set(value, hash);
   return hash;
 }
 
-function hashObject(object: object, seen: Map<object, number> | undefined): number {
+function hashObject(object: object, seen: Map<unknown, number> | undefined): number {
   if (seen !== undefined) {
     if (object instanceof Map || object instanceof Set) {
       let hash = object instanceof Map ? 4 : 5;
@@ -58,8 +62,12 @@ function hashObject(object: object, seen: Map<object, number> | undefined): numb
     if (types.isUint8Array(object)) return hashText(Buffer.from(object).toString('latin1'), 7 << 24);
   }
   // The keys of an array are its indexes, so its order counts, and a sparse one takes the time of its items.
-  let sum = Array.isArray(object) ? mix(8, object.length) : 9;
-  for (const key of Object.keys(object))
+  const keys = Object.keys(object);
+  const isArray = Array.isArray(object);
+  // The hashes in a cycle depend on where the walk enters it.
+  if (seen !== undefined && !isArray) keys.sort();
+  let sum = isArray ? mix(8, object.length) : 9;
+  for (const key of keys)
     sum = (sum + hashText(key, hashValue((object as Readonly<Record<string, unknown>>)[key], seen))) | 0;
   return sum;
 }

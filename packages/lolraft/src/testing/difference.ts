@@ -5,6 +5,8 @@ import {
   decodeKey,
   decodeResult,
   digestOf,
+  hashEncoded,
+  resultText,
   isMessage,
   readSnapshot,
 } from '@lolraft/app/internal';
@@ -43,9 +45,20 @@ export function resultOf(response: Uint8Array): unknown {
 export function isSameResult(a: Uint8Array, b: Uint8Array): boolean {
   if (Buffer.compare(a, b) === 0) return true;
   const [one, other] = [resultOf(a), resultOf(b)];
-  return one instanceof AppError
-    ? other instanceof AppError && one.appCode === other.appCode
-    : isDeepStrictEqual(one, other);
+  if (one instanceof AppError && other instanceof AppError) return one.appCode === other.appCode;
+  return !(one instanceof AppError || other instanceof AppError) && isSameValue(resultText(a), resultText(b));
+}
+
+/** Compares encoded values as the nodes of a cluster do. */
+function isSameValue(a: string, b: string): boolean {
+  return a === b || hashEncoded(a) === hashEncoded(b);
+}
+
+/** Describes how two encoded values differ, if they do. */
+function encodedDifference(path: () => string, a: string, b: string): Difference | undefined {
+  if (isSameValue(a, b)) return undefined;
+  const [one, other] = [decode(a), decode(b)];
+  return valueDifference(path(), one, other) ?? { path: path(), values: [show(one), show(other)] };
 }
 
 /** Reads a snapshot. The caller releases it. */
@@ -70,14 +83,13 @@ function contentsOf(bytes: Buffer): Promise<Contents> {
 }
 
 function declaredDifference(a: Contents, b: Contents): Difference | undefined {
-  const inFields = valueDifference('state', decode(a.state.fields), decode(b.state.fields));
+  const inFields = encodedDifference(() => 'state', a.state.fields, b.state.fields);
   if (inFields !== undefined) return inFields;
   for (const [name, rows] of a.state.tables) {
     const others = b.state.tables.get(name);
     for (const key of [...rows.keys(), ...(others?.keys() ?? [])]) {
       const [row = '', other = ''] = [rows.get(key), others?.get(key)];
-      if (row === other) continue;
-      const inRow = valueDifference(`state.${name}.get(${show(decodeKey(key))})`, decode(row), decode(other));
+      const inRow = encodedDifference(() => `state.${name}.get(${show(decodeKey(key))})`, row, other);
       if (inRow !== undefined) return inRow;
     }
   }
@@ -85,9 +97,10 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
     const tasks = [a, b].map(({ tasks }) => tasks.byId.get(id));
     const [task, other] = tasks.map((each) => each && { due: new Date(each.due), input: decode(each.input) });
     const { kind = '', name = '' } = tasks[0] ?? tasks[1] ?? {};
-    if (!isDeepStrictEqual(task, other)) return { path: `the ${kind} ${name}`, values: [show(task), show(other)] };
+    const isSame = tasks[0]?.due === tasks[1]?.due && isSameValue(tasks[0]?.input ?? '', tasks[1]?.input ?? '');
+    if (!isSame) return { path: `the ${kind} ${name}`, values: [show(task), show(other)] };
   }
-  // What the values above do not show: a row that holds undefined, the order in a Map, or the name of a timer.
+  // What the values above do not show: a row that holds undefined, or the name of a timer.
   const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
   if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
   return valueDifference('the snapshot', a.meta, b.meta);
