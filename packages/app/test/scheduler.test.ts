@@ -89,6 +89,18 @@ describe('a handler that ends its process', () => {
     });
 });
 
+describe('a cron job that ends its process', () => {
+  it('lets the cluster serve before each crash, also from its second run on', async () => {
+    const leaders = new Leaders();
+    leaders.log.operate({ type: 'init' });
+    leaders.workers.cron('job', '* * * * * *', () => leaders.crash());
+    const terms: (number | undefined)[] = [];
+    while (terms.length < 30) terms.push(await leaders.lead(60_000));
+    expect(leaders.log.replica.requests.status().failures).to.be.above(1);
+    expect(terms.slice(4).filter((term = 0) => term < 10_000)).to.deep.equal([]);
+  });
+});
+
 describe('effects that changes of leader interrupt', () => {
   it('start in their order, and do not fail', async () => {
     const leaders = new Leaders();

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { type Key, Table } from '../src/index.js';
@@ -159,5 +160,17 @@ describe('a transaction', () => {
     const stored = storeState({ rows: kept });
     kept.set(2, { n: 2 }).get(1)!.n = 5;
     expect(rowsIn(stored)).to.deep.equal(new Map([[1, { n: 1 }]]));
+  });
+});
+
+describe('a Table as an object', () => {
+  it('shows its first rows in console.log', () => {
+    expect(inspect({ table: new Table([['a', 1]]) })).to.equal("{ table: Table(1) { 'a' => 1 } }");
+    const large = new Table(Array.from({ length: 150 }, (_, i) => [i, i]));
+    expect(inspect(large)).to.match(/^Table\(150\) \{.* 99 => 99\s\} and more rows$/s);
+  });
+
+  it('has no subclass', () => {
+    expect(() => new (class extends Table {})()).to.throw('cannot have a subclass');
   });
 });

@@ -15,6 +15,7 @@ import { isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
+import { keyOrderOf } from '../state/transaction.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { newDescription } from './members.js';
@@ -54,6 +55,7 @@ export class Replica {
   /** Milliseconds since 1970. */
   readonly #startedAt: number;
   #hasCheckedSource = false;
+  #hasWarnedOfKeyOrder = false;
   readonly #upgrader = new Upgrader();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
@@ -98,6 +100,8 @@ export class Replica {
       comparison: {
         state: () => machine.comparableState(),
         comparedPart: digestIn,
+        keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
+
         format: COMPARISON_FORMAT,
         repair: true,
       },
@@ -130,6 +134,15 @@ export class Replica {
       this.#options.log(
         `this node runs version ${latest.app.version} with another source text of ${changed.join(', ')} than the cluster has recorded. If a command behaves differently, go back and declare a new version: the nodes would differ, and their majority would win`,
       );
+  }
+
+  /** Once for each start. */
+  #warnOfKeyOrder(index: number): void {
+    if (this.#hasWarnedOfKeyOrder) return;
+    this.#hasWarnedOfKeyOrder = true;
+    this.#options.log(
+      `at index ${index} the nodes, or this node and its past, list the keys of some object in different orders. That is harmless if the code has only reordered fields. If an order is data, such as a waiting list, queries may give different results now: go back to the previous code, and keep that order in an array or a Map`,
+    );
   }
 
   #attach(host: AppHost): void {

@@ -212,7 +212,7 @@ export class Scheduler {
     } else await this.#lastBegin;
     const failure = endsLeaders
       ? {
-          error: new Error(`${MAX_STARTS} leaders in a row have stopped while it ran: its handler may end the process`),
+          error: new Error('leader after leader has stopped while it ran: its handler may end the process'),
         }
       : await this.#attempt(task, handler);
     // The next leader runs the task again.
@@ -229,7 +229,11 @@ export class Scheduler {
     if (isFinal && task.schedule !== undefined && handler.cron !== undefined) {
       const scheduledAt = Number(task.input);
       const after = handler.cron.catchUp ? scheduledAt : Math.max(scheduledAt, clock.date());
-      settlement = { ...settlement, next: handler.cron.next(after) };
+      settlement = {
+        ...settlement,
+        next: handler.cron.next(after),
+        nextStarts: endsLeaders ? SUSPECT_STARTS : undefined,
+      };
     }
     await writeEntry(this.#leader, { ...settlement, key });
   }

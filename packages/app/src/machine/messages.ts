@@ -51,6 +51,8 @@ export interface Settlement {
   readonly retryAt?: number | undefined;
   /** For a cron job: the date of its next run. */
   readonly next?: number | undefined;
+  /** The `starts` with which that run begins. A job that has ended leaders may do so again. */
+  readonly nextStarts?: number | undefined;
 }
 
 /** The last migration that has failed. */

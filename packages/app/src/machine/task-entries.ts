@@ -25,7 +25,8 @@ export function begin(tasks: Tasks, entry: Extract<Operation, { type: 'begin' }>
 }
 
 /** Records the result of a handler: the task is done, is tried again, or has failed for good. */
-export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settlement, info: CommandInfo): void {
+export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo): void {
+  const { id, due, error, retryAt, next, nextStarts } = settlement;
   const begun = tasks.get(info.key ?? '', id);
   if (begun?.due !== due || begun.error !== undefined) return;
   const task = { ...begun, starts: undefined };
@@ -39,7 +40,7 @@ export function settle(tasks: Tasks, { id, due, error, retryAt, next }: Settleme
     tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error });
     if (task.kind === 'cron') pruneFailedRuns(tasks, task);
   }
-  if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0 });
+  if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0, starts: nextStarts });
 }
 
 /** A job that always fails would fill the state. The ids of its runs sort by date, so the oldest go. */

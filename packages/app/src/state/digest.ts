@@ -19,9 +19,17 @@ export function hashText(text: string, seed = 0): number {
  * in another order behaves the same.
  */
 export function hashEncoded(text: string, seed = 0): number {
-  const isPlain = isJson(text);
-  if (isPlain && !text.includes('{')) return hashText(text, seed);
-  return mix(mix(seed, hashValue(decode(text), isPlain ? undefined : new Map())), 0);
+  if (!mayHaveKeys(text)) return hashText(text, seed);
+  return mix(mix(seed, hashValue(decode(text), isJson(text) ? undefined : new Map())), 0);
+}
+
+/** A hash of an encoded value in which the order of properties counts. It is 0 for a value that has none. */
+export function hashKeyOrder(text: string, seed = 0): number {
+  return mayHaveKeys(text) ? hashText(text, seed) : 0;
+}
+
+function mayHaveKeys(text: string): boolean {
+  return !isJson(text) || text.includes('{');
 }
 
 function mix(hash: number, word: number): number {

@@ -39,6 +39,11 @@ export class Rows {
     return tree;
   }
 
+  /** Whether all rows may be scanned now. */
+  get isListable(): boolean {
+    return this.#access?.mode !== 'ended' && this.#access?.shardKey === undefined;
+  }
+
   #readable(): RowTree {
     if (this.#access?.mode === 'ended')
       throw new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended');

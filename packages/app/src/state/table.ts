@@ -1,3 +1,4 @@
+import { inspect, type InspectOptions } from 'node:util';
 import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
 import { decodeKey, encodeKey, type Key, prefixEnd } from './keys.js';
 import { Rows } from './rows.js';
@@ -21,6 +22,8 @@ export interface Range<K extends Key> {
 }
 
 const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
+
+const SHOWN_ROWS = 100;
 
 function refuseObjectUse(): never {
   throw new TypeError(
@@ -68,10 +71,19 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   static {
     getRows = (table) => table.#rows;
+    // Not a method, so that the published types need none of Node's.
+    Object.defineProperty(Table.prototype, inspect.custom, {
+      value(this: Table<Key>, _depth: number, options: InspectOptions) {
+        return this.#inspect(options);
+      },
+    });
   }
 
   constructor(entries?: Iterable<readonly [K, V]>) {
     super();
+    // Each command gets a new Table over the stored rows, without the fields and methods of a subclass.
+    if (new.target !== Table)
+      throw new TypeError('a Table cannot have a subclass: write functions that take the table');
     if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -124,6 +136,14 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   [Symbol.iterator](): Generator<[K, V], void, undefined> {
     return this.entries();
+  }
+
+  /** For `console.log`, which would show an empty object. */
+  #inspect(options: InspectOptions): string {
+    const rows = this.#rows.isListable ? [...this.entries({ limit: SHOWN_ROWS + 1 })] : undefined;
+    if (rows === undefined) return 'Table { <rows of a shard, or of a call that has ended> }';
+    const shown = inspect(new Map(rows.slice(0, SHOWN_ROWS)), options).replace(/^Map\(\d+\)/, '');
+    return `Table(${this.size})${shown}${rows.length > SHOWN_ROWS ? ' and more rows' : ''}`;
   }
 
   #encode(key: K): string {

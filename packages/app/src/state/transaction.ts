@@ -33,6 +33,13 @@ export function digestOf({ fields, tables }: StoredState): number {
   return digest;
 }
 
+/** A digest in which the order of keys counts: that of the fields, and within all values. */
+export function keyOrderOf({ fields, tables }: StoredState): number {
+  let digest = hashText(fields);
+  for (const [name, tree] of tables) digest = (digest + hashText(name, tree.keyOrder)) | 0;
+  return digest;
+}
+
 const stateName = (): string => 'state';
 
 /**

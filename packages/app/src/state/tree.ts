@@ -1,6 +1,6 @@
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
-import { hashEncoded, hashText } from './digest.js';
+import { hashEncoded, hashKeyOrder, hashText } from './digest.js';
 import { compareStrings } from './keys.js';
 
 /**
@@ -38,12 +38,15 @@ export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
 export interface RowTree extends Tree<string, string> {
   /** Equal for equal rows, however they came about. */
   readonly digest: number;
+  /** The same, but the order of the properties in a row counts. */
+  readonly keyOrder: number;
   clone(): RowTree;
 }
 
 /** The other methods of `Tree` that change it call `set`. */
 class DigestedTree extends btree.default<string, string> {
   digest = 0;
+  keyOrder = 0;
 
   constructor() {
     super(undefined, compareStrings);
@@ -52,20 +55,26 @@ class DigestedTree extends btree.default<string, string> {
   override set(key: string, text: string, overwrite = true): boolean {
     const old = this.get(key);
     if (old === text || (old !== undefined && !overwrite)) return false;
-    const seed = hashText(key);
-    this.digest = (this.digest + hashEncoded(text, seed) - (old === undefined ? 0 : hashEncoded(old, seed))) | 0;
+    if (old !== undefined) this.#count(key, old, -1);
+    this.#count(key, text, 1);
     return super.set(key, text);
   }
 
   override delete(key: string): boolean {
     const old = this.get(key);
     if (old === undefined) return false;
-    this.digest = (this.digest - hashEncoded(old, hashText(key))) | 0;
+    this.#count(key, old, -1);
     return super.delete(key);
   }
 
+  #count(key: string, text: string, sign: 1 | -1): void {
+    const seed = hashText(key);
+    this.digest = (this.digest + sign * hashEncoded(text, seed)) | 0;
+    this.keyOrder = (this.keyOrder + sign * hashKeyOrder(text, seed)) | 0;
+  }
+
   override clone(): this {
-    return Object.assign(new DigestedTree(), super.clone(), { digest: this.digest });
+    return Object.assign(new DigestedTree(), super.clone(), { digest: this.digest, keyOrder: this.keyOrder });
   }
 }
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { classApp, connect, defineApp, start } from '../../src/index.js';
+import { classApp, connect, defineApp, start, Table } from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
 import { afterClass, Bank, v1, v2 } from './support/bank.js';
 import { rejection, Service } from './support/service.js';
@@ -127,6 +127,25 @@ describe('the second deploy', function () {
     await service.node.commands.add();
     for await (const count of watch) if (count === 1) return;
     expect.fail('the watch has ended');
+  });
+
+  it('warns of a node that has keys in another order, and lets it serve', async () => {
+    const appOf = (isFirst: boolean) =>
+      defineApp({
+        name: 'queue',
+        state: () => ({ lists: new Table<string, Record<string, true>>() }),
+        commands: {
+          join({ lists }, name: string) {
+            const list = lists.get('waiting');
+            lists.set('waiting', isFirst ? { [name]: true, ...list } : { ...list, [name]: true });
+          },
+        },
+      });
+    await using service = await Service.of(appOf(false), 3);
+    await service.deploy(appOf(true), ['n3']);
+    for (const name of ['ann', 'bob']) await service.node.commands.join(name);
+    await until(() => service.lines.some((line) => /^n3: .* in different orders/.test(line)), 'the warning');
+    for (const { raft } of service.nodes.values()) expect(raft.status().divergence).to.equal(undefined);
   });
 
   it('repairs a node whose command gives other results without a new version', async () => {

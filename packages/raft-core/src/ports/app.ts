@@ -71,6 +71,12 @@ export interface AppComparison {
   /** The part of a response that is compared, if correct replicas may differ in the rest. It gets no `AppError`. */
   readonly comparedPart?: (response: Uint8Array) => Uint8Array;
   /**
+   * For an app whose `state` leaves out the order of keys: a digest of 32 bits that has it. It is taken with `state`.
+   * Another order is harmless for most code, so it raises no alarm: the node only calls `differs`. Neither may throw.
+   * @internal
+   */
+  readonly keyOrder?: { digest(): number; differs(index: number): void };
+  /**
    * Names the encoding of the responses and of `state`. Digests of different formats are not compared, so change it
    * if a new build gives other bytes for the same results.
    */

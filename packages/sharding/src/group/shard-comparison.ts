@@ -10,6 +10,7 @@ export function shardComparison(app: AppComparison, holdings: () => StoredHoldin
       return `shard 1 ${app.format ?? ''}`;
     },
     ...(app.comparedPart !== undefined && { comparedPart: app.comparedPart }),
+    ...(app.keyOrder !== undefined && { keyOrder: app.keyOrder }),
     ...(app.repair !== undefined && { repair: app.repair }),
     ...(state !== undefined && { state: () => withHoldings(holdings(), state()) }),
   };

@@ -33,7 +33,7 @@ export interface Digest {
   readonly kind: (typeof KINDS)[number];
   /** Hash of `AppComparison.format`. */
   readonly format: number;
-  /** A digest of results covers the commands after this index, up to the mark. 0 for the state. */
+  /** A digest of results covers the commands after this index, up to the mark. 0 for the other kinds. */
   readonly after: number;
   readonly value: number;
   /**
@@ -45,7 +45,8 @@ export interface Digest {
   readonly support: (typeof SUPPORTS)[number];
 }
 
-const KINDS = ['results', 'state'] as const;
+/** `order` is that of `AppComparison.keyOrder`. */
+const KINDS = ['results', 'state', 'order'] as const;
 const SUPPORTS = ['unconfirmed', 'majority', 'disputed', 'copied'] as const;
 const [MARK, MARK_WITH_STATE, REPORT] = [1, 2, 3];
 const HEADER_BYTES = 9;

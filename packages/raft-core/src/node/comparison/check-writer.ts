@@ -113,7 +113,8 @@ export class CheckWriter {
    */
   #needsStateCheck(digests: readonly Digest[]): boolean {
     if (this.#deps.app.comparison?.state === undefined) return false;
-    const has = (support: Digest['support']): boolean => digests.some((digest) => digest.support === support);
+    const has = (support: Digest['support']): boolean =>
+      digests.some((digest) => digest.kind !== 'order' && digest.support === support);
     return has('disputed') || !has('majority');
   }
 

@@ -249,10 +249,16 @@ export class Comparison implements DigestListener {
 
   reported(round: Round, report: Report, index: number): void {
     if (round === this.#digests.round) this.#writer.reported(report, round);
-    for (const own of round.digests) {
+    const compare = (own: Digest): boolean | undefined => {
       const reported = report.digests.find((digest) => areComparable(digest, own));
-      if (reported !== undefined) this.#compare(round, own, reported, index <= this.#stored.lastReport);
-    }
+      if (reported === undefined) return undefined;
+      if (own.kind !== 'order') this.#compare(round, own, reported, index <= this.#stored.lastReport);
+      return reported.value === own.value && reported.support !== 'disputed';
+    };
+    const equal = new Map(round.digests.map((own) => [own.kind, compare(own)]));
+    // Other values give another digest of the order too, and have their own alarm.
+    if (equal.get('order') === false && equal.get('state') === true)
+      this.#deps.app.comparison?.keyOrder?.differs(round.mark);
   }
 
   #compare({ mark, firstCommand }: Round, own: Digest, reported: Digest, isReplay: boolean): void {

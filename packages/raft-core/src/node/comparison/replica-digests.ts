@@ -122,6 +122,9 @@ export class ReplicaDigests {
     const takeView = comparison?.state?.bind(comparison);
     if (takeView !== undefined && index === batch.lastIndex && this.#digestsState(check, index, batch)) {
       this.#digesting = round;
+      const order = comparison?.keyOrder?.digest();
+      if (order !== undefined)
+        round.digests.push({ kind: 'order', format, after: 0, value: order >>> 0, support: 'unconfirmed' });
       round.stateDigest = this.#digestState(round, format, takeView);
     }
     this.#listener.marked(index, check.withState);
@@ -160,7 +163,7 @@ export class ReplicaDigests {
     // The results do not wait for a long digest of the state.
     this.#listener.reported(round, report, index);
     void round.stateDigest?.then(() => {
-      const digests = report.digests.filter(({ kind }) => kind === 'state');
+      const digests = report.digests.filter(({ kind }) => kind !== 'results');
       if (!round.isCancelled) this.#listener.reported(round, { ...report, digests }, index);
     });
   }
