@@ -70,7 +70,7 @@ export const USAGE = `npm run bench -- [options]
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
-  --profile[=DIR]            kvs, or the app of --app, with --cpu-prof: writes the profiles to DIR and sums up the leader's
+  --profile[=DIR]            kvs, or --app, with --cpu-prof: writes the profiles to DIR and sums up the leader's
   --core                     raft-core alone: three nodes in this process, over memory
   --storage wal|rocksdb      what keeps the log of kvs (wal)
   --memory                   kvs with its log in memory: what the disk costs

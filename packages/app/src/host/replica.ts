@@ -132,7 +132,9 @@ export class Replica {
     const changed = rules === latest ? changedCommands(meta.manifest as Manifest, latest.manifest) : [];
     if (changed.length > 0)
       this.#options.log(
-        `this node runs version ${latest.app.version} with another source text of ${changed.join(', ')} than the cluster has recorded. If a command behaves differently, go back and declare a new version: the nodes would differ, and their majority would win`,
+        `this node runs version ${latest.app.version} with another source text of ${changed.join(', ')} ` +
+          'than the cluster has recorded. If a command behaves differently, go back and declare a new version: ' +
+          'the nodes would differ, and their majority would win',
       );
   }
 
@@ -141,7 +143,9 @@ export class Replica {
     if (this.#hasWarnedOfKeyOrder) return;
     this.#hasWarnedOfKeyOrder = true;
     this.#options.log(
-      `at index ${index} the nodes, or this node and its past, list the keys of some object in different orders. That is harmless if the code has only reordered fields. If an order is data, such as a waiting list, queries may give different results now: go back to the previous code, and keep that order in an array or a Map`,
+      `at index ${index} the nodes, or this node and its past, list the keys of some object in different orders. ` +
+        'That is harmless if the code has only reordered fields. If an order is data, such as a waiting list, ' +
+        'queries may give different results now: go back to the previous code, and keep it in an array or a Map',
     );
   }
 
