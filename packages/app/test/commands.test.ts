@@ -330,6 +330,23 @@ describe('the response to a command', () => {
     expect(digestOf({ a, b })).to.equal(digestOf({ b, a }));
   });
 
+  it('has a digest for a chain of references of any length, and tells references apart', () => {
+    const digestOf = (value: unknown) => hashEncoded(encode(value, () => 'value'));
+    const versions: { parent: unknown }[] = [{ parent: null }];
+    while (versions.length < 50_000) versions.push({ parent: versions.at(-1) });
+    expect(digestOf({ versions, current: versions.at(-1) })).not.to.equal(
+      digestOf({ versions, current: versions.at(-2) }),
+    );
+    const reportingTo = (level: 0 | 1) => {
+      const developer = { boss: {} };
+      const manager = { staff: [developer] };
+      const head = { staff: [manager] };
+      developer.boss = level === 0 ? head : manager;
+      return digestOf(head);
+    };
+    expect(reportingTo(0)).not.to.equal(reportingTo(1));
+  });
+
   it('hashes a string once that the codec stores once', () => {
     // Hashing it at each use would not end within the timeout.
     const body = 'x'.repeat(2_000_000);
@@ -361,7 +378,15 @@ describe('the response to a command', () => {
         cycle,
       ],
       ...[{ a: 1, b: 2 }, { a: 2, b: 1 }, { a: { b: 1 } }, { b: { a: 1 } }, new Date(0), new Date(1), Uint8Array.of(1)],
-      ...[Uint8Array.of(2), new Set([1, 2]), new Set([2, 1]), new Map([[1, 2]]), new Map([[2, 1]]), new Set([[1, 2]])],
+      ...[
+        Uint8Array.of(2),
+        Buffer.of(2),
+        new Set([1, 2]),
+        new Set([2, 1]),
+        new Map([[1, 2]]),
+        new Map([[2, 1]]),
+        new Set([[1, 2]]),
+      ],
     ];
     const digests = values.map((value) => hashEncoded(encode({ value }, () => 'value')));
     expect(new Set(digests).size).to.equal(values.length);

@@ -89,6 +89,23 @@ describe('a handler that ends its process', () => {
     });
 });
 
+describe('a long job that has run beside a crashing effect', () => {
+  it('does not hold up the effects behind that one', async () => {
+    const leaders = new Leaders();
+    const sent: number[] = [];
+    leaders.workers.handle('pdf', () => leaders.sleep(3_000_000), { timeout: 3_600_000 });
+    leaders.workers.handle('mail', (id) => (id === 0 ? leaders.crash() : sent.push(id)), { concurrency: 1 });
+    for (const input of [
+      ['pdf', 0],
+      ['mail', 0],
+      ['mail', 1],
+    ])
+      leaders.log.call('emit', input);
+    while ((await leaders.lead(60_000)) !== undefined);
+    expect(sent).to.deep.equal([1]);
+  });
+});
+
 describe('a cron job that ends its process', () => {
   it('lets the cluster serve before each crash, also from its second run on', async () => {
     const leaders = new Leaders();

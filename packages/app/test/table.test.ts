@@ -166,6 +166,7 @@ describe('a transaction', () => {
 describe('a Table as an object', () => {
   it('shows its first rows in console.log', () => {
     expect(inspect({ table: new Table([['a', 1]]) })).to.equal("{ table: Table(1) { 'a' => 1 } }");
+    expect(inspect(new Table(), { showProxy: true })).to.include('Table');
     const large = new Table(Array.from({ length: 150 }, (_, i) => [i, i]));
     expect(inspect(large)).to.match(/^Table\(150\) \{.* 99 => 99\s\} and more rows$/s);
   });

@@ -105,8 +105,8 @@ export const DECLARED: readonly Mutant[] = [
     'repeated-result-counts-again',
     TASKS,
     'machine/task-entries',
-    'if (task?.due !== due || task.error',
-    'if (task === undefined || due < 0 || task.error',
+    'if (begun?.due !== due || begun.error',
+    'if (begun === undefined || due < 0 || begun.error',
   ),
   app(
     'shard-import-keeps-old-rows',

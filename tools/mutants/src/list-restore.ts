@@ -42,13 +42,7 @@ export const RESTORE: readonly Mutant[] = [
     'if (replace || !(await linked(temporary, file)))',
     'if (replace || file !== temporary)',
   ),
-  core(
-    'a-changed-snapshot-keeps-its-index',
-    TOKENS,
-    'node/restore',
-    '{ ...header, index, term }',
-    '{ ...header, term }',
-  ),
+  core('a-changed-snapshot-keeps-its-index', TOKENS, 'node/restore', '{ ...header, index, term,', '{ ...header, term,'),
   core('a-cluster-begins-before-its-backup', TOKENS, 'node/restore', '|| index < header.index', ''),
   machine(
     'sessions-live-on-in-a-restored-cluster',

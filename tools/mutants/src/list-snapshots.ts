@@ -151,14 +151,14 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'rule 14',
     'node/snapshots/installing',
     'else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);',
-    'else if (failure !== undefined) this.#installed(record, this.#site.applier.sessions, clock.now() - begun);',
+    'else if (failure !== undefined) this.#installed(record, this.#site.applier.sessions, snapshot, clock.now() - begun);',
   ),
   one(
     'an-app-that-cannot-install-goes-on',
     'S3',
     'node/snapshots/installing',
-    'else if (table === undefined) this.#site.stop(new AppFailedError(record.index, thrown?.error));\n    else this.#installed(record, table, clock.now() - begun);',
-    'else this.#installed(record, table ?? this.#site.applier.sessions, clock.now() - begun);',
+    'else if (table === undefined) this.#site.stop(new AppFailedError(record.index, thrown?.error));\n    else this.#installed(record, table, snapshot, clock.now() - begun);',
+    'else this.#installed(record, table ?? this.#site.applier.sessions, snapshot, clock.now() - begun);',
   ),
   one(
     'entries-are-removed-while-they-are-read',

@@ -47,7 +47,7 @@ async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Prom
   const { isVoter, index } = await standingOf(call, id);
   if (!isVoter) throw refusal;
   call.show(
-    () => `nothing was changed: ${id} is a voter already, with its data directory, since index ${index}`,
+    () => `nothing was changed: ${id} is a voter already, with its data directory, at index ${index}`,
     () => ({ index, changed: false }),
   );
   return EXIT.ok;

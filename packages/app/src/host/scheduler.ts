@@ -95,14 +95,14 @@ export class Scheduler {
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
     const now = clock.date();
     this.#scheduleCronJobs(now);
-    // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
-    // Among equals, one with a short timeout does not wait for a long job.
+    // Suspects with a short timeout go first, so that they do not wait for a long job. Among equals the one with the
+    // fewest starts does, so that a queue that crashes leaders does not hold up the others.
     const startsOf = (queue: string): number => {
       const [first] = machine.tasks.inOrder(queue);
       return first?.starts ?? 0;
     };
     const timeoutOf = (queue: string): number => this.#workers.handlers.get(queue)?.timeout ?? 0;
-    const queues = machine.tasks.queues().sort((a, b) => startsOf(a) - startsOf(b) || timeoutOf(a) - timeoutOf(b));
+    const queues = machine.tasks.queues().sort((a, b) => timeoutOf(a) - timeoutOf(b) || startsOf(a) - startsOf(b));
     const next = Math.min(...queues.map((queue) => this.#startQueue(queue, now)));
     const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
     if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());

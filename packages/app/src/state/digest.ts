@@ -20,7 +20,7 @@ export function hashText(text: string, seed = 0): number {
  */
 export function hashEncoded(text: string, seed = 0): number {
   if (!mayHaveKeys(text)) return hashText(text, seed);
-  return mix(mix(seed, hashValue(decode(text), isJson(text) ? undefined : new Map())), 0);
+  return mix(mix(seed, (isJson(text) ? hashJson : hashGraph)(decode(text))), 0);
 }
 
 /** A hash of an encoded value in which the order of properties counts. It is 0 for a value that has none. */
@@ -39,43 +39,51 @@ function mix(hash: number, word: number): number {
 
 const float = new DataView(new ArrayBuffer(8));
 
-/**
- * @param seen the hashes so far, unless the value comes from JSON. devalue stores a repeated object, string or BigInt
- * once, so it must be hashed once. That also ends a cycle.
- */
-function hashValue(value: unknown, seen: Map<unknown, number> | undefined): number {
-  if (typeof value === 'number' && !Number.isNaN(value)) {
-    float.setFloat64(0, value === 0 ? 0 : value);
-    return mix(mix(mix(2, float.getInt32(0)), float.getInt32(4)), 0);
-  }
-  const known = seen?.get(value);
-  if (known !== undefined) return known;
-  seen?.set(value, 0);
-  const hash =
-    typeof value === 'object' && value !== null
-      ? hashObject(value, seen)
-      : hashText(String(value), typeof value === 'string' ? 1 << 24 : 3 << 24);
-  seen?.set(value, hash);
-  return hash;
+function hashPrimitive(value: unknown): number {
+  if (typeof value === 'string') return hashText(value, 1 << 24);
+  if (typeof value !== 'number' || Number.isNaN(value)) return hashText(String(value), 2 << 24);
+  float.setFloat64(0, value === 0 ? 0 : value);
+  return mix(mix(mix(3, float.getInt32(0)), float.getInt32(4)), 0);
 }
 
-function hashObject(object: object, seen: Map<unknown, number> | undefined): number {
-  if (seen !== undefined) {
-    if (object instanceof Map || object instanceof Set) {
-      let hash = object instanceof Map ? 4 : 5;
-      for (const item of object) hash = mix(hash, hashValue(item, seen));
-      return hash;
-    }
-    if (types.isDate(object)) return hashText(String(object.getTime()), 6 << 24);
-    if (types.isUint8Array(object)) return hashText(Buffer.from(object).toString('latin1'), 7 << 24);
-  }
-  // The keys of an array are its indexes, so its order counts, and a sparse one takes the time of its items.
-  const keys = Object.keys(object);
-  const isArray = Array.isArray(object);
-  // The hashes in a cycle depend on where the walk enters it.
-  if (seen !== undefined && !isArray) keys.sort();
-  let sum = isArray ? mix(8, object.length) : 9;
-  for (const key of keys)
-    sum = (sum + hashText(key, hashValue((object as Readonly<Record<string, unknown>>)[key], seen))) | 0;
+/** The codec bounds the depth of a tree. The keys of an array are its indexes, so its order counts. */
+function hashJson(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return hashPrimitive(value);
+  let sum = Array.isArray(value) ? 4 : 5;
+  for (const key of Object.keys(value)) sum = (sum + hashText(key, hashJson(Reflect.get(value, key)))) | 0;
   return sum;
+}
+
+/**
+ * For a value of devalue, whose objects may be shared. A chain of references can be of any length, so this does not
+ * recurse. It numbers the objects in the order in which a walk by sorted keys meets them.
+ */
+function hashGraph(root: unknown): number {
+  const queue: object[] = [];
+  // devalue stores a repeated string once, so it is hashed once too.
+  const known = new Map<unknown, number>();
+  const hashPart = (part: unknown): number => {
+    let hash = known.get(part);
+    if (hash !== undefined) return hash;
+    if (typeof part !== 'object' || part === null) hash = hashPrimitive(part);
+    else if (types.isDate(part)) hash = mix(6, hashPrimitive(part.getTime()));
+    else if (types.isUint8Array(part))
+      hash = hashText(Buffer.from(part).toString('latin1'), Buffer.isBuffer(part) ? 7 << 24 : 8 << 24);
+    else hash = mix(9, queue.push(part));
+    known.set(part, hash);
+    return hash;
+  };
+  let hash = hashPart(root);
+  for (const object of queue) {
+    if (object instanceof Map || object instanceof Set) {
+      hash = mix(mix(hash, object instanceof Map ? 10 : 11), object.size);
+      for (const [key, value] of object.entries()) hash = mix(mix(hash, hashPart(key)), hashPart(value));
+      continue;
+    }
+    // A sparse array takes only the time of its items.
+    const keys = Array.isArray(object) ? Object.keys(object) : Object.keys(object).sort();
+    hash = mix(mix(hash, Array.isArray(object) ? object.length : -1), keys.length);
+    for (const key of keys) hash = mix(hashText(key, hash), hashPart(Reflect.get(object, key)));
+  }
+  return hash;
 }

@@ -74,7 +74,8 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
     // Not a method, so that the published types need none of Node's.
     Object.defineProperty(Table.prototype, inspect.custom, {
       value(this: Table<Key>, _depth: number, options: InspectOptions) {
-        return this.#inspect(options);
+        // With `showProxy`, as for `%o`, Node passes the target of the proxy.
+        return #rows in this ? this.#inspect(options) : 'Table';
       },
     });
   }

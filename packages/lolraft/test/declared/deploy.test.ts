@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { classApp, connect, defineApp, start, Table } from '../../src/index.js';
@@ -17,14 +16,7 @@ describe('the second deploy', function () {
     await service.node.commands.pay('a');
     await service.deploy(v2, ['n1']);
     await using bank = connect(v2, service.addresses, LONG);
-    await until(
-      () =>
-        bank.client.transferLeadership(nodeId('n1')).then(
-          () => true,
-          () => false,
-        ),
-      'n1 leads',
-    );
+    await service.makeLeader('n1');
     await service.logged('n1: version 2 of bank ');
     expect(service.lines.join('\n')).to.include('waits for n2').and.not.include('is in force');
     await service.logged('version 2 of bank waits for n2 (runs version 1)');
@@ -165,14 +157,7 @@ describe('the second deploy', function () {
     expect(
       service.lines.filter((line) => line.includes('than the majority')).map((line) => line.slice(0, 2)),
     ).to.include('n3');
-    await until(
-      () =>
-        service.node.client.transferLeadership(nodeId('n3')).then(
-          () => true,
-          () => false,
-        ),
-      'n3 leads',
-    );
+    await service.makeLeader('n3');
     expect((await service.node.queries.all()).balance).to.equal(202);
   });
 
@@ -202,14 +187,7 @@ describe('a class app becomes a declared app', () => {
     await using old = connect<Bank>(service.addresses, LONG);
     await old.write({ id: 'a' });
     await service.deploy(afterClass, ['n1', 'n2']);
-    await until(
-      () =>
-        old.client.transferLeadership(nodeId('n1')).then(
-          () => true,
-          () => false,
-        ),
-      'n1 leads',
-    );
+    await service.makeLeader('n1');
     expect(await old.write({ id: 'b' })).to.equal(200);
     await service.nodes.get('n1')!.raft.takeSnapshot();
     await startClass(service, 'n1');

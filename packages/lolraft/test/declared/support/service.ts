@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { type DeclaredApp, type DeclaredNode, start } from '../../../src/index.js';
 import { freeMembers } from '../../support/cluster.js';
@@ -60,6 +61,15 @@ export class Service<A extends DeclaredApp> implements AsyncDisposable {
     let id: string | undefined;
     await until(() => (id = find()) !== undefined, 'a leader');
     return id!;
+  }
+
+  /** A transfer fails while the target catches up, and also if it leads already. */
+  makeLeader(id: string): Promise<void> {
+    return until(async () => {
+      const { raft, client } = this.nodes.get(id)!;
+      if (raft.status().role !== 'leader') await Promise.allSettled([client.transferLeadership(nodeId(id))]);
+      return raft.status().role === 'leader';
+    }, `${id} leads`);
   }
 
   logged(text: string): Promise<void> {
