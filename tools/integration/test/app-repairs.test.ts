@@ -60,6 +60,30 @@ describe('raftctl and a declared app', function () {
     expect([counter.runs, await node.queries.count()]).to.deep.equal([1, 0]);
   });
 
+  it('recover makes a folder that starts with the printed id, and that new nodes can join', async () => {
+    const at = async () => `ws://127.0.0.1:${await freePort()}`;
+    const open = (id: string, members: Record<string, string>, more = {}) =>
+      start({ id, members, app, folder: path.join(folder, id), endOnSignals: false, log: () => undefined, ...more });
+    const before = { n1: address, n2: await at(), n3: await at() };
+    const old = await Promise.all(Object.keys(before).map((id) => open(id, before)));
+    await old[0]?.commands.add();
+    await until(() => counter.runs === 3, 'all nodes have the write');
+    await Promise.all(old.map((node) => node.close()));
+
+    const recovered = path.join(folder, 'recovered');
+    const { stdout } = await raftctl('recover', path.join(folder, 'n1'), '--into', recovered, '--yes-i-know');
+    const clusterId = /is now cluster ([0-9a-f]+),/.exec(stdout)?.[1];
+    const members = { n1: address, n4: await at() };
+    expect(await open('n1', before, { folder: recovered }).catch(String)).to.include('set the option clusterId');
+    expect(await open('n1', members, { clusterId }).catch(String)).to.include('needs the folder of --into');
+    await using survivor = await open('n1', members, { clusterId, folder: recovered });
+    expect(await survivor.commands.add()).to.equal(2);
+    await using added = await open('n4', members, { clusterId });
+    await raftctl('add', 'n4', members.n4, '--endpoints', address);
+    expect(await added.commands.add()).to.equal(3);
+    expect(added.raft.status().role).to.equal('follower');
+  });
+
   it('snapshot save warns if the replica differs', async () => {
     const first = await run();
     await first.commands.add();

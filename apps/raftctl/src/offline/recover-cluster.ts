@@ -84,6 +84,7 @@ function linesOf({ cluster, formerCluster, node, groups, missing, problems }: Re
     ]),
     ...problems.map((problem) => `damaged: ${problem}`),
     ...missing.map(({ group, from, to, why }) => `MISSING: entries ${from} to ${to} of group ${group} (${why})`),
-    `Start it on that directory with initial 'existing' and the cluster id above, and its new members likewise.`,
+    `Start it on that directory with the cluster id above, and its new members likewise: --cluster-id for kvs and lock,`,
+    `the option clusterId for start(), or cluster: { id } with initial 'existing' for a RaftNode.`,
   ];
 }

@@ -61,12 +61,19 @@ export class ClusterIdentity {
 
   /** @throws {IdentityMismatchError | InvalidArgumentError} that says which option to change. */
   async resolve(stored: StoredState): Promise<Membership> {
-    const { join = false, restore } = this.#options;
+    const { join = false, restore, clusterId } = this.#options;
     const { identity, groups } = stored;
     if (identity !== undefined && identity.node !== this.#network.id)
       throw new IdentityMismatchError(
         `${this.#storageName} belongs to node ${identity.node}, not to ${this.#network.id}: change id or folder`,
       );
+    if (clusterId !== undefined) {
+      if (identity === undefined || identity.cluster === clusterId) return this.#existing(clusterId);
+      throw new IdentityMismatchError(
+        `${this.#storageName} belongs to another cluster than the option clusterId names. After "raftctl recover", ` +
+          'the survivor needs the folder of --into, and each other node an empty one',
+      );
+    }
     if (restore !== undefined && !join) {
       if (groups.length === 0) return { cluster: this.#named(this.#network.members), initial: 'new', restore };
       if (!wasRestored(stored))
@@ -103,7 +110,8 @@ export class ClusterIdentity {
       return this.#existing(id);
     throw new IdentityMismatchError(
       `${this.#storageName} was made with another cluster name or other members. Use the cluster and members with ` +
-        'which the cluster began, and change members with raftctl. If this node has moved, set the option address',
+        'which the cluster began, and change members with raftctl. If this node has moved, set the option address. ' +
+        'After "raftctl recover", set the option clusterId',
     );
   }
 

@@ -1,6 +1,7 @@
 import type { StorageName } from '@lolraft/data-directory';
 import {
   checkOptionNames,
+  clusterId,
   InvalidArgumentError,
   REQUIRED,
   type ClientTransport,
@@ -63,6 +64,11 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly listen?: string;
   /** Set this to true to add the node to a running cluster. It then waits until a member adds it (`raftctl add`). */
   readonly join?: boolean;
+  /**
+   * For all nodes of a cluster that `raftctl recover` has made: the id that it has printed. It replaces the id that
+   * follows from `cluster` and `members`. A node with this option never bootstraps a cluster.
+   */
+  readonly clusterId?: string;
   /** Certificates, for `wss:` addresses. */
   readonly tls?: TlsOptions;
   /** Who may call the node. Default: everyone who can reach it. */
@@ -80,7 +86,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
 
 const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   ...{ id: REQUIRED, cluster: REQUIRED, members: REQUIRED, app: REQUIRED },
-  ...{ folder: true, storage: true, address: true, listen: true },
+  ...{ folder: true, clusterId: true, storage: true, address: true, listen: true },
   ...{ join: true, tls: true, access: true, credential: true, endOnSignals: true, log: true },
   ...{ snapshots: true, transport: true, clientTransport: true, services: true, restore: true, http: true },
   ...{ timeout: true, consensus: true, compaction: true, limits: true, settings: true },
@@ -96,6 +102,10 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
   checkClusterName(cluster);
   if (!isAddressMap(members))
     throw new InvalidArgumentError("members must map ids to addresses, such as { n1: 'ws://10.0.0.1:7001' }");
+  if (options.clusterId !== undefined) {
+    clusterId(options.clusterId);
+    if (restore !== undefined) throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
+  }
   if (restore !== undefined && (typeof restore !== 'string' || restore === ''))
     throw new InvalidArgumentError('restore must be the path of a file from "raftctl snapshot save"');
   if (timeout !== undefined && !(Number.isFinite(timeout) && timeout > 0))
