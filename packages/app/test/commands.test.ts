@@ -422,3 +422,30 @@ describe('the response to a command', () => {
     expect(new Set(await Promise.all(responses)).size).to.equal(1);
   });
 });
+
+describe('a stack overflow within a table', () => {
+  it('leaves the digest of the state as it was, wherever it strikes', async () => {
+    const app = defineApp({
+      name: 'deep',
+      state: () => ({ rows: new Table<string, { n: number }>([['a', { n: 0 }]]) }),
+      commands: {
+        run({ rows }, padding: number) {
+          const change = (n: number): number => {
+            rows.delete('a');
+            rows.set('a', { n }).set(`row ${n}`, { n });
+            return rows.size + change(n + 1);
+          };
+          const descend = (left: number): number => (left === 0 ? change(0) : 1 + descend(left - 1));
+          return descend(padding);
+        },
+      },
+    });
+    const log = new TestLog(app);
+    log.operate({ type: 'init' });
+    const before = await bytesOf(log.machine.comparableState().read());
+    for (let padding = 0; padding < 20; padding++) {
+      expect(thrown(() => log.call('run', padding))).to.include({ appCode: 'COMMAND_FAILED' });
+      expect(await bytesOf(log.machine.comparableState().read())).to.deep.equal(before);
+    }
+  });
+});

@@ -101,12 +101,22 @@ describe('a long job that has run beside a crashing effect', () => {
       ['mail', 1],
     ])
       leaders.log.call('emit', input);
-    while ((await leaders.lead(60_000)) !== undefined);
+    while ((await leaders.lead(120_000)) !== undefined);
     expect(sent).to.deep.equal([1]);
   });
 });
 
 describe('a cron job that ends its process', () => {
+  it('does not starve the effects that have run beside it', async () => {
+    const leaders = new Leaders();
+    const sent: number[] = [];
+    leaders.workers.handle('mail', (id) => leaders.sleep(2_000).then(() => sent.push(id)), { timeout: 60_000 });
+    leaders.workers.cron('job', '* * * * * *', () => leaders.crash(), { timeout: 30_000 });
+    leaders.log.call('emit', ['mail', 1]);
+    for (let terms = 0; terms < 8; terms++) await leaders.lead(60_000);
+    expect(sent).to.deep.equal([1]);
+  });
+
   it('lets the cluster serve before each crash, also from its second run on', async () => {
     const leaders = new Leaders();
     leaders.log.operate({ type: 'init' });

@@ -26,6 +26,8 @@ const MAX_STARTS = 9;
  * they run one at a time, so that those which only ran beside the one that crashes can end.
  */
 const SUSPECT_DELAY = 10_000;
+/** Milliseconds. A suspect may run for hours. After this long, other tasks pass the suspects that wait for it. */
+const LONG_SUSPECT = 60_000;
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
 
@@ -52,8 +54,8 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
-  /** The date from which the next suspect may start; Infinity while one runs. */
-  #nextSuspectAt: number;
+  /** The date at which the suspect that runs has started, if one runs. */
+  #suspectSince: number | undefined;
   /** Tasks without a `begin` entry wait for the last one, so that all start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
@@ -63,7 +65,6 @@ export class Scheduler {
     this.#workers = workers;
     this.#serves = serves;
     this.#startedAt = leader.clock.date();
-    this.#nextSuspectAt = this.#startedAt + SUSPECT_DELAY;
     leader.signal.addEventListener('abort', () => this.#stop(), { once: true });
     this.wake();
   }
@@ -95,14 +96,12 @@ export class Scheduler {
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
     const now = clock.date();
     this.#scheduleCronJobs(now);
-    // Suspects with a short timeout go first, so that they do not wait for a long job. Among equals the one with the
-    // fewest starts does, so that a queue that crashes leaders does not hold up the others.
+    // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
     const startsOf = (queue: string): number => {
       const [first] = machine.tasks.inOrder(queue);
       return first?.starts ?? 0;
     };
-    const timeoutOf = (queue: string): number => this.#workers.handlers.get(queue)?.timeout ?? 0;
-    const queues = machine.tasks.queues().sort((a, b) => timeoutOf(a) - timeoutOf(b) || startsOf(a) - startsOf(b));
+    const queues = machine.tasks.queues().sort((a, b) => startsOf(a) - startsOf(b));
     const next = Math.min(...queues.map((queue) => this.#startQueue(queue, now)));
     const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
     if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());
@@ -137,17 +136,20 @@ export class Scheduler {
       }
       if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, now);
       if (isSuspect(task)) {
-        if (now < this.#nextSuspectAt) {
-          next = this.#nextSuspectAt;
+        const waitsUntil =
+          this.#suspectSince === undefined ? this.#startedAt + SUSPECT_DELAY : this.#suspectSince + LONG_SUSPECT;
+        if (now < waitsUntil) {
+          next = waitsUntil;
           break;
         }
-        this.#nextSuspectAt = Infinity;
+        if (this.#suspectSince !== undefined) continue;
+        this.#suspectSince = now;
       }
       due.push(task);
     }
     for (const task of due) {
       const work = handler ? this.#run(task, handler) : this.#fire(task);
-      this.#track(queue, task.id, isSuspect(task) ? work.finally(() => (this.#nextSuspectAt = 0)) : work);
+      this.#track(queue, task.id, isSuspect(task) ? work.finally(() => (this.#suspectSince = undefined)) : work);
     }
     return next;
   }

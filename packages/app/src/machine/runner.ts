@@ -51,13 +51,12 @@ export class Runner {
     if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
     const transaction = new Transaction(stored, 'write', info.key);
     const scope = new CommandScope(app, commands, tasks, info);
+    let done: CommandResult;
     try {
       const input = decode(call.input);
       const result = this.guard(() => run(transaction.state as never, input as never, scope.context as never));
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
-      const state = transaction.commit();
-      this.#warnIfLarge(state);
-      return { state, response, scope };
+      done = { state: transaction.commit(), response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
       return callerError(error, 'COMMAND_FAILED');
@@ -65,6 +64,9 @@ export class Runner {
       transaction.end();
       scope.end();
     }
+    // The command is applied by now, so a failure of the log must not pass for its own.
+    this.#warnIfLarge(done.state);
+    return done;
   }
 
   /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {AppError} */

@@ -15,18 +15,21 @@ export interface Access {
  * The rows of one table during one command or query.
  *
  * A command works on decoded copies, which are encoded again when it ends. A scan needs the command's keys in the
- * tree, so the set of keys may change there earlier; an undo log restores it if the command fails.
+ * tree, so they go into a copy of it. The stored tree does not change while the app's code runs: a stack overflow can
+ * interrupt any change.
  */
 export class Rows {
+  readonly #stored: RowTree;
+  /** The stored tree, or the command's copy of it. */
   #tree: RowTree;
   /** Undefined for a table that the app has created, which is not part of a stored state. */
   readonly #access: Access | undefined;
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and save that search. */
   #unplaced: string[] = [];
-  #undo: [tree: RowTree, key: string, text: string | undefined][] = [];
 
   constructor(tree: RowTree = newRowTree(), access?: Access) {
+    this.#stored = tree;
     this.#tree = tree;
     this.#access = access;
   }
@@ -35,8 +38,14 @@ export class Rows {
   get tree(): RowTree {
     const tree = this.#readable();
     if (this.#unplaced.length === 0) return tree;
-    for (const key of this.#unplaced.splice(0)) if (tree.setIfNotPresent(key, '')) this.#logUndo(key, undefined);
-    return tree;
+    for (const key of this.#unplaced) if (!this.#tree.has(key)) this.#ownTree().set(key, '');
+    this.#unplaced = [];
+    return this.#tree;
+  }
+
+  #ownTree(): RowTree {
+    if (this.#tree === this.#stored) this.#tree = this.#stored.clone();
+    return this.#tree;
   }
 
   /** Whether all rows may be scanned now. */
@@ -80,12 +89,9 @@ export class Rows {
 
   delete(key: string): boolean {
     this.#checkWritable();
-    const { tree } = this;
-    const text = tree.get(key);
-    if (text === undefined) return false;
-    this.#logUndo(key, text);
+    if (!this.tree.has(key)) return false;
     this.#decoded.delete(key);
-    return tree.delete(key);
+    return this.#ownTree().delete(key);
   }
 
   clear(): void {
@@ -101,31 +107,21 @@ export class Rows {
     this.#readable();
   }
 
-  #logUndo(key: string, text: string | undefined): void {
-    if (this.#access !== undefined) this.#undo.push([this.#tree, key, text]);
-  }
-
   /**
    * Encodes the rows that may have changed. Returns the function that stores them, which cannot fail.
    * @throws {AppError} `INVALID_VALUE`
    */
   prepare(field: string, owners: Owners): () => RowTree {
-    // The app may keep a table that it has created, so the state gets a copy.
-    const tree = this.#access === undefined ? this.#tree.clone() : this.#readable();
+    const own = this.#readable();
     const texts: [string, string][] = [];
     for (const [key, value] of this.#decoded)
       texts.push([key, encode(value, () => `state.${field}.get(${JSON.stringify(decodeKey(key))})`, owners)]);
     return () => {
+      // The app may keep a table that it has created, so the state gets a copy.
+      const tree = this.#access === undefined ? own.clone() : this.#stored;
+      if (this.#access !== undefined && own !== tree) tree.adopt(own);
       for (const [key, text] of texts) tree.set(key, text);
       return tree;
     };
-  }
-
-  rollBack(): void {
-    for (const [tree, key, text] of this.#undo.reverse()) {
-      if (text === undefined) tree.delete(key);
-      else tree.set(key, text);
-    }
-    this.#undo = [];
   }
 }

@@ -99,7 +99,6 @@ export class Transaction {
   readonly #rows: [name: string, rows: Rows][] = [];
   /** The state as the app got it, if it has no objects but tables. */
   readonly #flat: Fields | undefined;
-  #isCommitted = false;
 
   constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string) {
     const text = stored.fields;
@@ -120,12 +119,9 @@ export class Transaction {
    * @throws {AppError} as `storeState`.
    */
   commit(state: unknown = this.state): StoredState {
-    const stored =
-      state === this.state && this.#hasSameFields()
-        ? { fields: this.#stored.fields, tables: storeTables(this.#rows, new Map(), this.state) }
-        : storeState(state);
-    this.#isCommitted = true;
-    return stored;
+    return state === this.state && this.#hasSameFields()
+      ? { fields: this.#stored.fields, tables: storeTables(this.#rows, new Map(), this.state) }
+      : storeState(state);
   }
 
   #hasSameFields(): boolean {
@@ -140,9 +136,8 @@ export class Transaction {
     );
   }
 
-  /** Undoes all changes unless they are committed. */
+  /** Changes that are not committed are dropped. */
   end(): void {
-    if (!this.#isCommitted) for (const [, rows] of this.#rows) rows.rollBack();
     this.#access.mode = 'ended';
   }
 }

@@ -41,6 +41,8 @@ export interface RowTree extends Tree<string, string> {
   /** The same, but the order of the properties in a row counts. */
   readonly keyOrder: number;
   clone(): RowTree;
+  /** Replaces the rows by those of `other`, in constant time. `other` must not be used afterwards. */
+  adopt(other: RowTree): void;
 }
 
 /** The other methods of `Tree` that change it call `set`. */
@@ -55,22 +57,34 @@ class DigestedTree extends btree.default<string, string> {
   override set(key: string, text: string, overwrite = true): boolean {
     const old = this.get(key);
     if (old === text || (old !== undefined && !overwrite)) return false;
-    if (old !== undefined) this.#count(key, old, -1);
-    this.#count(key, text, 1);
-    return super.set(key, text);
+    return this.#change(key, old, text);
   }
 
   override delete(key: string): boolean {
     const old = this.get(key);
-    if (old === undefined) return false;
-    this.#count(key, old, -1);
-    return super.delete(key);
+    return old !== undefined && this.#change(key, old, undefined);
   }
 
-  #count(key: string, text: string, sign: 1 | -1): void {
+  /** The sums change last, so a stack overflow in a command that catches it leaves them right. */
+  #change(key: string, old: string | undefined, text: string | undefined): boolean {
     const seed = hashText(key);
-    this.digest = (this.digest + sign * hashEncoded(text, seed)) | 0;
-    this.keyOrder = (this.keyOrder + sign * hashKeyOrder(text, seed)) | 0;
+    let { digest, keyOrder } = this;
+    if (old !== undefined) {
+      digest -= hashEncoded(old, seed);
+      keyOrder -= hashKeyOrder(old, seed);
+    }
+    if (text !== undefined) {
+      digest += hashEncoded(text, seed);
+      keyOrder += hashKeyOrder(text, seed);
+    }
+    const result = text === undefined ? super.delete(key) : super.set(key, text);
+    this.digest = digest | 0;
+    this.keyOrder = keyOrder | 0;
+    return result;
+  }
+
+  adopt(other: RowTree): void {
+    Object.assign(this, other);
   }
 
   override clone(): this {
