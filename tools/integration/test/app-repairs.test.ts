@@ -68,6 +68,15 @@ describe('raftctl and a declared app', function () {
     const old = await Promise.all(Object.keys(before).map((id) => open(id, before)));
     await old[0]?.commands.add();
     await until(() => counter.runs === 3, 'all nodes have the write');
+    await old[0]?.close();
+    // The nodes that will be lost go on to higher terms than the survivor knows.
+    const term = () => Math.max(...old.slice(1).map(({ raft }) => raft.status().term));
+    const known = term();
+    await until(async () => {
+      await Promise.allSettled([old[1]?.client.transferLeadership()]);
+      return term() > known + 1;
+    }, 'two more terms');
+    const lastToken = term();
     await Promise.all(old.map((node) => node.close()));
 
     const recovered = path.join(folder, 'recovered');
@@ -78,6 +87,7 @@ describe('raftctl and a declared app', function () {
     expect(await open('n1', members, { clusterId }).catch(String)).to.include('needs the folder of --into');
     await using survivor = await open('n1', members, { clusterId, folder: recovered });
     expect(await survivor.commands.add()).to.equal(2);
+    expect(await new Promise((resolve) => survivor.lead(({ token }) => resolve(token)))).to.be.above(lastToken);
     await using added = await open('n4', members, { clusterId });
     await raftctl('add', 'n4', members.n4, '--endpoints', address);
     expect(await added.commands.add()).to.equal(3);
