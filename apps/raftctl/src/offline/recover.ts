@@ -35,7 +35,7 @@ import { type MissingEntries, openDamagedSurvivor, openSurvivor } from './surviv
 
 /**
  * Terms serve as fencing tokens, and the lost nodes may have reached higher ones than the survivor. At one election a
- * second the gap lasts for half a year. That of a restore is larger, so an older backup still gives higher terms.
+ * second the gap lasts for half a year. That of a restore is larger, so a restore after a recovery raises them too.
  */
 const TERM_GAP = 2 ** 24;
 

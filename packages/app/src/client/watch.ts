@@ -18,8 +18,9 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'UNAUTHENTICATED',
 ]);
 
-/** Milliseconds before a broken stream is opened again. */
-const RECONNECT_PAUSE = 100;
+/** Milliseconds before a broken stream is opened again: at first, and at most. */
+const FIRST_PAUSE = 100;
+const LAST_PAUSE = 1_000;
 const clock = systemClock();
 
 function isPermanent(error: unknown): boolean {
@@ -28,7 +29,7 @@ function isPermanent(error: unknown): boolean {
 }
 
 export interface WatchSource {
-  /** Reads the first result, with the timeout and the errors of a query. */
+  /** Reads one result, with the timeout and the errors of a query. */
   read(signal: AbortSignal): Promise<Uint8Array>;
   stream(signal: AbortSignal): AsyncIterable<Uint8Array>;
 }
@@ -71,15 +72,31 @@ async function* latestResults(
     received.text = textOf(bytes);
     wake?.();
   };
+  // Clients and nodes limit their streams. A watch that gets none would keep an old result in silence.
+  const poll = async (): Promise<void> => {
+    try {
+      take(await source.read(signal));
+    } catch (error) {
+      if (isPermanent(error)) throw error;
+      // A read goes on at another node if one closes, so this is the Raft client itself.
+      if (error instanceof RaftError && error.code === 'CLOSED') end();
+    }
+  };
   const receive = async (): Promise<void> => {
     take(await source.read(signal));
-    while (!signal.aborted) {
+    for (let pause = FIRST_PAUSE; !signal.aborted; pause = Math.min(2 * pause, LAST_PAUSE)) {
+      let results = 0;
       try {
-        for await (const bytes of source.stream(signal)) take(bytes);
+        for await (const bytes of source.stream(signal)) {
+          results++;
+          take(bytes);
+        }
       } catch (error) {
         if (isPermanent(error)) throw error;
       }
-      await waitFor(clock, RECONNECT_PAUSE * (1 + clock.random()), signal);
+      if (results > 0) pause = FIRST_PAUSE;
+      else await poll();
+      await waitFor(clock, pause * (1 + clock.random()), signal);
     }
   };
   receive().catch((error: unknown) => {

@@ -28,6 +28,8 @@ export function logTroubles(
       }
     }),
     events.on('stopped', ({ error }) => {
+      // A stopped node learns of no leader, though there may be one.
+      clearTimeout(timer);
       log(`this node has stopped: ${error.message}`);
     }),
     events.on('snapshotFailed', ({ what, error }) => {

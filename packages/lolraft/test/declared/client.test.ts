@@ -129,6 +129,21 @@ describe('watch', () => {
     expect((await last).done).to.equal(true);
   });
 
+  it('polls if its client has no stream left, and ends when that client closes', async () => {
+    await using service = await Service.of(counter, 1);
+    const raft = new RaftClient({ transport: new WsClientTransport(), endpoints: service.addresses, maxWaiting: 1 });
+    await using client = new DeclaredClient(counter, raft);
+    const watches = [client.watch.count(), client.watch.count(), client.watch.count()];
+    const next = () => Promise.all(watches.map(async (watch) => (await watch.next()).value));
+    expect(await next()).to.deep.equal([0, 0, 0]);
+    for (const count of [1, 2]) {
+      await client.commands.add(1);
+      expect(await next()).to.deep.equal([count, count, count]);
+    }
+    await raft.close();
+    expect(await next()).to.deep.equal([undefined, undefined, undefined]);
+  });
+
   it('fails if no node gives a first result within the timeout', async () => {
     await using client = connect(counter, Object.values(await freeMembers(['n1'])), { timeout: 200 });
     expect((await rejection(client.watch.count().next())).code).to.equal('DEADLINE_EXCEEDED');
