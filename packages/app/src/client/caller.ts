@@ -29,6 +29,11 @@ export interface DeclaredClientOptions {
 /** Milliseconds between two attempts of a call that waits for a deploy: at first, and at most. */
 const FIRST_PAUSE = 25;
 const LAST_PAUSE = 400;
+/**
+ * Open streams of one client, over all its shards. They share a connection with its calls, and a node allows 4,096 of
+ * both together. Further watches poll.
+ */
+const MAX_STREAMS = 1_024;
 const clock = systemClock();
 
 /** The calls of a typed client, with or without shards. */
@@ -41,6 +46,7 @@ export class Caller<K extends string | undefined> {
   readonly #names: Pick<Request, 'app' | 'cluster' | 'version'>;
   readonly #timeout: number;
   readonly #closed = new AbortController();
+  #streams = 0;
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
@@ -113,9 +119,20 @@ export class Caller<K extends string | undefined> {
     const request = this.request('query', name, input, key);
     const source: WatchSource = {
       read: (signal) => this.#call({ signal }, async (each) => (await this.#route.read(request, key, each)).value),
-      stream: (signal) => this.#route.stream(request, key, signal),
+      stream: (signal) => this.#stream(request, key, signal),
     };
     return watch(source, [this.#closed.signal, options.signal]);
+  }
+
+  /** Yields nothing if the client has no stream left. */
+  async *#stream(request: Uint8Array, key: K, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
+    if (this.#streams >= MAX_STREAMS) return;
+    this.#streams++;
+    try {
+      yield* this.#route.stream(request, key, signal);
+    } finally {
+      this.#streams--;
+    }
   }
 }
 
