@@ -241,7 +241,8 @@ for (const storage of STORAGE_NAMES)
         expect(await list()).to.equal('two four');
       });
 
-      it('skip: the later reports of the comparison, so that a replay does not differ from them', async () => {
+      /** Stops the cluster with two commands and their report in the log. `index` is that of the first command. */
+      async function stopWithReport() {
         await write('one', 'two');
         const { clusterId, id: leader } = await cluster.leader();
         // A leader appends a report before it shuts down.
@@ -249,6 +250,11 @@ for (const storage of STORAGE_NAMES)
         await stopAll();
         const before = await dump(leader, '--payload');
         const index = before.find(({ payload }) => payload === 'one')?.index ?? 0;
+        return { clusterId, leader, before, index };
+      }
+
+      it('skip: the later reports of the comparison, so that a replay does not differ from them', async () => {
+        const { clusterId, leader, before, index } = await stopWithReport();
         for (const id of ['n1', 'n2', 'n3'])
           expect((await ctl('log', 'skip', cluster.directory(id), String(index), '--yes')).code).to.equal(0);
         const after = await dump(leader, '--payload');
@@ -261,13 +267,7 @@ for (const storage of STORAGE_NAMES)
       });
 
       it('skip: keeps the command if it is interrupted, and finishes if it is repeated', async () => {
-        await write('one', 'two');
-        const { clusterId, id: leader } = await cluster.leader();
-        // A leader appends a report before it shuts down.
-        await cluster.nodes.get(leader)?.shutdown();
-        await stopAll();
-        const before = await dump(leader, '--payload');
-        const index = before.find(({ payload }) => payload === 'one')?.index ?? 0;
+        const { clusterId, leader, index } = await stopWithReport();
         const skip = (id: string): Promise<Said> => ctl('log', 'skip', cluster.directory(id), String(index), '--yes');
         await writeFile(path.join(cluster.directory(leader), `skipped-main-${index}.entry`), '');
 

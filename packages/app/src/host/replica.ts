@@ -101,7 +101,6 @@ export class Replica {
         state: () => machine.comparableState(),
         comparedPart: digestIn,
         keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
-
         format: COMPARISON_FORMAT,
         repair: true,
       },
@@ -138,7 +137,7 @@ export class Replica {
       );
   }
 
-  /** Once for each start. */
+  /** The replica warns once for each start, because every later check finds the same difference. */
   #warnOfKeyOrder(index: number): void {
     if (this.#hasWarnedOfKeyOrder) return;
     this.#hasWarnedOfKeyOrder = true;

@@ -22,10 +22,10 @@ export function cloneState({ fields, tables }: StoredState): StoredState {
   return { fields, tables: new Map([...tables].map(([name, tree]) => [name, tree.clone()])) };
 }
 
-/** Most commands change only rows. */
+/** The last fields that were hashed. Most commands change only rows, and reuse this hash. */
 let lastFields = { text: '', hash: 0 };
 
-/** Takes the time of the fields that are no tables, as each command does. */
+/** The digest of a state. Its cost does not depend on the number of rows: each table keeps its own digest. */
 export function digestOf({ fields, tables }: StoredState): number {
   if (fields !== lastFields.text) lastFields = { text: fields, hash: hashEncoded(fields) };
   let digest = lastFields.hash;

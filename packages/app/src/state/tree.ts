@@ -15,7 +15,6 @@ export interface Tree<K, V> {
   has(key: K): boolean;
   get(key: K): V | undefined;
   set(key: K, value: V): boolean;
-  setIfNotPresent(key: K, value: V): boolean;
   setPairs(pairs: [K, V][]): number;
   delete(key: K): boolean;
   getPairOrNextHigher(key: K): [K, V] | undefined;
@@ -54,10 +53,9 @@ class DigestedTree extends btree.default<string, string> {
     super(undefined, compareStrings);
   }
 
-  override set(key: string, text: string, overwrite = true): boolean {
+  override set(key: string, text: string): boolean {
     const old = this.get(key);
-    if (old === text || (old !== undefined && !overwrite)) return false;
-    return this.#change(key, old, text);
+    return old !== text && this.#change(key, old, text);
   }
 
   override delete(key: string): boolean {

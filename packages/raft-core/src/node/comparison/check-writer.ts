@@ -40,7 +40,7 @@ export class CheckWriter {
   /** When the state is checked, because a report had no majority; Infinity if no such check is needed. */
   #recheckAt = Infinity;
   /** Whether the last report with commands had no majority for their results. */
-  #areResultsOpen = false;
+  #resultsLackMajority = false;
   /** Checks in a row that followed a report without a majority. */
   #rechecks = 0;
   /** The last check entry that this node has appended. */
@@ -100,10 +100,11 @@ export class CheckWriter {
     this.#dueAt = Infinity;
     const hasMajority = (of: Digest['kind']): boolean =>
       digests.some(({ kind, support }) => kind === of && support === 'majority');
-    if (firstCommand !== Infinity) this.#areResultsOpen = !hasMajority('results');
+    if (firstCommand !== Infinity) this.#resultsLackMajority = !hasMajority('results');
     // An app that returns the time has equal states and disputed results for ever, so its back-off must go on.
-    if (hasMajority('state')) this.#rechecks = this.#areResultsOpen ? this.#rechecks : 0;
-    else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
+    if (hasMajority('state')) {
+      if (!this.#resultsLackMajority) this.#rechecks = 0;
+    } else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
     if (this.#isStateWanted || this.#digests.firstUnmarked !== Infinity) this.#schedule();
   }
 

@@ -44,6 +44,18 @@ async function restart(node: SnapshotNode, options: SumAppOptions | SumApp): Pro
   await start(node.id, options);
 }
 
+/** The leader differs from one follower. The other follower is down, and will need the leader's snapshot. */
+async function wrongLeaderWithSnapshot(): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
+  const [leader, right, late] = await three();
+  await cluster.stop(late.id);
+  leader.group.tuneCompaction({ trailingEntries: 0 });
+  appOf(leader).sum = 50;
+  await cluster.write(leader, '1');
+  await cluster.until('the dispute', () => !isWell(right));
+  await end(leader.group.takeSnapshot());
+  return [leader, right, late];
+}
+
 const readLocally = (node: SnapshotNode): Promise<string> => end(node.group.read(bytes(''), { level: 'local' }));
 
 /** Keeps a repair from ending. */
@@ -252,13 +264,7 @@ describe('the comparison of replicas', () => {
   });
 
   it('rule 23: lets no copy of a replica outvote another one, also after a restart', async () => {
-    const [leader, right, late] = await three();
-    await cluster.stop(late.id);
-    leader.group.tuneCompaction({ trailingEntries: 0 });
-    appOf(leader).sum = 50;
-    await cluster.write(leader, '1');
-    await cluster.until('the dispute', () => !isWell(right));
-    await end(leader.group.takeSnapshot());
+    const [leader, right, late] = await wrongLeaderWithSnapshot();
     for (let starts = 0; starts < 2; starts++) {
       await start(late.id);
       await cluster.clock.advance(10_000);
@@ -269,13 +275,7 @@ describe('the comparison of replicas', () => {
   });
 
   it('rule 23: gives a copy no vote if it leads', async () => {
-    const [leader, right, late] = await three();
-    await cluster.stop(late.id);
-    leader.group.tuneCompaction({ trailingEntries: 0 });
-    appOf(leader).sum = 50;
-    await cluster.write(leader, '1');
-    await cluster.until('the dispute', () => !isWell(right));
-    await end(leader.group.takeSnapshot());
+    const [leader, right, late] = await wrongLeaderWithSnapshot();
     await start(late.id);
     await cluster.until('the copy', () => appOf(late).sum === 51);
     await end(leader.group.transferLeadership(late.id));
