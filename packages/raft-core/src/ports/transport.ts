@@ -27,6 +27,11 @@ export interface PeerIdentity {
   readonly rests?: boolean;
   /** Its build knows `PeerRequest`. No request is sent to a peer that does not say so. */
   readonly responds?: boolean;
+  /**
+   * Earlier starts of its store, at most 16 safe integers. They tell the store from an old copy of it.
+   * A transport carries them unchanged. Absent if the peer keeps no history.
+   */
+  readonly history?: readonly number[];
 }
 
 /** What the host tells its transport about itself; the content of its handshakes. */
@@ -94,6 +99,13 @@ export interface TransportHandlers {
    * it of this node too.
    */
   onFound?(node: NodeId, address: string): void;
+  /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
+  onOtherCluster?(node: NodeId, address: string): void;
+  /**
+   * Optional to call: `peer` has refused this process, because another process with this node's store has responded to it
+   * since this one connected. So this store is a copy of one that runs.
+   */
+  onOriginalRunning?(peer: NodeId): void;
   /** Messages that were dropped because a bounded queue was full, or no connection was there. */
   onDropped(peer: NodeId, messages: number): void;
   /** A connection was refused, or a dial failed: for events and logs. */
@@ -135,6 +147,11 @@ export interface TransportCapabilities {
    * enter the log.
    */
   readonly maxMessageBytes: number;
+  /**
+   * Milliseconds after `start` within which a running peer that knows this node's address has dialled it. A node
+   * bootstraps no cluster by itself before. Absent: no time is needed.
+   */
+  readonly redialTime?: number;
 }
 
 /**
