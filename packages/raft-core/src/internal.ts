@@ -4,3 +4,5 @@ export { hashBytes } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-digest.js';
 export { judgeBatch } from './node/judge-batch.js';
+export { initialMembersOf } from './node/founding.js';
+export { trustStore } from './node/start-history.js';

@@ -247,7 +247,7 @@ describe('the Raft paper', () => {
     it('a new leader commits a no-op at the start of its term', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
-      expect(net.node('a').committedLog).to.match(/^-/);
+      expect(net.node('a').committedLog).to.match(/-$/);
     });
 
     it('a leader exchanges heartbeats with a majority before it answers a read', () => {

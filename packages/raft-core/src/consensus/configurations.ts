@@ -19,10 +19,7 @@ export interface KnownConfiguration {
   readonly configuration: Configuration;
   /** Every member is bound to its store (rule 19). */
   readonly bound: boolean;
-  /**
-   * A leader has appended it, since it knows a store: of a founding one nobody can tell whether each founder was given the same
-   * settings.
-   */
+  /** It binds a store: it is the bootstrap record, or follows from it (rule 21). */
   readonly agreed: boolean;
   readonly settings: GroupSettings;
   /** `configuration.removed`, to be asked at every message. */
@@ -113,7 +110,8 @@ export class Configurations {
     let since = Infinity;
     for (let i = this.#history.length - 1; i >= 0; i--) {
       const { index, agreed, settings } = this.#history[i] as IndexedConfiguration;
-      if (!agreed || !settings.leases) break;
+      // Before a leader has appended a configuration, the members may have been given different settings.
+      if (!agreed || index === 0 || !settings.leases) break;
       since = index;
     }
     return since;

@@ -4,6 +4,7 @@ import { EntryDraft } from '../model/entry-draft.js';
 import { invariant, UnknownEntryError } from '../model/errors.js';
 import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
+import { isListening, isPending, isSecondCluster, onOtherCluster, watchForCluster } from './auto-bootstrap.js';
 import { advanceCommit } from './commit.js';
 import { leaveCompanion } from './companions.js';
 import { onCopyConfirmed, onDiverged, onRepair } from './divergence.js';
@@ -20,10 +21,18 @@ import {
   onVoteReply,
   onVoteRequest,
   ownVoteWritten,
+  requestPreVote,
 } from './election.js';
 import { onAppend, onHeartbeat, onLogWritten } from './follower.js';
-import { meet } from './founding.js';
-import { followStore, isForeignStore, oldCopy, onStoreRefused, refuseOutdated, refuseStore } from './identity.js';
+import {
+  followStore,
+  isForeignStore,
+  onStoreRefused,
+  refusalOf,
+  refuseOutdated,
+  refuseStore,
+  stopForGood,
+} from './identity.js';
 import { leaderDeadline, leaderTick, propose, scheduleHeartbeats } from './leadership.js';
 import { dismissLeaving, followConfiguration } from './leaving.js';
 import { contradict, onContradiction } from './losses.js';
@@ -45,7 +54,7 @@ import {
   onSnapshotRecorded,
   onSnapshotWritten,
 } from './snapshots.js';
-import { BUILDS, ConsensusState, SEATS, STORES, type Identity, type Leadership, type Recovered } from './state.js';
+import { BUILDS, ConsensusState, STORES, type Identity, type Leadership, type Recovered } from './state.js';
 import { advanceTransfer, onTargetDown, onTransfer } from './transfer.js';
 
 /** The term that a message proves its sender to have; a question about a future term proves nothing (rule 8). */
@@ -112,7 +121,7 @@ export class Consensus {
     s.emitState();
     invariant(s.commitIndex <= s.log.lastIndex, 'what was committed is not in the log');
     if (s.commitIndex > s.snapshot.index) s.emit({ type: 'commit', index: s.commitIndex });
-    if (s.isOldCopy) s.stop(oldCopy(s), s.appliedIndex);
+    if (s.isOldCopy) s.stop(refusalOf(s), s.appliedIndex);
     else if (s.isAlone) s.electionAt = s.now;
     else armElection(s);
     return this.#take();
@@ -272,6 +281,15 @@ export class Consensus {
           onTargetDown(s, s.leadership, input.peer);
         } else if (s.contactLeader === input.peer) onLeaderConnectionClosed(s);
         return;
+      case 'listening':
+        s.listenUntil = input.until;
+        return;
+      case 'otherCluster':
+        onOtherCluster(s, input.peer);
+        return;
+      case 'originalRunning':
+        stopForGood(s, 'copy');
+        return;
       case 'notVouched': {
         const p = s.leadership?.peers.get(input.peer);
         if (p !== undefined) {
@@ -325,24 +343,22 @@ export class Consensus {
   #peerDown(peer: NodeId): void {
     const s = this.#s;
     s.peerStores = STORES.without(s.peerStores, peer);
-    s.met = SEATS.without(s.met, peer);
     // Hosts begin anew with each connection.
     if (s.companion === peer) s.companion = undefined;
   }
 
-  #peerUp({ peer, store, build, incarnation }: Extract<Input, { type: 'peerUp' }>): void {
+  #peerUp({ peer, store, build, incarnation, history }: Extract<Input, { type: 'peerUp' }>): void {
     const s = this.#s;
     s.peerStores = STORES.with(s.peerStores, peer, store);
     s.peerBuilds = BUILDS.with(s.peerBuilds, peer, build);
-    s.lastPeerAt = s.now;
-    s.foundingRounds = 0;
-    if (incarnation !== undefined && s.noteStart(store, incarnation)) {
+    if (incarnation !== undefined && s.noteStart(store, incarnation, history)) {
       s.noteOutdated(store, true);
       refuseOutdated(s, peer);
       return;
     }
     s.noteOutdated(store, false);
     if (s.leadership === undefined) {
+      if (this.#mayDifferInCluster(peer, store)) requestPreVote(s, peer);
       lookForLeader(s);
       return;
     }
@@ -353,6 +369,16 @@ export class Consensus {
     }
     followStore(s, s.leadership, peer, store);
     onPeerUp(s, s.leadership, peer);
+  }
+
+  /**
+   * Whether one of the two nodes may bootstrap, or have bootstrapped, beside the cluster of the other. A pre-vote
+   * request and its response let it find out.
+   */
+  #mayDifferInCluster(peer: NodeId, store: StoreId): boolean {
+    const s = this.#s;
+    if (s.seated) return isImpostor(s, peer, store);
+    return isListening(s) || (isPending(s) && s.majoritySince !== Infinity);
   }
 
   /**
@@ -393,8 +419,11 @@ export class Consensus {
       if (s.leadership !== undefined) onContradiction(s, s.leadership, from, store, m);
       return;
     }
-    if (!s.seated) meet(s, from, 'standing' in m ? m.standing : undefined);
-    else if ('seat' in m && m.seat === 'none') {
+    if (!s.seated) watchForCluster(s, from, m);
+    else if (isSecondCluster(s, from, m)) {
+      stopForGood(s, 'secondCluster');
+      return;
+    } else if ('seat' in m && m.seat === 'none') {
       this.#answerStranger(from, m);
       return;
     } else if ((m.type === 'voteReply' || m.type === 'preVoteReply') && seatOf(s, from, store) === 'none') {

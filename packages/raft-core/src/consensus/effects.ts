@@ -77,7 +77,14 @@ export type Input =
       readonly build: PeerBuild;
       /** See `PeerIdentity`. */
       readonly incarnation?: number;
+      readonly history?: readonly number[] | undefined;
     }
+  /** Peers that know this node's address will have dialled it by `until`. */
+  | { readonly type: 'listening'; readonly now: number; readonly until: number }
+  /** A node of another cluster runs at the address of `peer`. */
+  | { readonly type: 'otherCluster'; readonly now: number; readonly peer: NodeId }
+  /** A peer has found another process that runs with this node's store. */
+  | { readonly type: 'originalRunning'; readonly now: number }
   | { readonly type: 'peerDown'; readonly now: number; readonly peer: NodeId }
   /**
    * The host of `peer`, one of those that a `companions` effect has named, does not vouch for it any more. `silentSince`: it was not heard since then;
@@ -210,6 +217,8 @@ export type Effect =
    * `peer` has a seat in a cluster that was founded without this node's store, which is new: it waits until a leader takes it in, or refuses it.
    */
   | { readonly type: 'latecomer'; readonly peer: NodeId }
+  /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
+  | { readonly type: 'bootstrapBlocked'; readonly peer: NodeId }
   /** A peer broke the protocol; it was ignored. */
   | { readonly type: 'peerFault'; readonly peer: NodeId; readonly why: string }
   /** The group stops on this node, once the app has got what is committed up to `after`: it may not go on. */

@@ -1,6 +1,6 @@
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import type { Seat } from '../model/seat.js';
+import { bindsStore, type Seat } from '../model/seat.js';
 import type {
   Acquaintance,
   PreVoteReply,
@@ -9,14 +9,15 @@ import type {
   VoteReply,
   VoteRequest,
 } from '../model/messages.js';
-import { mayStand, mayVoteFor, nextTerm } from './founding.js';
+import { areBothEmpty, isListening, type Proposed, proposeWithAll, proposeWithMajority } from './auto-bootstrap.js';
+import { hasRecord, mayVoteFor } from './bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
 import { armElection, armRetry, electionDeadline } from './patience.js';
 import { ownSeat, peerSeat } from './seats.js';
 import { tally } from './quorum.js';
-import { isLeaderless, noteSeeker } from './restart.js';
-import { STORES, VOTES, type ConsensusState } from './state.js';
+import { isLeaderless, lookForLeader, noteSeeker } from './restart.js';
+import { VOTES, type ConsensusState } from './state.js';
 
 /** A live leader of this term was heard. Who rests because of it goes on doing so. */
 export function heardLeader(s: ConsensusState, leader: NodeId): void {
@@ -103,8 +104,21 @@ export function onElectionTimeout(s: ConsensusState): void {
     loseSightOfLeader(s);
     return;
   }
+  if (isListening(s)) {
+    waitForOlderCluster(s);
+    return;
+  }
   if (s.role === 'candidate') s.silentCandidacies++;
-  startPreVote(s);
+  const proposed = proposeWithMajority(s);
+  if (proposed === undefined) startPreVote(s);
+  else campaign(s, false, proposed);
+}
+
+/** Puts the first election off until the node has listened. The voters keep their order. */
+function waitForOlderCluster(s: ConsensusState): void {
+  const { listenUntil } = s;
+  s.electionAt = listenUntil + (s.isAlone ? 0 : s.random.between(0.5, 1) * s.options.electionTimeoutMin);
+  lookForLeader(s, listenUntil);
 }
 
 /** Whoever may not stand for election gives up a silent leader as others do: callers are told, and do not wait for the dead. */
@@ -116,34 +130,37 @@ function loseSightOfLeader(s: ConsensusState): void {
 
 /** Nobody leads: ask whether an election could succeed, without disturbing anybody (thesis §9.6). */
 function startPreVote(s: ConsensusState): void {
+  if (s.role === 'preCandidate') s.writeOwedNotes();
   s.role = 'preCandidate';
   s.leader = undefined;
   s.votes = VOTES.with(VOTES.empty, s.identity.node, true);
   s.ownVoteAfter = undefined;
-  if (s.foundingRounds++ > 0) s.writeOwedNotes();
   s.emitState();
   armRetry(s);
-  if (tally(s.configuration, s.votes) === 'won' && mayStand(s)) {
-    campaign(s);
-    return;
-  }
-  for (const { id } of s.others()) {
-    s.send(id, {
-      type: 'preVoteRequest',
-      term: s.term + 1,
-      lastIndex: s.log.lastIndex,
-      lastTerm: s.log.lastTerm,
-      ...acquaintance(s, id),
-    });
-  }
+  if (tally(s.configuration, s.votes) === 'won' && campaignIfAllowed(s)) return;
+  for (const { id } of s.others()) requestPreVote(s, id);
+}
+
+/** The request also tells the receiver how this node knows both stores, and the response how the receiver does. */
+export function requestPreVote(s: ConsensusState, to: NodeId): void {
+  const { lastIndex, lastTerm } = s.log;
+  s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...acquaintance(s, to) });
+}
+
+/** The pre-vote is won. A candidate needs a bootstrap record (rule 21). */
+function campaignIfAllowed(s: ConsensusState): boolean {
+  const proposed = proposeWithAll(s);
+  if (proposed === undefined && !hasRecord(s)) return false;
+  campaign(s, false, proposed);
+  return true;
 }
 
 /** Raft §5.2. The own vote counts, and requests leave, once it is durable. */
-function campaign(s: ConsensusState, transfer = false): void {
+function campaign(s: ConsensusState, transfer: boolean, proposed?: Proposed): void {
   s.role = 'candidate';
   s.votes = VOTES.empty;
-  s.voters = STORES.empty;
-  s.ownVoteAfter = s.adoptTerm(nextTerm(s), s.identity.node);
+  s.proposedRecord = proposed?.record;
+  s.ownVoteAfter = s.adoptTerm(proposed?.term ?? s.term + 1, s.identity.node);
   s.emitState();
   armRetry(s);
   for (const { id } of s.others()) {
@@ -176,27 +193,38 @@ function countVote(s: ConsensusState, from: NodeId, granted: boolean): void {
     return;
   }
   if (s.role === 'candidate') becomeLeader(s);
-  else if (mayStand(s)) campaign(s);
+  else campaignIfAllowed(s);
 }
 
 /** Candidates introduce themselves. */
 function acquaintance(s: ConsensusState, to: NodeId): Acquaintance {
-  return { seat: peerSeat(s, to), standing: ownSeat(s) };
+  const record = s.role === 'candidate' ? s.proposedRecord : undefined;
+  const store = s.peerStores.get(to);
+  const isProposed = record !== undefined && store !== undefined && bindsStore(record, to, store);
+  return { seat: isProposed ? 'offered' : peerSeat(s, to), standing: standingOf(s) };
+}
+
+/** A node with the record is not empty, even if the record does not bind its store. */
+function standingOf(s: ConsensusState): Seat {
+  const seat = ownSeat(s);
+  return seat === 'none' && hasRecord(s) ? 'offered' : seat;
 }
 
 /** An asker without a seat learns whether the cluster is founded. */
 function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?: Seat } {
-  return standing === 'none' ? { standing: ownSeat(s) } : {};
+  return standing === 'none' ? { standing: standingOf(s) } : {};
 }
 
 /**
- * A pure question: nothing is written and nothing changes here (rule 8). Answered without the own configuration; but a node that
- * has joined and never had an entry votes for nobody, since it may be what is left of a voter that has lost its log (rule 19).
+ * A pure question: nothing is written and nothing changes here (rule 8). Answered without the own configuration.
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   noteSeeker(s, from);
   rouse(s, from);
-  const granted = m.term > s.term && mayVoteFor(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
+  const isEligible = mayVoteFor(s, m) || areBothEmpty(s, m);
+  const granted = m.term > s.term && isEligible && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
+  // Older builds close the connection at a refusal in term 0.
+  if (!granted && s.term === 0) return;
   s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
 }
 
@@ -236,8 +264,6 @@ export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): 
 
 export function onVoteReply(s: ConsensusState, from: NodeId, m: VoteReply): void {
   if (m.term < s.term || s.role !== 'candidate') return;
-  const store = s.peerStores.get(from);
-  if (m.granted && store !== undefined) s.voters = STORES.with(s.voters, from, store);
   countVote(s, from, m.granted);
 }
 

@@ -2,6 +2,8 @@ import { bindStore, findMember, isJoint, type Configuration } from '../model/con
 import type { NodeId, StoreId } from '../model/ids.js';
 import { StoreRefusedError } from '../model/errors.js';
 import type { StoreRefused } from '../model/messages.js';
+import type { Notes } from '../model/notes.js';
+import { hasRecord } from './bootstrap.js';
 import { seatOf } from './seats.js';
 import type { ConsensusState, Leadership } from './state.js';
 
@@ -29,19 +31,6 @@ export function withKnownStores(
             : undefined;
       if (store === undefined && known !== undefined && lost?.get(id) !== known) bound = bindStore(bound, id, known);
     }
-  return bound;
-}
-
-/**
- * The founding configuration with the stores of this node, of those that have voted for it, and of all others that it has met, none of which has a seat
- * elsewhere. Who has voted has to be in it, also if its connection is gone by now: it votes for none of a founded cluster that does not know it.
- */
-export function withFounders(s: ConsensusState): Configuration {
-  let bound = bindStore(s.configuration, s.identity.node, s.identity.store);
-  for (const { id } of s.others()) {
-    const store = s.voters.get(id) ?? (s.met.has(id) ? s.peerStores.get(id) : undefined);
-    if (store !== undefined) bound = bindStore(bound, id, store);
-  }
   return bound;
 }
 
@@ -87,27 +76,45 @@ export function onStoreRefused(
     return;
   }
   if (outdated === true) {
-    if (s.isOldCopy) return;
-    s.isOldCopy = true;
-    // Durably first: started once more, it would pass for a new start of the original.
-    s.endsAfter = { after: s.writeNotes(), error: oldCopy(s) };
+    stopForGood(s, undefined);
     return;
   }
   const { node, store: own } = s.identity;
-  s.stop(
-    refused(
-      s,
-      `the cluster knows another data directory under the id ${node} (this one is ${own}): a lost or wiped directory comes back only by a membership change that replaces it`,
-    ),
-    s.appliedIndex,
-  );
+  const why = `the cluster knows another data directory under the id ${node} (this one is ${own}): a lost or wiped directory comes back only by a membership change that replaces it`;
+  // An empty node first writes down that it must not bootstrap.
+  if (hasRecord(s)) s.stop(refused(s, why), s.appliedIndex);
+  else s.stopWhenDurable(refused(s, why));
 }
 
-/** What a store is told that has gone back to an earlier start of itself. */
-export function oldCopy(s: ConsensusState): StoreRefusedError {
+/** Stops the group, also at every later start, until an administrator trusts the store again. */
+export function stopForGood(s: ConsensusState, refusal: Notes['refusal']): void {
+  if (s.isOldCopy) return;
+  s.isOldCopy = true;
+  s.refusal = refusal;
+  s.writeNotes();
+  s.stopWhenDurable(refusalOf(s));
+}
+
+/** Why a group has stopped for good. */
+export function refusalOf(s: ConsensusState): StoreRefusedError {
+  const { node, store } = s.identity;
+  const trust = 'stop every other process of this node, run "raftctl trust --data-dir DIRECTORY", and start it again';
+  if (s.refusal === 'secondCluster')
+    return new StoreRefusedError(
+      `${node} has bootstrapped a second cluster: an older one knows another data directory under this id. The older ` +
+        'cluster lacks the writes that were acknowledged here. Remove no directory, and read ' +
+        `docs/runbooks/damaged-directory.md. If this cluster is the one to keep: stop the other one, ${trust}`,
+    );
+  if (s.refusal === 'copy')
+    return new StoreRefusedError(
+      `this data directory (${store}) is a copy: another process of ${node} was running with the original. To try out ` +
+        `a copy, make a cluster of its own with "raftctl recover". Only if the original has not run since this copy was made: ${trust}`,
+      true,
+    );
   return refused(
     s,
-    `this data directory (${s.identity.store}) is an old copy, or was run twice: other nodes have met a later start of it, and what it acknowledged since is missing`,
+    `this data directory (${store}) is an old copy, or was run twice: other nodes have met a later start of it, and ` +
+      `what it acknowledged since is missing. If this is the original, and the copy has acknowledged nothing: ${trust}`,
     true,
   );
 }

@@ -3,8 +3,8 @@ import { EntryKind, type Proposal } from '../model/entry.js';
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import { appendOwn, configurationEntry } from './append.js';
+import { recordToAppend } from './bootstrap.js';
 import { abandonChange } from './change.js';
-import { withFounders } from './identity.js';
 import { Progress } from './progress.js';
 import { quorumValue } from './quorum.js';
 import { adoptWaiting, failReads, hurryReads, readsDeadline } from './reads.js';
@@ -61,9 +61,10 @@ export function becomeLeader(s: ConsensusState): void {
   };
   s.leadership = l;
   s.emitState();
-  // The founders agree on their stores before anything else: whoever has a command knows who had a part in it (rule 21).
-  const { agreed } = s.configurations.current;
-  appendOwn(s, l, EntryDraft.of(agreed ? [NOOP] : [NOOP, configurationEntry(withFounders(s))]));
+  // The record comes first, so that a node with any entry has it (rule 21).
+  const record = recordToAppend(s);
+  s.proposedRecord = undefined;
+  appendOwn(s, l, EntryDraft.of(record === undefined ? [NOOP] : [configurationEntry(record), NOOP]));
   beat(s, l);
   replicateAll(s, l);
 }

@@ -26,12 +26,12 @@ export function isLeaderless(s: ConsensusState): boolean {
  * Somebody is connected. A leader among them says so at once, and gets half a heartbeat interval for it. Then the voters ask one after
  * the other, in the order of the configuration, so that they do not split their votes.
  */
-export function lookForLeader(s: ConsensusState): void {
+export function lookForLeader(s: ConsensusState, from = s.now): void {
   const isNew = s.leaderContact === undefined && (s.role === 'follower' || s.role === 'preCandidate');
   if (!isNew || s.settings.leases || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
   const { heartbeatInterval, closedConnectionSpread } = s.options;
   const wait = heartbeatInterval / 2 + closedConnectionSpread * votersBefore(s);
-  s.electionAt = Math.min(s.electionAt, s.now + wait);
+  s.electionAt = Math.min(s.electionAt, from + wait);
 }
 
 /**

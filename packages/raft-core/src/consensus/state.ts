@@ -5,11 +5,10 @@ import { invariant } from '../model/errors.js';
 import { SINCE } from '../model/features.js';
 import type { GroupSettings } from '../model/group-settings.js';
 import type { NodeId, StoreId } from '../model/ids.js';
-import { hasGoneBack, isOrdered } from '../model/incarnation.js';
+import type { StartHistory } from '../model/incarnation.js';
 import type { MembershipGoal } from '../model/membership.js';
 import type { ConsensusMessage } from '../model/messages.js';
 import { encodeNotes, NO_NOTES, type Notes } from '../model/notes.js';
-import type { Seat } from '../model/seat.js';
 import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';
@@ -20,6 +19,7 @@ import { joined } from './joined.js';
 import { RaftLog, type LogBase } from './log.js';
 import type { RoundTimes } from './round-times.js';
 import type { ConsensusOptions } from './options.js';
+import { PeerStarts } from './peer-starts.js';
 import { PhiDetector } from './phi.js';
 import type { Progress } from './progress.js';
 import { isVoter } from './quorum.js';
@@ -35,8 +35,7 @@ const SLOWEST_DISK = 16 * 1024 * 1024;
 export const VOTES = new SharedMaps<NodeId, boolean>();
 export const STORES = new SharedMaps<NodeId, StoreId>();
 export const BUILDS = new SharedMaps<NodeId, PeerBuild>();
-export const SEATS = new SharedMaps<NodeId, Seat>();
-const STARTS = new SharedMaps<StoreId, number>();
+const NO_NODES: readonly NodeId[] = [];
 const NO_STORES: ReadonlySet<StoreId> = new Set();
 /** Of all groups that have asked nothing: whoever asks takes a map of its own. */
 export const NO_READS = new Map<number, { readonly at: number; readonly lease: boolean }>();
@@ -64,6 +63,10 @@ export interface Identity {
    * groups. Absent: 0, the first one of the configuration.
    */
   readonly precedence?: number;
+  /** The starts of this store, the present one included. Absent: those of the notes. */
+  readonly history?: StartHistory | undefined;
+  /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
+  readonly initialMembers?: readonly NodeId[] | undefined;
 }
 
 /** A snapshot on its way to this node. */
@@ -245,8 +248,8 @@ export class ConsensusState {
   excused = false;
   /** Answers in the current election or pre-election. */
   votes = VOTES.empty;
-  /** The stores that have voted for this node in its last candidacy, connected or not. */
-  voters = STORES.empty;
+  /** @internal The bootstrap record that this candidate appends if it wins, if its log has none. */
+  proposedRecord: Configuration | undefined;
   /** The vote for itself counts once this write is durable (rule 1, 2). */
   ownVoteAfter: number | undefined;
 
@@ -259,20 +262,24 @@ export class ConsensusState {
   /** See `Notes`. */
   seated: boolean;
   late: boolean;
-  #starts = STARTS.empty;
+  readonly #starts: PeerStarts;
+  #history: StartHistory | undefined;
   /** Some of them are not on their way to the disk: see `noteStart`. */
   #owesNotes = false;
-  /** This store is an old copy (see `Notes`). */
+  /** See `Notes.outdated`. */
   isOldCopy: boolean;
+  /** @internal */
+  refusal: Notes['refusal'];
   /** The group ends for this reason as soon as write number `after` is durable. */
   endsAfter: { readonly after: number; readonly error: RaftError } | undefined;
   /** Stores that had gone back to an earlier start when they were connected at last: nothing that they say counts. */
   outdated: ReadonlySet<StoreId> = NO_STORES;
-  /** How those stand that were heard since they were connected, while this node has no seat; and when a peer was connected at last. */
-  met = SEATS.empty;
-  lastPeerAt: number;
-  /** Times that everybody was asked since then. */
-  foundingRounds = 0;
+  /** @internal No automatic bootstrap begins before this time, so that an older cluster can reach the node. */
+  listenUntil = 0;
+  /** @internal Since when a majority has granted each pre-vote of an automatic bootstrap. */
+  majoritySince = Infinity;
+  /** @internal Members at whose addresses an automatic bootstrap has found another cluster. */
+  inOtherCluster = NO_NODES;
   /** What the builds of those know that are connected, and of those that were, as they said at last. */
   peerBuilds = BUILDS.empty;
 
@@ -334,7 +341,6 @@ export class ConsensusState {
     this.phi = new PhiDetector(options.heartbeatInterval / 2);
     this.now = now;
     this.startedAt = now;
-    this.lastPeerAt = now;
     this.idleCountedAt = now;
     this.term = recovered.hardState.term;
     this.votedFor = recovered.hardState.votedFor;
@@ -342,14 +348,17 @@ export class ConsensusState {
     this.#recoveredCommit = this.commitIndex;
     this.appliedIndex = snapshot.index;
     this.verifiedIndex = this.commitIndex;
-    const { seated, late, starts, outdated = false, diverged, copiedAt } = recovered.notes ?? NO_NOTES;
+    const { notes = NO_NOTES } = recovered;
+    const { seated, late, outdated = false, diverged, copiedAt } = notes;
     this.divergence = diverged && { ...diverged, isAsking: false, isReplaced: false };
     this.copiedAt = copiedAt;
     this.isOldCopy = outdated;
+    this.refusal = notes.refusal;
     this.seated = seated;
-    // Who joins never founds.
+    // A node that joins never bootstraps.
     this.late = late || isBlank(snapshot.configuration);
-    for (const [store, incarnation] of starts) this.#starts = STARTS.with(this.#starts, store, incarnation);
+    this.#starts = new PeerStarts(notes);
+    this.#history = identity.history ?? notes.history;
   }
 
   get configuration(): Configuration {
@@ -496,8 +505,20 @@ export class ConsensusState {
 
   #takeNotes(): Uint8Array {
     this.#owesNotes = false;
-    const { seated, late, copiedAt, divergence: diverged } = this;
-    return encodeNotes({ seated, late, starts: this.#starts, outdated: this.isOldCopy, diverged, copiedAt });
+    const { seated, late, refusal, copiedAt, divergence: diverged } = this;
+    const { starts, withHistory } = this.#starts;
+    const history = this.#history;
+    return encodeNotes({
+      seated,
+      late,
+      starts,
+      withHistory,
+      history,
+      outdated: this.isOldCopy,
+      refusal,
+      diverged,
+      copiedAt,
+    });
   }
 
   /** Writes what waits for the first promise, if that takes longer than an election. */
@@ -524,12 +545,12 @@ export class ConsensusState {
    * A peer has connected; returns whether its store has gone back to an earlier start. A founder that has promised nothing yet writes this down with
    * its first vote, or term, which is about to come: of thousands of new groups, each has one write less for each peer.
    */
-  noteStart(store: StoreId, incarnation: number): boolean {
-    const seen = this.#starts.get(store);
-    if (seen !== undefined && hasGoneBack(seen, incarnation)) return true;
-    if (seen === incarnation || !isOrdered(incarnation)) return false;
-    // Behind the others: the newest are kept.
-    this.#starts = STARTS.with(STARTS.without(this.#starts, store), store, incarnation);
+  noteStart(store: StoreId, incarnation: number, history?: readonly number[]): boolean {
+    if (this.#starts.isOldCopy(store, incarnation, history)) return true;
+    const own = this.#history;
+    const isFirstPeer = own !== undefined && own.unmet > 0;
+    if (isFirstPeer) this.#history = { ...own, unmet: 0 };
+    if (!this.#starts.note(store, incarnation, history) && !isFirstPeer) return false;
     if (this.term === 0 && !this.late) this.#owesNotes = true;
     else this.writeNotes();
     return false;
@@ -632,12 +653,19 @@ export class ConsensusState {
     this.emit({ type: 'stop', error, after });
   }
 
+  /** @internal Ends this group as soon as its writes are durable. It sends nothing meanwhile. */
+  stopWhenDurable(error: RaftError): void {
+    if (this.durableWrite === this.lastWrite) this.stop(error, this.appliedIndex);
+    else this.endsAfter ??= { after: this.lastWrite, error };
+  }
+
   /** Sends once everything that the current term rests on is durable. */
   send(to: NodeId, message: ConsensusMessage): void {
     invariant(
       SINCE.messages[message.type] <= this.configuration.clusterVersion,
       () => `cluster version ${this.configuration.clusterVersion} has no ${message.type}`,
     );
+    if (this.endsAfter !== undefined) return;
     const after = this.hardStateWrite;
     if (after <= this.durableHardState) {
       this.emit({ type: 'send', to, message, after });

@@ -31,3 +31,66 @@ export function openedOf(incarnation: number): number {
 export function isOrdered(incarnation: number): boolean {
   return incarnation >= ORDERED;
 }
+
+/** Starts that a history holds, and that a handshake carries. */
+const MAX_HISTORY = 16;
+/** Starts in a row that have met no peer and each get a draw of their own. Later ones repeat the last draw. */
+const MAX_UNMET = 8;
+/** Openings that `trustedHistory` skips: more than any copy has had. */
+const TRUST_GAP = 2 ** 20;
+
+/**
+ * The recent starts of a store. A count alone does not tell an old copy that was opened often from the original. But
+ * each start has a random draw, and the copy lacks the draws of the starts that the original has had since.
+ */
+export interface StartHistory {
+  /** The first incarnation with each draw, oldest first. */
+  readonly starts: readonly number[];
+  /** How many of the last starts have met no peer, as far as is known. */
+  readonly unmet: number;
+  /** Added to the storage's count of openings. */
+  readonly skipped: number;
+}
+
+export interface Start {
+  readonly incarnation: number;
+  /** Undefined if the storage does not count its openings. */
+  readonly history: StartHistory | undefined;
+}
+
+export function nextStart(opened: number | undefined, former: StartHistory | undefined, random: () => number): Start {
+  const { starts = [], unmet = 0, skipped = 0 } = former ?? {};
+  const incarnation = drawIncarnation(opened === undefined ? undefined : opened + skipped, random);
+  if (!isOrdered(incarnation)) return { incarnation, history: undefined };
+  const last = starts.at(-1);
+  // A copy in a restart loop must not push the starts that give it away out of its history.
+  if (last !== undefined && unmet >= MAX_UNMET)
+    return { incarnation: incarnation - drawOf(incarnation) + drawOf(last), history: former };
+  return { incarnation, history: { starts: [...starts, incarnation].slice(-MAX_HISTORY), unmet: unmet + 1, skipped } };
+}
+
+function drawOf(incarnation: number): number {
+  return incarnation % DRAWS;
+}
+
+/** Whether a store whose history has these `starts` has never had the start `seen`. An older one cannot be checked. */
+export function lacksStart(starts: readonly number[], seen: number): boolean {
+  const [oldest] = starts;
+  if (oldest === undefined || openedOf(seen) < openedOf(oldest)) return false;
+  return !starts.some((start) => drawOf(start) === drawOf(seen));
+}
+
+/** The groups of a store write their notes at different times. */
+export function newestHistory(histories: readonly (StartHistory | undefined)[]): StartHistory | undefined {
+  const age = (a: StartHistory, b: StartHistory): number =>
+    a.skipped - b.skipped || (a.starts.at(-1) ?? 0) - (b.starts.at(-1) ?? 0) || b.unmet - a.unmet;
+  return histories
+    .filter((history) => history !== undefined)
+    .sort(age)
+    .at(-1);
+}
+
+/** A history whose next start is later than every start that a peer has met, and is checked against none. */
+export function trustedHistory(former: StartHistory | undefined): StartHistory {
+  return { starts: [], unmet: 0, skipped: (former?.skipped ?? 0) + TRUST_GAP };
+}

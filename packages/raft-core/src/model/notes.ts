@@ -1,16 +1,23 @@
 import { CorruptionError, UnknownEntryError } from './errors.js';
 import { storeId, type StoreId } from './ids.js';
+import type { StartHistory } from './incarnation.js';
 
 /** What a store remembers of the cluster beside its promises, so that one that is lost, old or of another cluster is found out. */
 export interface Notes {
   /** A committed configuration binds this store to its node (see `Seat`). */
   readonly seated: boolean;
-  /** The cluster was founded before this store took part in it: it does not found it once more. */
+  /** The node has met a bootstrapped cluster while its log was empty: it never bootstraps one. */
   readonly late: boolean;
   /** The newest start of each peer's store that was met, by its incarnation. */
   readonly starts: ReadonlyMap<StoreId, number>;
-  /** Another node has met a later start of this store: it is an old copy, and stays one however often it is started. */
+  /** Has the stores whose start in `starts` came with a history. */
+  readonly withHistory?: Pick<ReadonlySet<StoreId>, 'has'> | undefined;
+  /** The starts of this store. */
+  readonly history?: StartHistory | undefined;
+  /** The group does not start on this store any more. Without a `refusal`, because the store is an old copy. */
   readonly outdated?: boolean;
+  /** `copy`: a peer has found the original running. `secondCluster`: the node has met an older cluster. */
+  readonly refusal?: 'copy' | 'secondCluster' | undefined;
   /** The group is being removed from this store: it never runs here again, and what is left of it goes. */
   readonly removing?: boolean;
   /**
@@ -32,17 +39,19 @@ const REMOVAL: Notes = { ...NO_NOTES, removing: true };
 /** Bytes of notes that every storage has room for. */
 export const MAX_NOTES_BYTES = 3072;
 /** Starts that are remembered: the newest. */
-const MAX_STARTS = 48;
+const MAX_STARTS = 44;
 const FORMAT = 1;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** A format byte, then JSON in UTF-8: at most `MAX_NOTES_BYTES`. */
-export function encodeNotes({ seated, late, starts, outdated, removing, diverged, copiedAt }: Notes): Uint8Array {
-  const newest = [...starts].slice(-MAX_STARTS);
+export function encodeNotes(notes: Notes): Uint8Array {
+  const { seated, late, starts, withHistory, history, outdated, refusal, removing, diverged, copiedAt } = notes;
+  const newest = [...starts].slice(-MAX_STARTS).map((start) => (withHistory?.has(start[0]) ? [...start, 1] : start));
   const text = new TextEncoder().encode(
     JSON.stringify({
       ...{ seated, late, starts: newest },
-      ...(outdated === true && { outdated }),
+      history: history && [history.unmet, history.skipped, ...history.starts],
+      ...(outdated === true && { outdated, refusal }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed, diverged.mark, diverged.expected] }),
       ...(copiedAt !== undefined && { copiedAt }),
@@ -55,6 +64,11 @@ export function encodeNotes({ seated, late, starts, outdated, removing, diverged
 }
 
 export const REMOVAL_NOTES = encodeNotes(REMOVAL);
+
+/** False for notes of a newer build. */
+export function isReadable(notes: Uint8Array | undefined): boolean {
+  return notes === undefined || notes[0] === FORMAT;
+}
 
 /** Whether a removal of the group has begun. Notes of a newer build are for whoever starts the group to find out. */
 export function isRemoving(notes: Uint8Array | undefined): boolean {
@@ -70,13 +84,15 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes[0] !== FORMAT)
     throw new UnknownEntryError(`the notes of a store have format ${String(bytes[0])}: run a newer build`);
   try {
-    const { seated, late, starts, outdated, removing, diverged, copiedAt } = JSON.parse(
+    const { seated, late, starts, history, outdated, refusal, removing, diverged, copiedAt } = JSON.parse(
       UTF8.decode(bytes.subarray(1)),
     ) as {
       seated: unknown;
       late: unknown;
-      starts: [string, number][];
+      starts: [string, number, number?][];
+      history?: number[];
       outdated?: unknown;
+      refusal?: unknown;
       removing?: unknown;
       diverged?: [number, number, number, number];
       copiedAt?: number;
@@ -86,11 +102,15 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
     if (diverged !== undefined && ![0, 1, 2, 3].every((i) => Number.isSafeInteger(diverged[i])))
       throw new TypeError('an index is no integer');
     if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is no integer');
+    const withHistory = new Set(starts.filter(([, , flag]) => flag === 1).map(([store]) => storeId(store)));
     return {
       seated,
       late,
       starts: new Map(starts.map(([store, at]) => [storeId(store), at])),
+      ...(withHistory.size > 0 && { withHistory }),
+      ...(history !== undefined && { history: decodeHistory(history) }),
       outdated: outdated === true,
+      ...((refusal === 'copy' || refusal === 'secondCluster') && { refusal }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && {
         diverged: { index: diverged[0], needed: diverged[1], mark: diverged[2], expected: diverged[3] },
@@ -100,4 +120,9 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   } catch (error) {
     throw new CorruptionError('the notes of a store cannot be read', error);
   }
+}
+
+function decodeHistory([unmet = Number.NaN, skipped = Number.NaN, ...starts]: readonly number[]): StartHistory {
+  if (![unmet, skipped, ...starts].every(Number.isSafeInteger)) throw new TypeError('a start is no integer');
+  return { starts, unmet, skipped };
 }

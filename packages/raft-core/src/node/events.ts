@@ -28,6 +28,8 @@ export interface HostEvents {
    * The cluster was founded before, as `peer` says, and the store of this node is new: its group waits until a leader takes it in, or refuses it.
    */
   latecomer: { readonly group: GroupId; readonly peer: NodeId };
+  /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
+  bootstrapBlocked: { readonly group: GroupId; readonly peer: NodeId };
   /** A peer broke the protocol; its message was ignored. */
   peerFault: { readonly group: GroupId; readonly peer: NodeId; readonly why: string };
   /** One write took this many milliseconds, more than half of electionTimeoutMin. */

@@ -1,16 +1,21 @@
 import { validateConfiguration, type Configuration } from '../model/configuration.js';
 import { IdentityMismatchError, InvalidArgumentError } from '../model/errors.js';
 import type { FoundingSettings } from '../model/group-settings.js';
-import { clusterId, nodeId, type ClusterId, type NodeId } from '../model/ids.js';
+import { clusterId, nodeId, storeId, type ClusterId, type NodeId } from '../model/ids.js';
 import { sha256Hex } from '../model/sha256.js';
 import type { SnapshotRecord } from '../model/state.js';
 import { CLUSTER_VERSION } from '../model/versions.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
 
-/** A founding member as a user writes it. */
+/** An initial member as a user writes it. */
 export interface MemberOption {
   readonly id: string;
   readonly address: string;
+  /**
+   * The id of its data directory (`StoredState.store`), for every member or for none. Members with stores are a
+   * bootstrap record: the group waits for no absent member, and a lost directory never bootstraps it again.
+   */
+  readonly store?: string | undefined;
 }
 
 /** How a cluster is named: founders by what gives its id, a node that joins by the id itself too. */
@@ -34,13 +39,44 @@ export function clusterIdOf(cluster: ClusterName, members: readonly MemberOption
   return sha256Hex(JSON.stringify(parts)).slice(0, 32) as ClusterId;
 }
 
+/** Whether the members are a bootstrap record, and not the list of an automatic bootstrap. */
+export function isRecord(members: readonly MemberOption[]): boolean {
+  return members.some(({ store }) => store !== undefined);
+}
+
+/** Of longer lists of members, not every subset is tried. */
+const MAX_SUBSET_MEMBERS = 12;
+
+/**
+ * The members with which the cluster `id` began, if they are some but not all of `members`: the list has been edited.
+ * @param idOf The id of a cluster that begins with the given members.
+ */
+export function initialMembersOf(
+  id: string,
+  members: readonly MemberOption[],
+  idOf: (initial: readonly MemberOption[]) => string,
+): readonly MemberOption[] | undefined {
+  if (members.length > MAX_SUBSET_MEMBERS) return undefined;
+  for (let bits = 1; bits < 2 ** members.length - 1; bits++) {
+    const subset = members.filter((_, i) => (bits & (1 << i)) !== 0);
+    if (idOf(subset) === id) return subset;
+  }
+  return undefined;
+}
+
 /** The configuration of a new group: every founder is a voter. @throws {InvalidArgumentError} */
 export function foundingConfiguration(
   members: readonly MemberOption[],
   settings: Partial<FoundingSettings> = {},
 ): Configuration {
+  if (isRecord(members) && members.some(({ store }) => store === undefined))
+    throw new InvalidArgumentError('give the store of every initial member, or of none');
   return validateConfiguration({
-    voters: members.map((m) => ({ id: nodeId(m.id), address: m.address })),
+    voters: members.map(({ id, address, store }) => ({
+      id: nodeId(id),
+      address,
+      ...(store !== undefined && { store: storeId(store) }),
+    })),
     outgoing: [],
     learners: [],
     clusterVersion: CLUSTER_VERSION,
@@ -93,17 +129,21 @@ export async function establishIdentity(
   if (identity !== undefined && options.foundedFromSnapshots) return identity.cluster;
   const { cluster: named } = options;
   if (options.initial === 'existing') return joined(storage, identity?.cluster, options);
-  if ('id' in named)
+  if ('id' in named && !isRecord(options.members))
     throw new InvalidArgumentError(
-      "a cluster is founded by name and token: its id is for nodes with initial 'existing'",
+      "a cluster is founded by name and token: its id is for nodes with initial 'existing', or members with stores",
     );
   if (!options.members.some((m) => m.id === options.id)) {
     throw new InvalidArgumentError(
       `node ${options.id} is not among the founding members ${options.members.map((m) => m.id).join(', ')}`,
     );
   }
-  const cluster = clusterIdOf(named, options.members, options.restored);
+  const idOf = (members: readonly MemberOption[]): ClusterId =>
+    'id' in named ? clusterId(named.id) : clusterIdOf(named, members, options.restored);
+  const cluster = idOf(options.members);
   if (identity !== undefined && identity.cluster !== cluster) {
+    // The node runs on, so that the members which were added to the list find it, and bootstrap nothing.
+    if (initialMembersOf(identity.cluster, options.members, idOf) !== undefined) return identity.cluster;
     throw new IdentityMismatchError(
       `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with, or set initial to 'existing' and name the cluster by its id`,
     );

@@ -328,9 +328,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   /** @param build What the peer knows: one object for all groups. */
-  peerUp({ node: peer, store, incarnation }: PeerIdentity, build: PeerBuild): void {
+  peerUp({ node: peer, store, incarnation, history }: PeerIdentity, build: PeerBuild): void {
     this.comparison.peerUp(peer);
-    this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation });
+    this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation, history });
   }
 
   /** Another size of messages is possible: entries are sent in such as fit. */
@@ -577,7 +577,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           this.#administration?.perform(effect);
           break;
         case 'latecomer':
-          host.events.emit('latecomer', { group: this.id, peer: effect.peer });
+        case 'bootstrapBlocked':
+          host.events.emit(effect.type, { group: this.id, peer: effect.peer });
           break;
         case 'peerFault':
           host.events.emit('peerFault', { group: this.id, peer: effect.peer, why: effect.why });

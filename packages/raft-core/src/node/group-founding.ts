@@ -1,10 +1,11 @@
 import { BLANK_CONFIGURATION, type Configuration } from '../model/configuration.js';
 import { InvalidArgumentError } from '../model/errors.js';
+import { bindsAnother } from '../model/seat.js';
 import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
 import type { GroupWrite, StoredGroup } from '../ports/storage.js';
 import type { DiskWriter } from './disk-writer.js';
-import { foundingConfiguration, foundingRecord, type MemberOption } from './founding.js';
+import { foundingConfiguration, foundingRecord, isRecord, type MemberOption } from './founding.js';
 import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
 import { importSnapshot } from './restore.js';
 
@@ -18,11 +19,13 @@ export interface NewGroup {
 /** What a new group begins with: a founder with the founding members, one that joins with nobody. */
 export async function beginGroup(
   owner: SnapshotOwner,
-  configuration: Configuration,
+  initial: Configuration,
   { restore }: GroupOptions,
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
 ): Promise<NewGroup> {
-  const { group } = owner;
+  const { group, node, store } = owner;
+  // The record is of a directory that this node has lost.
+  const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
       ? foundingRecord(configuration)
@@ -85,7 +88,7 @@ export function beginningOf(
       `${id} is not among the founding members of group ${name}: create it on those, or join it with initial 'existing'`,
     );
   // The cluster's id tells founders apart that were given different snapshots. Nothing does so here.
-  if (restore !== undefined && members.length > 1)
+  if (restore !== undefined && members.length > 1 && !isRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
   return configuration;

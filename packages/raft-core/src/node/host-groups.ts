@@ -1,3 +1,4 @@
+import { isPending } from '../consensus/auto-bootstrap.js';
 import { BLANK_CONFIGURATION } from '../model/configuration.js';
 import {
   AbortedError,
@@ -8,7 +9,8 @@ import {
   InvalidArgumentError,
 } from '../model/errors.js';
 import { crc32c } from '../model/crc32c.js';
-import { DEFAULT_GROUP, groupId, type GroupId, type NodeId } from '../model/ids.js';
+import type { StartHistory } from '../model/incarnation.js';
+import { DEFAULT_GROUP, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
 import { isRemoving, REMOVAL_NOTES } from '../model/notes.js';
 import type { PeerBuild, VersionRange } from '../model/versions.js';
 import type { SnapshotOwner } from '../ports/snapshots.js';
@@ -16,7 +18,7 @@ import type { StoredGroup, StoredState } from '../ports/storage.js';
 import type { PeerIdentity } from '../ports/transport.js';
 import { StoredChecks } from './comparison/check-entry.js';
 import type { DiskWriter } from './disk-writer.js';
-import { foundingConfiguration } from './founding.js';
+import { foundingConfiguration, isRecord } from './founding.js';
 import { RaftGroup } from './group.js';
 import { GroupDriver } from './group-driver.js';
 import { beginGroup, beginningOf, Foundings, type NewGroup } from './group-founding.js';
@@ -49,6 +51,7 @@ export interface GroupsSite {
   readonly services: HostServices;
   readonly disk: DiskWriter;
   readonly build: VersionRange;
+  readonly history: StartHistory | undefined;
 }
 
 function buildOf({ clusterVersionMin, clusterVersionMax, rests = false }: PeerIdentity): PeerBuild {
@@ -101,6 +104,9 @@ export class HostGroups {
   /** Apps that were still at work when their groups were stopped. */
   readonly #abandoned = new WeakSet<object>();
   readonly #foundings: Foundings;
+  /** Of the groups in the host's options, if they bootstrap automatically. */
+  readonly #initialMembers: readonly NodeId[] | undefined;
+  #listenUntil = 0;
   #isClosed = false;
   #tellClosed: (error: ClosedError) => void = () => undefined;
   /** Rejects when the host closes: an app may take its time. */
@@ -113,6 +119,8 @@ export class HostGroups {
     this.#site = site;
     this.#identity = { node: site.options.id, store };
     this.#removed = new Set(removed);
+    const { initial, members } = site.options;
+    this.#initialMembers = initial === 'new' && !isRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
     this.#foundings = new Foundings(site.options, site.disk);
     this.#missing = new MissingGroups(site.services.events, (group) => this.#stateOf(group));
   }
@@ -153,6 +161,8 @@ export class HostGroups {
 
   /** The host listens: everything begins, and removals that were interrupted go on. */
   begin(): void {
+    const { clock, transport } = this.#site.options;
+    this.#listenUntil = clock.now() + (transport.capabilities.redialTime ?? 0);
     for (const driver of this.drivers.values()) this.#start(driver);
     for (const id of this.#removing.keys())
       this.#inTurn(id, () => this.#finishRemoval(id, {})).catch((error: unknown) => {
@@ -170,6 +180,17 @@ export class HostGroups {
     this.#peers.delete(peer);
     this.#missing.forget(peer);
     for (const driver of this.drivers.values()) driver.peerDown(peer);
+  }
+
+  otherCluster(peer: NodeId): void {
+    const now = this.#site.services.now();
+    for (const driver of this.drivers.values())
+      if (isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer });
+  }
+
+  originalRunning(): void {
+    const now = this.#site.services.now();
+    for (const driver of this.drivers.values()) driver.step({ type: 'originalRunning', now });
   }
 
   /** A message for a group that does not run here. It has no effect. */
@@ -303,11 +324,13 @@ export class HostGroups {
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
     // One by one: each object that is made of another one's parts would have a shape of its own.
     const { node, store } = this.#identity;
+    const { build, history } = this.#site;
+    const initialMembers = this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
       stored,
-      { node, store, realm: snapshots?.realm, build: this.#site.build, precedence: precedenceOf(id) },
+      { node, store, realm: snapshots?.realm, build, precedence: precedenceOf(id), history, initialMembers },
       settings,
       limits.maxReadBytes,
       Math.floor(clock.random() * 0x1_0000_0000),
@@ -330,6 +353,8 @@ export class HostGroups {
 
   #start(driver: GroupDriver): void {
     driver.start();
+    const now = this.#site.services.now();
+    if (now < this.#listenUntil) driver.step({ type: 'listening', now, until: this.#listenUntil });
     this.#site.services.turns.add(driver);
   }
 

@@ -1,7 +1,7 @@
 import { seatOf } from '../consensus/seats.js';
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../model/ids.js';
-import { drawIncarnation } from '../model/incarnation.js';
+import type { Start } from '../model/incarnation.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../model/messages.js';
 import type { NodeStatus } from '../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../model/versions.js';
@@ -41,6 +41,7 @@ import type { PendingWrite } from './pending-write.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
 import { Slots } from './snapshots/slots.js';
+import { recordStart } from './start-history.js';
 import { Turns } from './turns.js';
 
 /** What the groups begin with that this store does not know yet. */
@@ -95,7 +96,13 @@ export class RaftHost {
   #shuttingDown: Promise<void> | undefined;
   #closed = false;
 
-  private constructor(options: CheckedHostOptions, stored: StoredState, clusterId: ClusterId, build: VersionRange) {
+  private constructor(
+    options: CheckedHostOptions,
+    stored: StoredState,
+    clusterId: ClusterId,
+    build: VersionRange,
+    { history }: Start,
+  ) {
     this.id = options.id;
     this.#build = build;
     this.#limits = options.limits;
@@ -167,7 +174,10 @@ export class RaftHost {
         this.#turns.ask();
       },
     });
-    this.#groups = new HostGroups({ options, services: this.#services(options), disk: this.#disk, build }, stored);
+    this.#groups = new HostGroups(
+      { options, services: this.#services(options), disk: this.#disk, build, history },
+      stored,
+    );
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#found.forget(group);
@@ -192,8 +202,9 @@ export class RaftHost {
         restored: restores.size === 0 ? undefined : await restoreDigest(options.clock, restores),
         foundedFromSnapshots: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
       });
-      host = new RaftHost(options, stored, cluster, build);
-      await host.#begin(stored, given.services);
+      const recorded = await recordStart(options.storage, stored, () => options.clock.random());
+      host = new RaftHost(options, recorded.stored, cluster, build, recorded.start);
+      await host.#begin(recorded.stored, recorded.start, given.services);
       return host;
     } catch (error) {
       if (host !== undefined) await host.close();
@@ -206,17 +217,17 @@ export class RaftHost {
     }
   }
 
-  async #begin(stored: StoredState, mounting: Mounting<RaftHost> = []): Promise<void> {
-    const { store, opened } = stored;
+  async #begin(stored: StoredState, { incarnation, history }: Start, mounting: Mounting<RaftHost> = []): Promise<void> {
+    const { store } = stored;
     await this.#groups.load(stored);
     this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
-    const incarnation = drawIncarnation(opened, () => this.#clock.random());
     await this.#transport.start(
       {
         cluster: this.clusterId,
         node: this.id,
         store,
         incarnation,
+        ...(history !== undefined && { history: history.starts }),
         clusterVersionMin: this.#build.min,
         clusterVersionMax: this.#build.max,
         maxMessageBytes: this.#transport.capabilities.maxMessageBytes,
@@ -321,6 +332,8 @@ export class RaftHost {
         this.events.emit('memberFound', { node, address });
         this.#found.add(node, address);
       },
+      onOtherCluster: (node) => this.#groups.otherCluster(node),
+      onOriginalRunning: () => this.#groups.originalRunning(),
       onDropped: (peer, messages) => {
         this.events.emit('messagesDropped', { peer, messages });
       },

@@ -6,6 +6,7 @@ import { Net, voters } from '../support/net.js';
 
 const vote = (term: number, lastIndex: number, lastTerm: number): ConsensusMessage => ({
   type: 'voteRequest',
+  seat: 'offered',
   term,
   lastIndex,
   lastTerm,
@@ -18,7 +19,7 @@ describe('election', () => {
     net.advance(3_000);
     expect(net.leaders()).to.have.length(1);
     const [leader] = net.leaders();
-    expect(leader?.committedLog).to.match(/^-c?$/);
+    expect(leader?.committedLog).to.match(/^c-$/);
     for (const node of net.nodes.values()) expect(node.committed).to.equal(leader?.committed);
   });
 
@@ -30,7 +31,7 @@ describe('election', () => {
     expect(net.node('a').state.role).to.equal('leader');
     expect(net.node('a').committed).to.equal(0);
     net.settle();
-    expect(net.node('a').committedLog).to.equal('-c');
+    expect(net.node('a').committedLog).to.equal('c-');
   });
 
   it('rule 1: no vote request and no vote reply leaves before (term, votedFor) is durable', () => {

@@ -57,7 +57,7 @@ describe('founding (rule 21)', () => {
     for (const wire of net.queue.filter(isLastVote)) net.deliverOne(wire);
     expect(net.node('a').state.role).to.equal('leader');
     net.sync('a');
-    expect(net.node('a').log).to.equal('-c');
+    expect(net.node('a').log).to.equal('c-');
     for (const id of ['a', 'c']) net.crash(id);
     for (const id of ['a', 'b', 'c', 'd', 'e']) net.restart(id);
     net.heal();

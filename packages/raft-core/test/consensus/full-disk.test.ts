@@ -86,7 +86,7 @@ describe('rule 17: a full disk', () => {
     net.refuse('b');
     net.settle(['b']);
     const c = net.node('c');
-    expect([c.state.role, net.node('b').log]).to.deep.equal(['leader', '-c']);
+    expect([c.state.role, net.node('b').log]).to.deep.equal(['leader', 'c-']);
     net.crash('b');
     net.restart('b');
     expect(net.node('b').state).to.include({ term: c.state.term, votedFor: nodeId('c') });

@@ -214,7 +214,7 @@ describe('removal (rule 11)', () => {
 });
 
 describe('a node that joins (rule 19)', () => {
-  it('knows nobody: it grants no vote and no pre-vote, whatever it is asked', () => {
+  it('knows nobody: it grants no vote and no pre-vote to a candidate that does not know its store', () => {
     const net = new Net(['a', 'b', 'c']);
     net.join('d');
     net.now += 5_000;
@@ -225,12 +225,11 @@ describe('a node that joins (rule 19)', () => {
       net.step('d', { type: 'message', now: net.now, from: nodeId('b'), store: storeOf('b'), message });
       net.sync('d');
       const replies = net.queue.filter(({ from, to }) => from === 'd' && to === 'b');
-      const { message: last } = replies.at(-1) ?? {};
-      if (last?.type !== 'voteReply' && last?.type !== 'preVoteReply') throw new Error('d answers');
-      return last.granted;
+      return replies.some(({ message: reply }) => 'granted' in reply && reply.granted);
     };
     expect(ask('preVoteRequest')).to.equal(false);
     expect(ask('voteRequest')).to.equal(false);
+    expect(net.messages('voteReply', 'd')).to.have.length(1);
   });
 
   it('a store that runs is not lost: its member is not renewed', () => {

@@ -46,7 +46,7 @@ describe('replication', () => {
     for (const text of 'wxyz') net.propose('a', text);
     net.settle();
     net.advance(200);
-    for (const node of net.nodes.values()) expect(node.committedLog).to.equal('-cwxyz');
+    for (const node of net.nodes.values()) expect(node.committedLog).to.equal('c-wxyz');
   });
 
   it('rule 2, D1: the leader counts its own entries only once they are synced, also alone', () => {
@@ -283,7 +283,7 @@ describe('replication', () => {
     expect(a.committed, 'entry 2 is on a majority, but of term 2').to.equal(0);
     net.holds = [];
     net.advance(1_000);
-    expect(a.committedLog).to.match(/^xy-/);
+    expect(a.committedLog).to.match(/^xyc-/);
   });
 
   it('L4, rule 6: a late, shorter or empty message removes nothing that was right', () => {

@@ -123,8 +123,9 @@ async function leader() {
       await clock.settle();
     }
   };
-  // A founder waits for `c` before it founds without it.
-  for (let tries = 0; tries < 30 && group.status().role !== 'leader'; tries++) {
+  transport.handlers?.onPeerUp(peerIdentity('b'));
+  // The node waits for `c` before it bootstraps without it.
+  for (let tries = 0; tries < 40 && group.status().role !== 'leader'; tries++) {
     await clock.advance(group.deadline - clock.now());
     await agree();
   }

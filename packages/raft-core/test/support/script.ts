@@ -145,6 +145,8 @@ function describeEffect(id: string, e: Effect): string | undefined {
       return `${id} answers read ${e.id} at ${e.index}`;
     case 'readFailed':
       return `${id} fails read ${e.id}`;
+    case 'bootstrapBlocked':
+      return `${id} does not bootstrap without ${e.peer}`;
     case 'latecomer':
       return `${id} is late: ${e.peer} has a seat`;
     case 'peerFault':

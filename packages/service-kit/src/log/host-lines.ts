@@ -57,6 +57,15 @@ export const HOST_LINES = [
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),
+  line(
+    'bootstrapBlocked',
+    'error',
+    'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
+      'directory, which has no data, start it with --join, and run "raftctl add". For a new cluster, give all members ' +
+      'empty directories and the same name, token and members',
+    ['group', 'peer'],
+    (event) => ({ ...event }),
+  ),
   line('peerFault', 'error', 'a peer broke the protocol', ['group', 'peer', 'why'], (event) => ({ ...event })),
   line('diskSlow', 'warn', 'slow disk', ['milliseconds'], ({ milliseconds }) => ({
     milliseconds: Math.round(milliseconds),

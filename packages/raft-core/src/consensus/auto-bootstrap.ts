@@ -1,0 +1,100 @@
+import { bindStore, type Configuration, findMember, membersOf } from '../model/configuration.js';
+import type { NodeId } from '../model/ids.js';
+import type { Acquaintance, ConsensusMessage } from '../model/messages.js';
+import { hasEntries, hasRecord } from './bootstrap.js';
+import { tally } from './quorum.js';
+import type { ConsensusState } from './state.js';
+
+/**
+ * The automatic source of a bootstrap record, for a group that was started with members and no stores. A pre-vote
+ * between two such nodes asks "are you empty too?". The record binds the stores that said yes. It is proposed in an
+ * ordinary election, so that only one record wins.
+ */
+
+/** Election timeouts for which a majority waits for the other members. */
+const WAIT_TIMEOUTS = 10;
+const RANDOM_TERMS = 65_536;
+
+/** The record that a node campaigns with, and the term of that campaign. */
+export interface Proposed {
+  readonly record: Configuration;
+  readonly term: number;
+}
+
+/** Whether this node may still bootstrap the group. */
+export function isPending(s: Readonly<ConsensusState>): boolean {
+  return !s.late && !hasRecord(s);
+}
+
+/** Whether the nodes of an older cluster may not have dialled this node yet. */
+export function isListening(s: ConsensusState): boolean {
+  return isPending(s) && s.now < s.listenUntil;
+}
+
+export function areBothEmpty(s: ConsensusState, { standing = 'none' }: Acquaintance): boolean {
+  return isPending(s) && standing === 'none';
+}
+
+/** The record, as soon as every member has granted the pre-vote. A node with entries waits for no more than a majority. */
+export function proposeWithAll(s: ConsensusState): Proposed | undefined {
+  if (hasRecord(s)) return undefined;
+  const areAllEmpty = membersOf(s.configuration).every(({ id }) => s.votes.get(id) === true);
+  return hasEntries(s) || (!s.late && areAllEmpty) ? propose(s, s.term + 1) : undefined;
+}
+
+/**
+ * The record, at the end of a round of pre-votes, if a majority has waited long enough for the rest. A member that
+ * refuses, or that runs in another cluster, is never left out.
+ */
+export function proposeWithMajority(s: ConsensusState): Proposed | undefined {
+  if (!isPending(s) || s.role === 'candidate') return undefined;
+  const isRefused = [...s.votes.values()].includes(false) || s.inOtherCluster.some((id) => !s.votes.has(id));
+  const hasMajority = s.role === 'preCandidate' && !isRefused && tally(s.configuration, s.votes) === 'won';
+  s.majoritySince = hasMajority ? Math.min(s.majoritySince, s.now) : Infinity;
+  if (s.now - s.majoritySince < WAIT_TIMEOUTS * s.options.electionTimeoutMin) return undefined;
+  // The absent members may have the log of an earlier bootstrap. Entries of the two must differ in their terms.
+  return propose(s, s.term + 1 + Math.floor(s.random.between(0, RANDOM_TERMS)));
+}
+
+function propose(s: ConsensusState, term: number): Proposed | undefined {
+  let record = s.configuration;
+  for (const [id, isGranted] of s.votes) {
+    const store = id === s.identity.node ? s.identity.store : s.peerStores.get(id);
+    if (store === undefined) return undefined;
+    if (isGranted) record = bindStore(record, id, store);
+  }
+  return { record, term };
+}
+
+/** A node of another cluster runs at the address of `peer`. It may have the data: `members` may have been edited. */
+export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
+  if (!isPending(s) || s.inOtherCluster.includes(peer) || findMember(s.configuration, peer) === undefined) return;
+  s.inOtherCluster = [...s.inOtherCluster, peer];
+  s.emit({ type: 'bootstrapBlocked', peer });
+}
+
+/** Only a member of a bootstrapped cluster says this. */
+function provesCluster(m: ConsensusMessage): boolean {
+  return m.type === 'storeRefused' ? m.outdated !== true : 'standing' in m && m.standing === 'taken';
+}
+
+/** A node that has met a bootstrapped cluster never bootstraps one, not even after a restart. */
+export function watchForCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): void {
+  if (!isPending(s) || !provesCluster(m)) return;
+  s.late = true;
+  s.writeNotes();
+  s.emit({ type: 'latecomer', peer: from });
+}
+
+/**
+ * Whether this node's cluster was bootstrapped beside an older one that has grown from the same members: it has only
+ * its initial members, and a node that it has never heard of knows another store under this node's id.
+ */
+export function isSecondCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
+  const isClaimed = m.type === 'storeRefused' || (m.type === 'preVoteRequest' && m.seat === 'none');
+  if (!isClaimed || !provesCluster(m)) return false;
+  const { configuration, removed } = s.configurations.current;
+  const { node, initialMembers = [node] } = s.identity;
+  if (findMember(configuration, from) !== undefined || removed.size > 0) return false;
+  return membersOf(configuration).every(({ id }) => initialMembers.includes(id));
+}

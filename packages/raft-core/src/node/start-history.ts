@@ -1,0 +1,55 @@
+import { type Start, nextStart, newestHistory, trustedHistory } from '../model/incarnation.js';
+import { decodeNotes, encodeNotes, isReadable, type Notes } from '../model/notes.js';
+import type { RaftStorage, StoredGroup, StoredState } from '../ports/storage.js';
+
+/** The notes of each group that this build can read and that is not being removed. */
+function notesOf({ groups }: StoredState): Map<StoredGroup, Notes> {
+  const readable = groups.filter(({ notes }) => isReadable(notes));
+  const all = readable.map((group) => [group, decodeNotes(group.notes)] as const);
+  return new Map(all.filter(([, { removing }]) => removing !== true));
+}
+
+/** Writes the changed notes, and returns the state with them. */
+async function rewrite(
+  storage: RaftStorage,
+  stored: StoredState,
+  all: ReadonlyMap<StoredGroup, Notes>,
+  change: Partial<Notes>,
+): Promise<StoredState> {
+  const changed = new Map([...all].map(([{ group }, notes]) => [group, encodeNotes({ ...notes, ...change })]));
+  if (changed.size > 0) await storage.write([...changed].map(([group, notes]) => ({ group, notes })));
+  const groups = stored.groups.map((group) => {
+    const notes = changed.get(group.group);
+    return notes === undefined ? group : { ...group, notes };
+  });
+  return { ...stored, groups };
+}
+
+/**
+ * Draws the incarnation of this start, and adds it to the store's history before any peer can meet it. Each group's
+ * notes hold the history, since any group may be removed.
+ */
+export async function recordStart(
+  storage: RaftStorage,
+  stored: StoredState,
+  random: () => number,
+): Promise<{ readonly start: Start; readonly stored: StoredState }> {
+  const all = notesOf(stored);
+  const former = newestHistory([...all.values()].map(({ history }) => history));
+  const start = nextStart(stored.opened, former, random);
+  // A first history needs no write yet: peers ask for nothing that is older than its first start.
+  if (former === undefined) return { start, stored };
+  return { start, stored: await rewrite(storage, stored, all, { history: start.history }) };
+}
+
+/**
+ * Makes a stopped node's store the newest of its copies: it starts again, and its peers accept it.
+ * @returns Whether any group had stopped for good.
+ */
+export async function trustStore(storage: RaftStorage): Promise<boolean> {
+  const stored = await storage.load();
+  const all = notesOf(stored);
+  const history = trustedHistory(newestHistory([...all.values()].map((notes) => notes.history)));
+  await rewrite(storage, stored, all, { history, outdated: false, refusal: undefined });
+  return [...all.values()].some(({ outdated }) => outdated === true);
+}
