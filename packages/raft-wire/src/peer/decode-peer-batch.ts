@@ -91,7 +91,12 @@ function understood(m: proto.PeerMessage): PeerMessage {
   }
   if (m.preVoteReply) {
     const { term, granted, standing } = scalars(m.preVoteReply);
-    return { type: 'preVoteReply', term: checkedTerm(term), granted, ...seatField('standing', standing) };
+    return {
+      type: 'preVoteReply',
+      term: granted ? checkedTerm(term) : term,
+      granted,
+      ...seatField('standing', standing),
+    };
   }
   if (m.voteRequest) {
     const { term, lastIndex, lastTerm, transfer } = scalars(m.voteRequest);
@@ -106,11 +111,15 @@ function understood(m: proto.PeerMessage): PeerMessage {
   }
   if (m.voteReply) {
     const { term, granted, standing } = scalars(m.voteReply);
-    return { type: 'voteReply', term: checkedTerm(term), granted, ...seatField('standing', standing) };
+    return { type: 'voteReply', term: granted ? checkedTerm(term) : term, granted, ...seatField('standing', standing) };
   }
   if (m.storeRefused) {
     const { term, outdated } = scalars(m.storeRefused);
-    return { type: 'storeRefused', term: checkedTerm(term), ...(outdated ? { outdated } : undefined) };
+    return {
+      type: 'storeRefused',
+      term: outdated ? term : checkedTerm(term),
+      ...(outdated ? { outdated } : undefined),
+    };
   }
   if (m.memberRemoved) return { type: 'memberRemoved', term: checkedTerm(scalars(m.memberRemoved).term) };
   if (m.timeoutNow) return { type: 'timeoutNow', term: checkedTerm(scalars(m.timeoutNow).term) };
@@ -201,7 +210,8 @@ function hostBeat(m: proto.HostBeat.$Properties): HostBeat {
 }
 
 function appendReply(m: proto.AppendReply.$Properties): AppendReply {
-  const term = checkedTerm(scalars(m).term);
+  const { term } = scalars(m);
+  if (m.accepted || m.rejected?.committed !== true) checkedTerm(term);
   if (m.accepted) return { type: 'appendReply', term, accepted: true, matchIndex: scalars(m.accepted).matchIndex };
   if (m.rejected) {
     const { prevIndex, hintIndex, hintTerm, committed } = scalars(m.rejected);

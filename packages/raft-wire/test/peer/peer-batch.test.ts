@@ -113,6 +113,19 @@ describe('peer batches', function () {
     });
   });
 
+  it('carries the refusals of a node that is in term 0', () => {
+    const contradiction = { prevIndex: 3, hintIndex: 1, hintTerm: 0, committed: true } as const;
+    const refusals = (
+      [
+        { type: 'preVoteReply', term: 0, granted: false },
+        { type: 'voteReply', term: 0, granted: false },
+        { type: 'storeRefused', term: 0, outdated: true },
+        { type: 'appendReply', term: 0, accepted: false, ...contradiction },
+      ] as const
+    ).map((message) => ({ group: 'main' as PeerEnvelope['group'], message }));
+    expect(decodePeerBatch(encodePeerBatch(refusals))).to.deep.equal(refusals);
+  });
+
   describe('decode refuses', () => {
     const refused: Record<string, [Uint8Array, RegExp]> = {
       'a term of 2^53': [batch(HEARTBEAT, number(1, 2n ** 53n)), /above 2\^53 - 1/],
@@ -121,6 +134,10 @@ describe('peer batches', function () {
       'a number of eleven bytes': [batch(HEARTBEAT, [0x08, ...new Array<number>(10).fill(0x80), 0]), /above|early/],
       'a number that is cut off': [batch(HEARTBEAT, [0x08, 0x80]), /early/],
       'a term of 0': [batch(HEARTBEAT, number(2, 5)), /term 0/],
+      'a granted pre-vote in no term': [batch(3, number(2, 1)), /term 0/],
+      'a granted vote in no term': [batch(5, number(2, 1)), /term 0/],
+      'a reply to entries in no term': [batch(7, []), /term 0/],
+      'a refused store in no term': [batch(10, []), /term 0/],
       'a call to take over in no term': [batch(11, []), /term 0/],
       'a removal in no term': [batch(24, []), /term 0/],
       'no body': [Uint8Array.from(delimited(1, delimited(1, 'main'))), /no body/],
