@@ -4,6 +4,7 @@ import {
   callHandler,
   ClosedError,
   InvalidArgumentError,
+  roleOf,
   type ClusterId,
   type LocalIdentity,
   type NodeId,
@@ -77,6 +78,9 @@ export interface ReloadOptions {
 /** Stands for a cluster that is not known yet, where only the form of a name is looked at. */
 const ANY_CLUSTER = '0'.repeat(32) as ClusterId;
 
+/** Time for a late timer and a handshake, after a peer's longest pause between two dials. */
+const REDIAL_MARGIN_MS = 250;
+
 type State = 'new' | 'starting' | 'started' | 'closing';
 
 /**
@@ -124,7 +128,12 @@ export class FrameTransport implements Transport {
     this.#carrier = carrier(this.#limits, this.#timings);
     const frames = frameLimitsOf(this.#limits);
     this.#connectionOptions = { framing: () => piecewise(frames), closeTimeout: this.#timings.closeTimeout };
-    this.capabilities = { maxMessageBytes: this.#limits.maxMessageBytes - ENVELOPE_RESERVE };
+    // No peer can know a port that the system has yet to choose.
+    const isDialled = this.#listen.port !== 0 || options.advertise !== undefined;
+    this.capabilities = {
+      maxMessageBytes: this.#limits.maxMessageBytes - ENVELOPE_RESERVE,
+      ...(isDialled ? { redialTime: this.#timings.reconnect.cap + REDIAL_MARGIN_MS } : undefined),
+    };
     if (options.advertise !== undefined) this.#carrier.checkAddress(options.advertise);
     else if (isEveryInterface(this.#listen.host)) {
       throw new InvalidArgumentError(
@@ -235,19 +244,26 @@ export class FrameTransport implements Transport {
     return this.#state === 'closing';
   }
 
-  /** The handlers, silent once the transport closes, and unable to hurt it. */
-  #guard(handlers: TransportHandlers): TransportHandlers {
+  /** The handlers, silent once the transport closes, and unable to hurt it. `Required` keeps any from being left out. */
+  #guard(handlers: TransportHandlers): Required<TransportHandlers> {
     const refusals = new RefusalLog((reason, remote) => handlers.onRefused(reason, remote));
     const tell = (callback: () => void): void => {
       if (!this.#isClosing()) loudly(callback);
     };
     return {
-      ...(handlers.services === undefined ? undefined : { services: handlers.services }),
-      ...(handlers.roleOf && { roleOf: handlers.roleOf.bind(handlers) }),
+      services: handlers.services ?? [],
+      roleOf: (request) => handlers.roleOf?.(request) ?? roleOf(request, handlers.services),
+      knows: (peer) => {
+        let isKnown = false;
+        tell(() => (isKnown = handlers.knows?.(peer) ?? false));
+        return isKnown;
+      },
       onMessages: (from, envelopes) => tell(() => handlers.onMessages(from, envelopes)),
       onPeerUp: (peer) => tell(() => handlers.onPeerUp(peer)),
       onPeerDown: (peer, reason) => tell(() => handlers.onPeerDown(peer, reason)),
       onFound: (node, address) => tell(() => handlers.onFound?.(node, address)),
+      onOtherCluster: (node, address) => tell(() => handlers.onOtherCluster?.(node, address)),
+      onOriginalRunning: (peer) => tell(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
       onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
       // What these throw is the caller's answer: see `ServedClient`.
@@ -286,6 +302,7 @@ export class FrameTransport implements Transport {
       onDropped: (peer, messages) => handlers.onDropped(peer, messages),
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
+      onOtherCluster: (peer, address) => handlers.onOtherCluster?.(peer, address),
     };
   }
 

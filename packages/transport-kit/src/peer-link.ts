@@ -30,6 +30,8 @@ export interface LinkContext {
   readonly address: string | undefined;
   /** The peer is where it says to be, and not where it was said to be. */
   onFound(peer: NodeId, address: string): void;
+  /** See `TransportHandlers.onOtherCluster`. */
+  onOtherCluster?(peer: NodeId, address: string): void;
 }
 
 /** Refusals that are no lasting "no": whoever says another will say it again, and is asked rarely. */
@@ -168,6 +170,7 @@ export class PeerLink implements PeerSessionEvents {
         onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
         onFailed: (reason, refused) => {
           this.#dial = undefined;
+          if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address);
           if (refused !== undefined && !MAY_WORK_SOON.has(refused)) this.#backoff.exhaust();
           this.#onDialFailed(`dialling ${this.id} failed: ${reason}`, address);
         },
@@ -214,6 +217,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#refuse(address, connection, 'it took us for a client');
       return;
     }
+    if (reply.identity.cluster !== this.#context.local.cluster) this.#context.onOtherCluster?.(this.id, address);
     const problem =
       judgeReply(reply, this.id, this.#context.local) ?? this.#context.certificateProblem(reply.identity, connection);
     if (problem !== undefined) {

@@ -1,10 +1,10 @@
-import { EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
+import { clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
 import { encodePeerBatch } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { TimingOptions, WsTransportOptions } from '../src/index.js';
+import { WsTransport, type TimingOptions, type WsTransportOptions } from '../src/index.js';
 import { Child } from './support/child.js';
 import { chunk, heartbeat, Node, until } from './support/node.js';
 import { Proxy } from './support/proxy.js';
@@ -280,6 +280,35 @@ describe('peers', () => {
     await until('the second has replaced it', () => a.ups.at(-1)?.incarnation === 2 && b1.up.size === 0);
     expect(b1.refused.some((reason) => reason.includes('replaced'))).to.equal(true);
     expect(a.ups.map(({ incarnation }) => incarnation)).to.deep.equal([1, 2]);
+  });
+
+  it('that the cluster knows keep their connection if another store dials under their id', async () => {
+    const [a, b] = [await start('a'), await start('b')];
+    b.setPeers([a.id, a.address]);
+    await until('b is up', () => a.up.has(b.id));
+    const other = await Node.start('b', { timings: QUICK }, 2, { store: storeId('e'.repeat(32)) });
+    nodes.push(other);
+    other.setPeers([a.id, a.address]);
+    await until('the other has dialled', () => a.refused.length + a.downs.length > 0);
+    expect(a.downs).to.deep.equal([]);
+    expect(a.refused[0]).to.include('knows another data directory');
+  });
+
+  it('of another cluster are reported at each dial', async () => {
+    const a = await start('a');
+    const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
+    nodes.push(other);
+    a.setPeers([other.id, other.address], ['c', (await start('d')).address]);
+    await until('it was reported three times', () => a.otherClusters.length >= 3);
+    expect(new Set(a.otherClusters)).to.deep.equal(new Set([`b at ${other.address}`]));
+    expect(other.otherClusters).to.deep.equal([]);
+  });
+
+  it('have dialled within the redial time, if they can know the address', () => {
+    const redialTime = (options: WsTransportOptions) => new WsTransport(options).capabilities.redialTime;
+    expect(redialTime({ listen: 7001 })).to.equal(1250);
+    expect(redialTime({ advertise: 'ws://n1:7001', timings: QUICK })).to.equal(270);
+    expect(redialTime({})).to.equal(undefined);
   });
 
   it('whose connection is replaced by a newer one of the same process go down and up', async () => {

@@ -51,7 +51,10 @@ class Wrapped implements Transport {
 type Make = (settings: TransportSettings) => Transport;
 
 /** The handlers as functions of their own. */
-type Handlers = Omit<TransportHandlers, 'services' | 'roleOf' | 'knows' | 'onFound' | 'onDuplex'>;
+type Handlers = Pick<
+  TransportHandlers,
+  'onMessages' | 'onPeerUp' | 'onPeerDown' | 'onDropped' | 'onRefused' | 'onCall' | 'onStream'
+>;
 type Reports = {
   readonly [K in keyof Handlers]: (...what: Parameters<Handlers[K]>) => ReturnType<Handlers[K]>;
 };

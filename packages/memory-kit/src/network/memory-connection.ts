@@ -4,7 +4,7 @@ import { MemoryLink } from './memory-link.js';
 
 /** What a handshake would tell of a node: its cluster is the same, or there would be no connection. */
 function shown({ cluster: _, ...identity }: LocalIdentity): PeerIdentity {
-  return identity;
+  return identity.history === undefined ? identity : { ...identity, history: [...identity.history] };
 }
 
 /** A connection of two nodes: a link in each direction. Both are told when it opens and when it closes. */

@@ -108,6 +108,8 @@ export class MemoryNetwork implements Exchange {
       dialler.refused(peer, `nobody answers at ${address}, where ${peer} ought to be`);
       return;
     }
+    if (found.identity.cluster !== dialler.identity.cluster)
+      dialler.report((handlers) => handlers.onOtherCluster?.(peer, address));
     const mismatch = mismatchOf(dialler, peer, found);
     if (mismatch !== undefined) {
       dialler.refused(peer, mismatch);

@@ -28,8 +28,8 @@ export interface PeerIdentity {
   /** Its build knows `PeerRequest`. No request is sent to a peer that does not say so. */
   readonly responds?: boolean;
   /**
-   * Earlier starts of its store, at most 16 safe integers. They tell the store from an old copy of it.
-   * A transport carries them unchanged. Absent if the peer keeps no history.
+   * Earlier starts of its store, at most 16 integers from 0 to 2^53 - 1. They tell the store from an old copy of it.
+   * A transport carries them unchanged, also an empty list. Absent if the peer keeps no history.
    */
   readonly history?: readonly number[];
 }

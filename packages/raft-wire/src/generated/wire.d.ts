@@ -398,6 +398,9 @@ export namespace lol {
             /** The node knows `PeerRequest`. */
             responds: boolean;
 
+            /** Absent: the node keeps no history. That differs from an empty one. */
+            history?: (lol.v1.StoreHistory.$Properties|null);
+
             /**
              * Encodes the specified PeerIdentity message. Does not implicitly {@link lol.v1.PeerIdentity.verify|verify} messages.
              * @param message PeerIdentity message or plain object to encode
@@ -455,12 +458,72 @@ export namespace lol {
                 /** The node knows `PeerRequest`. */
                 responds?: (boolean|null);
 
+                /** Absent: the node keeps no history. That differs from an empty one. */
+                history?: (lol.v1.StoreHistory.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
 
             /** Shape of a PeerIdentity. */
             type $Shape = lol.v1.PeerIdentity.$Properties;
+        }
+
+        /**
+         * Properties of a StoreHistory.
+         * @deprecated Use lol.v1.StoreHistory.$Properties instead.
+         */
+        interface IStoreHistory extends lol.v1.StoreHistory.$Properties {
+        }
+
+        /** Tells a store from an old copy of it. */
+        class StoreHistory {
+
+            /**
+             * Constructs a new StoreHistory.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.StoreHistory.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Earlier starts of the store: at most 16, each below 2^53. */
+            starts: number[];
+
+            /**
+             * Encodes the specified StoreHistory message. Does not implicitly {@link lol.v1.StoreHistory.verify|verify} messages.
+             * @param message StoreHistory message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.StoreHistory.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a StoreHistory message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.StoreHistory & lol.v1.StoreHistory.$Shape} StoreHistory
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.StoreHistory & lol.v1.StoreHistory.$Shape;
+        }
+
+        namespace StoreHistory {
+
+            /** Properties of a StoreHistory. */
+            interface $Properties {
+
+                /** Earlier starts of the store: at most 16, each below 2^53. */
+                starts?: (number[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a StoreHistory. */
+            type $Shape = lol.v1.StoreHistory.$Properties;
         }
 
         /**
@@ -984,7 +1047,8 @@ export namespace lol {
          * A message of one group. A receiver that does not know the body closes the connection: what a peer may send is settled
          * by the protocol version of the handshake, so an unknown body is a mistake and not news.
          *
-         * All terms and indexes are below 2^53; a decoder refuses what is not. Terms of messages begin at 1, indexes at 0.
+         * All terms and indexes are below 2^53; a decoder refuses what is not. Indexes begin at 0. Terms of messages begin at
+         * 1, but these refusals may have term 0: a refused vote or pre-vote, `rejected` with `committed`, and `outdated`.
          */
         class PeerMessage {
 

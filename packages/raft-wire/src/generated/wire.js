@@ -185,6 +185,7 @@ class lol_v1_PeerIdentity {
     this.maxMessageBytes = 0;
     this.rests = false;
     this.responds = false;
+    this.history = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -199,6 +200,7 @@ class lol_v1_PeerIdentity {
     if ((v = m.maxMessageBytes) != null && v !== 0) w.uint32(480).uint64(v);
     if ((v = m.rests) != null && v !== false) w.uint32(488).bool(v);
     if ((v = m.responds) != null && v !== false) w.uint32(496).bool(v);
+    if ((v = m.history) != null) lol_v1_StoreHistory.encode(v, w.uint32(506).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -216,6 +218,34 @@ class lol_v1_PeerIdentity {
         case 480: m.maxMessageBytes = r.uint64(); break;
         case 488: m.rests = r.bool(); break;
         case 496: m.responds = r.bool(); break;
+        case 506: m.history = lol_v1_StoreHistory.decode(r, r.size(), depth + 1, m.history); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_StoreHistory {
+  constructor(properties) {
+    this.starts = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.starts) != null && v.length) w.uint32(10).uint64s(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_StoreHistory();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.starts.push(r.uint64()); break;
+        case 10: r.uint64s(m.starts); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3531,6 +3561,7 @@ const lol_v1 = {
   LeaderHint: lol_v1_LeaderHint,
   Hello: lol_v1_Hello,
   PeerIdentity: lol_v1_PeerIdentity,
+  StoreHistory: lol_v1_StoreHistory,
   PeerHello: lol_v1_PeerHello,
   ClientHello: lol_v1_ClientHello,
   HelloReply: lol_v1_HelloReply,

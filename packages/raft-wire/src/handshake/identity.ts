@@ -2,14 +2,18 @@ import { scalars } from '@lolraft/proto-kit';
 import { clusterId, type LocalIdentity, nodeId, storeId } from '@lolraft/raft-core';
 import { wholeNumber } from '../arguments.js';
 import { checkRange } from './version-range.js';
-import { MAX_INT32, present } from '../protobuf/check.js';
+import { inRange, MAX_INT32, present } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';
+
+const MAX_HISTORY = 16;
 
 /** @throws {InvalidArgumentError} on a number out of its range. */
 export function identityToProto(identity: LocalIdentity): proto.PeerIdentity.$Properties {
   const { cluster, node, store, incarnation, clusterVersionMin, clusterVersionMax, maxMessageBytes, rests } = identity;
   wholeNumber('clusterVersionMin', clusterVersionMin, 1, clusterVersionMax);
   wholeNumber('clusterVersionMax', clusterVersionMax, 1, MAX_INT32);
+  const { history } = identity;
+  wholeNumber('the length of the history', history?.length ?? 0, 0, MAX_HISTORY);
   return {
     clusterId: cluster,
     nodeId: node,
@@ -20,6 +24,7 @@ export function identityToProto(identity: LocalIdentity): proto.PeerIdentity.$Pr
     ...(maxMessageBytes === undefined ? undefined : { maxMessageBytes }),
     ...(rests === true ? { rests } : undefined),
     ...(identity.responds === true ? { responds: true } : undefined),
+    ...(history === undefined ? undefined : { history: { starts: [...history] } }),
   };
 }
 
@@ -28,6 +33,8 @@ export function identityFromProto(message: proto.PeerIdentity.$Properties | null
   const m = scalars(present('the identity', message));
   const { clusterVersionMin, clusterVersionMax } = m;
   checkRange('cluster versions', clusterVersionMin, clusterVersionMax);
+  const history = message?.history ? (message.history.starts ?? []) : undefined;
+  inRange('the length of the history', history?.length ?? 0, 0, MAX_HISTORY);
   return {
     cluster: clusterId(m.clusterId),
     node: nodeId(m.nodeId),
@@ -38,5 +45,6 @@ export function identityFromProto(message: proto.PeerIdentity.$Properties | null
     ...(m.maxMessageBytes === 0 ? undefined : { maxMessageBytes: m.maxMessageBytes }),
     ...(m.rests ? { rests: true } : undefined),
     ...(m.responds ? { responds: true } : undefined),
+    ...(history === undefined ? undefined : { history }),
   };
 }

@@ -73,6 +73,7 @@ describe('hello', () => {
       node: node as NodeId,
       incarnation: Number.MAX_SAFE_INTEGER,
       clusterVersionMax: 2 ** 31 - 1,
+      history: new Array<number>(16).fill(Number.MAX_SAFE_INTEGER),
     };
     const bytes = encodeHello(
       peerHello({ identity: largest, target: node, token: new Uint8Array(4096), protocolMax: 2 ** 31 - 1 }),
@@ -101,6 +102,8 @@ describe('hello', () => {
       'an empty token': { token: new Uint8Array() },
       'a token that is too long': { token: new Uint8Array(4097) },
       'an incarnation that is no safe integer': { identity: { ...identity, incarnation: 2 ** 53 } },
+      'a history of 17 starts': { identity: { ...identity, history: new Array<number>(17).fill(1) } },
+      'a start that is no safe integer': { identity: { ...identity, history: [2 ** 53] } },
       'half a protocol version': { protocolMin: 0.5 },
       'an upside-down range': { protocolMin: 2, protocolMax: 1 },
       'cluster version 0': { identity: { ...identity, clusterVersionMin: 0 } },
@@ -131,6 +134,11 @@ describe('hello', () => {
       'a node of 64 characters': [helloBytes({ 2: delimited(2, 'a'.repeat(64)) }), /node id/],
       'a store that is too short': [helloBytes({ 3: delimited(3, '0'.repeat(31)) }), /store id/],
       'an incarnation of 2^53': [helloBytes({ 4: number(4, 2n ** 53n) }), /2\^53/],
+      'a history of 17 starts': [
+        helloBytes({ 63: delimited(63, delimited(1, new Array<number>(17).fill(1))) }),
+        /history is 17/,
+      ],
+      'a start of 2^53': [helloBytes({ 63: delimited(63, delimited(1, number(1, 2n ** 53n).slice(1))) }), /2\^53/],
       'no cluster versions': [helloBytes({ 5: [], 6: [] }), /cluster versions/],
       'a bad target': [helloBytes({}, ...delimited(2, '..')), /node id/],
       'a token of 4,097 bytes': [helloBytes({}, ...delimited(3, new Array<number>(4097).fill(1))), /token/],

@@ -240,14 +240,16 @@ export const identity: fc.Arbitrary<LocalIdentity> = fc
     largest: optional(fc.integer({ min: 1 })),
     knowsRest: fc.boolean(),
     responds: fc.boolean(),
+    history: optional(fc.array(uint53, { maxLength: 16 })),
   })
-  .map(({ range: [clusterVersionMin, clusterVersionMax], largest, knowsRest, responds, ...rest }) => ({
+  .map(({ range: [clusterVersionMin, clusterVersionMax], largest, knowsRest, responds, history, ...rest }) => ({
     ...rest,
     clusterVersionMin,
     clusterVersionMax,
     ...(largest === undefined ? undefined : { maxMessageBytes: largest }),
     ...(knowsRest ? { rests: true } : undefined),
     ...(responds ? { responds } : undefined),
+    ...(history === undefined ? undefined : { history }),
   }));
 
 const memberAddress = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });

@@ -60,6 +60,7 @@ export class Node implements TransportHandlers {
   readonly ups: PeerIdentity[] = [];
   readonly downs: string[] = [];
   readonly refused: string[] = [];
+  readonly otherClusters: string[] = [];
   readonly rounds: number[] = [];
   /** Offsets of the chunks that came. */
   readonly chunks: number[] = [];
@@ -82,9 +83,14 @@ export class Node implements TransportHandlers {
     this.transport = new WsTransport(options);
   }
 
-  static async start(id: string, options: WsTransportOptions = {}, incarnation = 1): Promise<Node> {
+  static async start(
+    id: string,
+    options: WsTransportOptions = {},
+    incarnation = 1,
+    differences: Partial<LocalIdentity> = {},
+  ): Promise<Node> {
     const node = new Node(id, options);
-    await node.transport.start(identity(id, incarnation), node);
+    await node.transport.start({ ...identity(id, incarnation), ...differences }, node);
     return node;
   }
 
@@ -117,6 +123,12 @@ export class Node implements TransportHandlers {
   onPeerDown(peer: PeerIdentity, reason: string): void {
     this.downs.push(reason);
     this.up.delete(peer.node);
+  }
+  knows(peer: PeerIdentity): boolean {
+    return peer.store === identity(peer.node).store;
+  }
+  onOtherCluster(node: NodeId, address: string): void {
+    this.otherClusters.push(`${node} at ${address}`);
   }
   onDropped(_peer: NodeId, messages: number): void {
     this.dropped += messages;

@@ -29,6 +29,7 @@ export const CLUSTER = clusterId('c'.repeat(32));
 export interface NodeSettings {
   readonly cluster?: ClusterId;
   readonly incarnation?: number;
+  readonly history?: readonly number[];
   readonly onCall?: (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
   readonly onStream?: (request: StreamRequest, context: CallContext) => AsyncIterable<StreamItem>;
   readonly onDuplex?: NonNullable<TransportHandlers['onDuplex']>;
@@ -71,6 +72,7 @@ export class TestNode implements TransportHandlers {
       incarnation: settings.incarnation ?? 1,
       clusterVersionMin: 1,
       clusterVersionMax: 1,
+      ...(settings.history === undefined ? undefined : { history: settings.history }),
     };
   }
 

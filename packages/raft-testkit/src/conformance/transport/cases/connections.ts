@@ -37,6 +37,22 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
+      testCase('carry the history of a store both ways, also an empty one', () =>
+        inWorld(factory, async (world) => {
+          const full = Array.from({ length: 16 }, (_, i) => Number.MAX_SAFE_INTEGER - i);
+          for (const [name, ours, theirs] of [
+            ['a', full, []],
+            ['b', [], [7, 0]],
+          ] as const) {
+            const dialler = await world.node(`${name}1`, { history: ours });
+            const dialled = await world.node(`${name}2`, { history: theirs });
+            dialler.setPeers(dialled);
+            await world.connected(dialler, dialled);
+            equal([dialled.ups[0]?.history, dialler.ups[0]?.history], [ours, theirs], 'histories');
+          }
+        }),
+      ),
+
       testCase('are opened whichever side asks for them', () =>
         inWorld(factory, async (world) => {
           for (const [first, second] of [
