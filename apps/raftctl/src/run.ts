@@ -3,6 +3,7 @@ import type { Context } from './context.js';
 import { convertCommand } from './offline/convert-command.js';
 import { logCommand } from './offline/log-command.js';
 import { recoverCommand } from './offline/recover-command.js';
+import { trustCommand } from './offline/trust-command.js';
 import { tokenCommand } from './offline/token-command.js';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
@@ -17,6 +18,7 @@ export async function run(args: readonly string[], context: Context): Promise<nu
       logCommand(calls),
       recoverCommand(calls),
       convertCommand(calls),
+      trustCommand(calls),
       tokenCommand(calls),
       completionCommand((script) => context.terminal.print(script)),
     ],

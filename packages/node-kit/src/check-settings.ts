@@ -104,7 +104,10 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
   if (cluster !== undefined && join !== undefined)
     throw new InvalidArgumentError('clusterId does not go with join: its members say which cluster it is');
   const joins = cluster !== undefined || join !== undefined;
-  const initial = choice(given, 'initial', joins ? 'existing' : 'new', ['new', 'existing']);
+  const bootstrap = choice(given, 'bootstrap', 'auto', ['auto', 'manual']);
+  const initial = choice(given, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
+  if (bootstrap === 'manual' && initial === 'new')
+    throw new InvalidArgumentError('initial new does not go with bootstrap manual, which waits for "raftctl init"');
   if (cluster !== undefined && initial === 'new')
     throw new InvalidArgumentError('clusterId is for nodes that join: a cluster is founded by name, token and members');
   const dataDir = pathOf(given, 'dataDir') ?? `data/${id}`;
@@ -140,6 +143,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
     clusterToken: given['clusterToken'] === '' ? '' : (exactText(given, 'clusterToken') ?? ''),
     clusterId: cluster === undefined ? undefined : clusterId(cluster),
     initial,
+    bootstrap,
     groups,
     storage,
     heartbeatInterval: whole(given, 'heartbeatInterval', DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval, 60_000),

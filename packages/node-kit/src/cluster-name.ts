@@ -1,4 +1,6 @@
-import { type ClusterOption, clusterIdOf, type StoredState, UnavailableError } from '@lolraft/raft-core';
+import { type ClusterOption, clusterIdOf, type RaftHost, type StoredState, UnavailableError } from '@lolraft/raft-core';
+import { initialMembersOf } from '@lolraft/raft-core/internal';
+import type { Logger } from 'pino';
 import { askMembers, type JoinOptions } from './join.js';
 import type { Settings } from './settings.js';
 
@@ -34,4 +36,16 @@ async function runningCluster(options: JoinOptions): Promise<string | undefined>
     if (error instanceof UnavailableError) return undefined;
     throw error;
   }
+}
+
+/** The node runs on in its cluster, but the setting `members` adds no node to that. */
+export function warnOfEditedMembers(host: RaftHost, settings: Settings, log: Logger): void {
+  const { clusterName, clusterToken, members } = settings;
+  const cluster = { name: clusterName.trim(), token: clusterToken.trim() };
+  const initial = initialMembersOf(host.clusterId, members, (subset) => clusterIdOf(cluster, subset));
+  if (initial === undefined || settings.clusterId !== undefined) return;
+  log.warn(
+    `this cluster began with the members ${initial.map(({ id }) => id).join(', ')}, and editing the list adds no ` +
+      'node. Start each new node with an empty directory and --join, and run "raftctl add"',
+  );
 }

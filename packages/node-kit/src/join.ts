@@ -14,6 +14,7 @@ import {
 } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
+import type { Settings } from './settings.js';
 
 /** What one member may take to answer. */
 const EACH_MS = 2_000;
@@ -105,7 +106,10 @@ function reasons(error: unknown, members: readonly string[]): string {
 }
 
 /** What a node that is no member yet waits for, and how somebody sees to it. */
-export function logWaiting(host: RaftHost, members: readonly string[], log: Logger): void {
+export function logWaiting(host: RaftHost, { join, members: named }: Settings, log: Logger): void {
+  // The bootstrap record names this node, so nobody has to add it.
+  if (named.some(({ store }) => store !== undefined)) return;
+  const members = join ?? named.filter(({ id }) => id !== host.id).map(({ address }) => address);
   for (const { group, membership } of host.status()) {
     if (membership.members.length > 0) continue;
     const of = group === DEFAULT_GROUP ? '' : ` --group ${group}`;

@@ -18,8 +18,9 @@ import { drainHost, logHost } from '@lolraft/service-kit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
-import { foundersName } from './cluster-name.js';
+import { foundersName, warnOfEditedMembers } from './cluster-name.js';
 import { clusterToJoin, logWaiting } from './join.js';
+import { initialize, isManual } from './manual-bootstrap.js';
 import { MovedMembers } from './moved-members.js';
 import { Operations } from './operations.js';
 import { HttpAccess } from './http-access.js';
@@ -67,28 +68,31 @@ async function clusterOf(
 }
 
 /**
- * Composes a node from its packages and starts it. `signal` ends the search for a cluster to join.
+ * Composes a node from its packages and starts it. `signal` ends the wait for a cluster.
  * @throws {RaftError} that says what to do; nothing is left running then.
  */
 export async function serve<Own extends object>(
   app: NodeApp<Own>,
-  settings: Settings & Own,
+  given: Settings & Own,
   log: Logger,
   signal: AbortSignal,
 ): Promise<Server> {
-  checkNotRemoved(settings);
-  const composition = await app.compose(settings);
-  const secrets = readSecrets(settings);
+  checkNotRemoved(given);
+  const secrets = readSecrets(given);
   const problems = new FileProblems();
-  const operations = await Operations.open(settings, secrets.tls, problems, log);
+  const operations = await Operations.open(given, secrets.tls, problems, log);
+  let storage: RaftStorage | undefined;
   try {
+    storage = isManual(given) ? await storageOf(given, log) : undefined;
+    const settings = storage === undefined ? given : await initialize(app, given, { storage, secrets }, log, signal);
+    const composition = await app.compose(settings);
     const opened = await openTransport(settings, secrets, (warning) => log.warn(warning));
     const transport = tellInStatus(opened, problems);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();
     const restore = restoreSource(settings, app.backup);
-    const parts = { transport, forwarding, composition, metrics, restore };
+    const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
     operations?.attach(host, composition.barrier, metrics.sources);
     const asksForCertificates = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
@@ -103,7 +107,8 @@ export async function serve<Own extends object>(
       warn: (text) => log.warn(text),
     });
     logHost(host, log);
-    logWaiting(host, settings.join ?? [], log);
+    logWaiting(host, settings, log);
+    warnOfEditedMembers(host, settings, log);
     const moved = movedMembers(host, settings, secrets);
     // The transport first: it checks what is new before it goes on with it.
     const reloads: Reloads = {
@@ -122,7 +127,7 @@ export async function serve<Own extends object>(
     const isPlaced = composition.placedGroup !== undefined;
     return { host, failed: lastFailure(host, isPlaced), close: () => end(host, ends, settings, log) };
   } catch (error) {
-    await operations?.close();
+    await Promise.all([operations?.close(), storage?.close()]);
     throw error;
   }
 }
@@ -164,12 +169,14 @@ interface Parts {
   readonly composition: Composition;
   readonly metrics: NodeMetrics;
   readonly restore: RestoreSource | undefined;
+  /** Undefined if it is not open yet. */
+  readonly storage: RaftStorage | undefined;
 }
 
 async function startHost(
   settings: Settings,
   { tls }: Secrets,
-  { transport, forwarding, composition, metrics, restore }: Parts,
+  { transport, forwarding, composition, metrics, restore, storage: opened }: Parts,
   log: Logger,
   signal: AbortSignal,
 ): Promise<RaftHost> {
@@ -181,7 +188,7 @@ async function startHost(
       ...(restore === undefined ? undefined : { restore }),
     };
   const snapshots = await openSnapshots(settings);
-  const storage = await storageOf(settings, log);
+  const storage = opened ?? (await storageOf(settings, log));
   let cluster: ClusterOption;
   try {
     cluster = await clusterOf(settings, storage, tls, log, signal);

@@ -24,6 +24,12 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     description: 'the first members: n1=ws://127.0.0.1:7001,n2=... (or grpc:)',
   },
   {
+    key: 'bootstrap',
+    flag: '--bootstrap <auto|manual>',
+    description:
+      'how a new cluster begins: when its members have met, or only by "raftctl init", as production needs (default: auto)',
+  },
+  {
     key: 'join',
     flag: '--join <list>',
     description:

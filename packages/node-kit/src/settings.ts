@@ -24,6 +24,8 @@ export interface Settings {
    */
   readonly clusterId: string | undefined;
   readonly initial: 'new' | 'existing';
+  /** `manual`: an empty directory waits for `raftctl init`, or for a cluster among `members`. Absent: `auto`. */
+  readonly bootstrap?: 'auto' | 'manual';
   readonly groups: readonly string[];
   /** Undefined: what the data directory is kept by, and for a new one the usual storage. */
   readonly storage: StorageName | 'memory' | undefined;

@@ -87,6 +87,7 @@ export { systemClock } from './node/system-clock.js';
 export { Events, type HostEvents } from './node/events.js';
 export { DEFAULT_HOST_LIMITS, hostLimits, MAX_ENTRY_BYTES, type HostLimits } from './node/limits.js';
 export { clusterIdOf, type ClusterOption, type MemberOption } from './node/founding.js';
+export { type Initialized, type InitOptions, waitForInit } from './node/init.js';
 export { RaftGroup } from './node/group.js';
 export type { PendingCalls } from './node/group-driver.js';
 export type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './node/administration.js';

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './change-commands.js';
+import { initCommand } from './init-command.js';
 import { lookCommands } from './look-commands.js';
 import { metricsCommand } from './metrics-command.js';
 import { planCommands } from './plan-commands.js';
@@ -15,6 +16,7 @@ export function onlineCommands(calls: Calls): Command[] {
   return [
     ...lookCommands(calls),
     metricsCommand(calls),
+    initCommand(calls),
     ...changeCommands(calls),
     ...planCommands(calls),
     transferCommand(calls),

@@ -98,7 +98,7 @@ export function stopForGood(s: ConsensusState, refusal: Notes['refusal']): void 
 /** Why a group has stopped for good. */
 export function refusalOf(s: ConsensusState): StoreRefusedError {
   const { node, store } = s.identity;
-  const trust = 'stop every other process of this node, run "raftctl trust --data-dir DIRECTORY", and start it again';
+  const trust = 'stop every other process of this node, run "raftctl trust DIRECTORY", and start it again';
   if (s.refusal === 'secondCluster')
     return new StoreRefusedError(
       `${node} has bootstrapped a second cluster: an older one knows another data directory under this id. The older ` +

@@ -129,7 +129,7 @@ export async function establishIdentity(
   if (identity !== undefined && options.foundedFromSnapshots) return identity.cluster;
   const { cluster: named } = options;
   if (options.initial === 'existing') return joined(storage, identity?.cluster, options);
-  if ('id' in named && !isRecord(options.members))
+  if ('id' in named && !isRecord(options.members) && identity === undefined)
     throw new InvalidArgumentError(
       "a cluster is founded by name and token: its id is for nodes with initial 'existing', or members with stores",
     );
@@ -145,7 +145,7 @@ export async function establishIdentity(
     // The node runs on, so that the members which were added to the list find it, and bootstrap nothing.
     if (initialMembersOf(identity.cluster, options.members, idOf) !== undefined) return identity.cluster;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with, or set initial to 'existing' and name the cluster by its id`,
+      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id`,
     );
   }
   await storage.bind({ cluster, node: options.id });

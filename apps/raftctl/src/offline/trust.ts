@@ -1,0 +1,28 @@
+import { EXIT } from '@lolraft/cli-kit';
+import { existingFormat } from '@lolraft/data-directory';
+import { trustStore } from '@lolraft/raft-core/internal';
+import type { Call } from '../command.js';
+
+/** Makes a stopped data directory the one that its cluster accepts. */
+export async function trust(call: Call<{ readonly yes?: true }>, directory: string): Promise<number> {
+  const format = await existingFormat(directory);
+  // Opening would make a store if there is none. An inspection refuses that, and a node that runs.
+  await (await format.inspect(directory)).close();
+  const question = `writes that only another copy of ${directory} has acknowledged can be lost. Trust it? [y/N] `;
+  if (call.options.yes !== true && !(await call.confirm(question, '--yes'))) {
+    call.terminal.note('raftctl: nothing was changed');
+    return EXIT.failed;
+  }
+  const storage = await format.open(directory);
+  let wasRefused: boolean;
+  try {
+    wasRefused = await trustStore(storage);
+  } finally {
+    await storage.close();
+  }
+  call.show(
+    () => `${directory} is trusted: start the node. Every other copy of it is refused from then on.`,
+    () => ({ directory, wasRefused }),
+  );
+  return EXIT.ok;
+}

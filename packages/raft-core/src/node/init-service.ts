@@ -1,0 +1,52 @@
+import { ProtocolError } from '../model/errors.js';
+import type { ClientConnection, CallOptions } from '../ports/transport.js';
+
+/** The service of a node that waits for `raftctl init`. A node that has a cluster does not have it. */
+export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
+
+/** What a waiting node says of itself. On the wire it is JSON in UTF-8. */
+export interface WaitingNode {
+  readonly id: string;
+  readonly store: string;
+  /** The ids of the initial members in its options, sorted. */
+  readonly members: readonly string[];
+  /** The digest of the backup that it would begin with; empty without one. */
+  readonly restored: string;
+}
+
+export function encodeWaitingNode(node: WaitingNode): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(node));
+}
+
+/** @throws {ProtocolError} */
+function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
+  try {
+    const { id, store, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown>;
+    if (typeof id === 'string' && typeof store === 'string' && typeof restored === 'string' && Array.isArray(members))
+      return { id, store, members: members.map(String), restored };
+  } catch (error) {
+    if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
+  }
+  throw new ProtocolError('a node that waits for its bootstrap gave a description that cannot be read');
+}
+
+async function invoke(connection: ClientConnection, method: string, options: CallOptions): Promise<Uint8Array> {
+  const request = { type: 'invoke', service: INIT_SERVICE, method, payload: new Uint8Array(0) } as const;
+  const response = await connection.call(request, options);
+  if (response.type !== 'invoke') throw new ProtocolError(`a node gave another response than that of ${method}`);
+  return response.value;
+}
+
+/** @throws {MethodNotFoundError} if the node does not wait for its bootstrap. */
+export async function describeWaitingNode(connection: ClientConnection, options: CallOptions): Promise<WaitingNode> {
+  return decodeWaitingNode(await invoke(connection, 'Describe', options));
+}
+
+/**
+ * Makes a waiting node write the bootstrap record, and returns the id of the new cluster.
+ * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
+ * @throws {RaftError} that names the member that is not ready. Nothing was done then.
+ */
+export async function requestInit(connection: ClientConnection, options: CallOptions): Promise<string> {
+  return new TextDecoder().decode(await invoke(connection, 'Init', options));
+}

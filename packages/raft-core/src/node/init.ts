@@ -1,0 +1,253 @@
+import {
+  AbortedError,
+  IdentityMismatchError,
+  InvalidArgumentError,
+  MethodNotFoundError,
+  RaftError,
+  UnavailableError,
+} from '../model/errors.js';
+import { type ClusterId, clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../model/ids.js';
+import { drawIncarnation } from '../model/incarnation.js';
+import { checkOptionNames, type OptionNames, REQUIRED } from '../model/option-names.js';
+import { sha256Hex } from '../model/sha256.js';
+import { BUILD_VERSIONS } from '../model/versions.js';
+import type { Clock } from '../ports/clock.js';
+import type { MountedService } from '../ports/mounted-service.js';
+import type { RaftStorage } from '../ports/storage.js';
+import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../ports/transport.js';
+import { foundingConfiguration, type MemberOption } from './founding.js';
+import { checkAddresses } from './group-founding.js';
+import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, type WaitingNode } from './init-service.js';
+import { Mounts } from './mounts.js';
+import { type RestoreSource, restoreDigest } from './restore.js';
+import { systemClock } from './system-clock.js';
+import { waitFor } from './wait-for.js';
+
+/** Milliseconds between two searches for the cluster, and that a member has for a response. */
+const SEARCH_INTERVAL = 250;
+const CALL_TIMEOUT = 2_000;
+/** The cluster id of a node that has none yet. */
+const NO_CLUSTER = '0'.repeat(32);
+
+export interface InitOptions {
+  readonly id: string;
+  /** The initial members, and later the nodes that are asked for the cluster. The list may be edited afterwards. */
+  readonly members: readonly MemberOption[];
+  /** It stays open, for the host. */
+  readonly storage: RaftStorage;
+  /** Makes a transport that listens at the node's address while it waits. It is closed before the host needs its own. */
+  readonly transport: () => Transport | Promise<Transport>;
+  /** Calls the other members, which must grant this node the role `read`. */
+  readonly clients: ClientTransport;
+  readonly credential?: string | undefined;
+  /** A group that the initial members run. Default: `main`. */
+  readonly group?: string | undefined;
+  /** The id that the cluster must have, if certificates name it. Default: a random one. */
+  readonly clusterId?: string | undefined;
+  /** The backup that the host will be given. */
+  readonly restore?: RestoreSource | undefined;
+  /** Called once the node listens, if it has to wait. */
+  readonly onWaiting?: (() => void) | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly clock?: Clock | undefined;
+}
+
+const INIT_OPTIONS: OptionNames<InitOptions> = {
+  ...{ id: REQUIRED, members: REQUIRED, storage: REQUIRED, transport: REQUIRED, clients: REQUIRED },
+  ...{ credential: true, group: true, clusterId: true, restore: true, onWaiting: true, signal: true, clock: true },
+};
+
+/** The options of `RaftHost.start` or `RaftNode.start` that say which cluster the node is in. */
+export interface Initialized {
+  readonly cluster: { readonly id: string };
+  readonly initial: 'new' | 'existing';
+  readonly members: readonly MemberOption[];
+}
+
+/**
+ * The explicit bootstrap: a node with an empty storage waits until `raftctl init` is sent to it, or until one of its
+ * `members` has a cluster. It never bootstraps by itself. A node with data does not wait.
+ * @throws {AbortedError} once `signal` fires.
+ * @throws {IdentityMismatchError | InvalidArgumentError}
+ */
+export async function waitForInit(options: InitOptions): Promise<Initialized> {
+  checkOptionNames('waitForInit', options, INIT_OPTIONS);
+  const { members, restore, clock = systemClock(), group = DEFAULT_GROUP } = options;
+  const id = nodeId(options.id);
+  foundingConfiguration(members);
+  const { store, identity, groups, removed = [] } = await options.storage.load();
+  if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
+    return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
+  const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
+  const own = { id, store, members: members.map((member) => member.id).sort(), restored };
+  return await new Waiting(options, clock, own).run(store);
+}
+
+/** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
+class Waiting {
+  readonly #options: InitOptions;
+  readonly #clock: Clock;
+  readonly #own: WaitingNode;
+  readonly #peers: readonly MemberOption[];
+  readonly #end = new AbortController();
+  #result: Initialized | undefined;
+
+  constructor(options: InitOptions, clock: Clock, own: WaitingNode) {
+    this.#options = options;
+    this.#clock = clock;
+    this.#own = own;
+    this.#peers = options.members.filter(({ id }) => id !== own.id);
+  }
+
+  async run(store: StoreId): Promise<Initialized> {
+    const { signal, members, onWaiting } = this.#options;
+    const abort = (): void => this.#end.abort();
+    const transport = await this.#options.transport();
+    signal?.addEventListener('abort', abort);
+    try {
+      checkAddresses(this.#own.id, members, transport);
+      if (signal?.aborted !== true) await this.#listen(transport, store);
+      for (let searches = 0; this.#result === undefined; searches++) {
+        if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+        if (searches === 1) onWaiting?.();
+        await Promise.all(this.#peers.map((peer) => this.#search(peer)));
+        await waitFor(this.#clock, SEARCH_INTERVAL, this.#end.signal);
+      }
+      // The response to `Init` leaves first.
+      await waitFor(this.#clock, 0);
+      return this.#result;
+    } finally {
+      signal?.removeEventListener('abort', abort);
+      abort();
+      await transport.close();
+    }
+  }
+
+  #finish(result: Initialized): Initialized {
+    this.#result ??= result;
+    this.#end.abort();
+    return this.#result;
+  }
+
+  #listen(transport: Transport, store: StoreId): Promise<void> {
+    const { id } = this.#own;
+    const mounts = new Mounts([this.#service()]);
+    const waiting = (): RaftError =>
+      new UnavailableError(`${id} has no cluster yet: to create one, run "raftctl init"`, 'not_applied');
+    const ignore = (): void => undefined;
+    return transport.start(
+      {
+        cluster: clusterId(this.#options.clusterId ?? NO_CLUSTER),
+        node: nodeId(id),
+        store,
+        incarnation: drawIncarnation(undefined, () => this.#clock.random()),
+        clusterVersionMin: BUILD_VERSIONS.min,
+        clusterVersionMax: BUILD_VERSIONS.max,
+      },
+      {
+        services: mounts.services,
+        ...{ onMessages: ignore, onPeerUp: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
+        onCall: (request, context) =>
+          request.type === 'invoke' && request.service === INIT_SERVICE
+            ? mounts.call(request, context)
+            : Promise.reject(waiting()),
+        onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
+      },
+    );
+  }
+
+  #service(): MountedService {
+    const init = async (): Promise<Uint8Array> => {
+      const { cluster } = this.#result ?? this.#finish(await this.#record());
+      return new TextEncoder().encode(cluster.id);
+    };
+    return {
+      name: INIT_SERVICE,
+      methods: {
+        Describe: { kind: 'unary', role: 'read', handle: async () => encodeWaitingNode(this.#own) },
+        Init: { kind: 'unary', role: 'admin', handle: init },
+      },
+    };
+  }
+
+  /** Joins the cluster of a member, if that has one. */
+  async #search(peer: MemberOption): Promise<void> {
+    const { group = DEFAULT_GROUP, clusterId: wanted, members } = this.#options;
+    try {
+      const response = await this.#call(peer, (connection, options) =>
+        connection.call({ type: 'status', group: groupId(group) }, options),
+      );
+      if (response.type !== 'status' || response.status.id !== peer.id) return;
+      const { clusterId: id, membership } = response.status;
+      if (wanted !== undefined && id !== wanted) return;
+      const bound = membership.members.map(({ id: member, address, store }) => ({ id: member, address, store }));
+      const isBound = bound.some(({ store }) => store === this.#own.store);
+      this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
+    } catch (error) {
+      // The member is down, or waits too. `raftctl init` reports other causes.
+      if (!(error instanceof RaftError)) throw error;
+    }
+  }
+
+  /**
+   * Collects the stores of all members. The cluster id is a hash of them, so it is random, and two commands at
+   * different members write the same record.
+   */
+  async #record(): Promise<Initialized> {
+    const { members, clusterId: wanted } = this.#options;
+    const { id, restored } = this.#own;
+    if (!this.#own.members.includes(id))
+      throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
+    const nodes = await Promise.all(members.map((member) => (member.id === id ? this.#own : this.#describe(member))));
+    const stores = nodes.map((node) => [node.id, node.store]).sort();
+    const cluster = wanted ?? sha256Hex(JSON.stringify(['lol cluster 2', stores, restored])).slice(0, 32);
+    const record = members.map((member, i) => ({ ...member, store: nodes[i]?.store }));
+    return { cluster: { id: cluster as ClusterId }, initial: 'new', members: record };
+  }
+
+  async #describe(peer: MemberOption): Promise<WaitingNode> {
+    const own = this.#own;
+    const node = await this.#call(peer, describeWaitingNode).catch((error: unknown) => {
+      if (error instanceof MethodNotFoundError)
+        throw new IdentityMismatchError(
+          `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
+            'member with an empty directory and the manual bootstrap',
+        );
+      if (!(error instanceof RaftError)) throw error;
+      const why = `every initial member must run, and ${own.id} cannot ask ${peer.id}: ${error.message}`;
+      throw new UnavailableError(why, 'not_applied', error);
+    });
+    if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
+    if (node.members.join() !== own.members.join())
+      throw new InvalidArgumentError(
+        `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: give all the same`,
+      );
+    if (node.restored !== '' && node.restored !== own.restored)
+      throw new InvalidArgumentError(
+        own.restored === ''
+          ? `${peer.id} has a backup to restore, and ${own.id} has none: send the command to ${peer.address}`
+          : `${own.id} and ${peer.id} have different backups to restore: give them the same, or only one of them any`,
+      );
+    return node;
+  }
+
+  async #call<T>(
+    { address }: MemberOption,
+    call: (connection: ClientConnection, options: CallOptions) => Promise<T>,
+  ): Promise<T> {
+    const { clients, credential } = this.#options;
+    const over = new AbortController();
+    const abort = (): void => over.abort();
+    const timer = this.#clock.setTimer(CALL_TIMEOUT, abort);
+    this.#end.signal.addEventListener('abort', abort);
+    let connection: ClientConnection | undefined;
+    try {
+      connection = await clients.connect(address, { signal: over.signal });
+      return await call(connection, { signal: over.signal, ...(credential !== undefined && { credential }) });
+    } finally {
+      timer.cancel();
+      this.#end.signal.removeEventListener('abort', abort);
+      await connection?.close();
+    }
+  }
+}
