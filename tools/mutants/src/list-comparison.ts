@@ -87,8 +87,8 @@ export const COMPARISON: readonly Mutant[] = [
     'a-restart-forgets-a-divergence',
     RULE,
     'consensus/state',
-    'outdated: this.isOldCopy, diverged,',
-    'outdated: this.isOldCopy,',
+    'refusal,\n      diverged,',
+    'refusal,\n      diverged: diverged && undefined,',
   ),
   core(
     'an-old-snapshot-repairs-a-replica',

@@ -63,10 +63,10 @@ export const LEASES: readonly Mutant[] = [
     'founders-settings-are-taken-for-agreed',
     'rule 13',
     'configurations',
-    '!agreed || !settings.leases',
+    '!agreed || index === 0 || !settings.leases',
     '!settings.leases',
   ),
-  one('leases-are-always-on', 'rule 13', 'configurations', '!agreed || !settings.leases', '!agreed'),
+  one('leases-are-always-on', 'rule 13', 'configurations', 'index === 0 || !settings.leases', 'index === 0'),
   one(
     'a-lease-without-an-own-vote',
     'rule 13',

@@ -364,8 +364,8 @@ const TRANSFER: readonly Mutant[] = [
     'every-candidate-breaks-the-promise',
     'rule 9, rule 12',
     'election',
-    'function campaign(s: ConsensusState, transfer = false)',
-    'function campaign(s: ConsensusState, transfer = true)',
+    'campaign(s, false, proposed);\n  return true;',
+    'campaign(s, true, proposed);\n  return true;',
   ),
   core(
     'a-transfer-never-ends',
@@ -442,8 +442,8 @@ const NODES: readonly Mutant[] = [
     'a-blank-joiner-grants-pre-votes',
     'rule 19',
     'election',
-    'm.term > s.term && mayVoteFor(s, m) && !isSticky(s, from)',
-    'm.term > s.term && !isSticky(s, from)',
+    'mayVoteFor(s, m) || areBothEmpty(s, m)',
+    'mayVoteFor(s, m) || areBothEmpty(s, m) || s.blank',
   ),
   core(
     'the-progress-of-a-lost-store-counts-on',

@@ -9,6 +9,7 @@ import type { StartHistory } from '../model/incarnation.js';
 import type { MembershipGoal } from '../model/membership.js';
 import type { ConsensusMessage } from '../model/messages.js';
 import { encodeNotes, NO_NOTES, type Notes } from '../model/notes.js';
+import type { Seat } from '../model/seat.js';
 import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';
@@ -359,6 +360,26 @@ export class ConsensusState {
     this.late = late || isBlank(snapshot.configuration);
     this.#starts = new PeerStarts(notes);
     this.#history = identity.history ?? notes.history;
+  }
+
+  /** @deprecated Always empty. */
+  get met(): ReadonlyMap<NodeId, Seat> {
+    return new Map();
+  }
+
+  /** @deprecated Always empty. */
+  get voters(): ReadonlyMap<NodeId, StoreId> {
+    return STORES.empty;
+  }
+
+  /** @deprecated Always `startedAt`. */
+  get lastPeerAt(): number {
+    return this.startedAt;
+  }
+
+  /** @deprecated Always 0. */
+  get foundingRounds(): number {
+    return 0;
   }
 
   get configuration(): Configuration {

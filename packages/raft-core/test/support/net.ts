@@ -368,6 +368,14 @@ export class Net {
     this.#cuts.add(`${from}>${to}`);
   }
 
+  /** Connects two nodes that were cut off from each other. */
+  uncut(a: string, b: string): void {
+    this.#cuts.delete(`${a}>${b}`);
+    this.#cuts.delete(`${b}>${a}`);
+    this.up(a, b);
+    this.up(b, a);
+  }
+
   heal(): void {
     this.#cuts.clear();
     this.holds = [];

@@ -1,10 +1,10 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { findMember } from '../../src/model/configuration.js';
+import { type Configuration, findMember } from '../../src/model/configuration.js';
 import { decodeNotes } from '../../src/model/notes.js';
 import { nodeId } from '../../src/model/ids.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
-import { Net, storeOf, type Wire } from '../support/net.js';
+import { Net, storeOf, voters, type Wire } from '../support/net.js';
 
 /** Electing takes no longer than this, whoever has to be waited for. */
 const LONG = 60_000;
@@ -28,7 +28,192 @@ function tell(net: Net, to: string, from: string, message: ConsensusMessage, gen
   net.step(to, { type: 'message', now: net.now, from: nodeId(from), store, message });
 }
 
-describe('founding (rule 21)', () => {
+function recordOf(...ids: string[]): Configuration {
+  const unbound = voters(...ids);
+  return { ...unbound, voters: unbound.voters.map((voter) => ({ ...voter, store: storeOf(voter.id) })) };
+}
+
+/** A cluster that began with `a` alone, and has grown to three. */
+function grown(): Net {
+  const net = cluster('a');
+  for (const [id, name] of ['b', 'c'].entries()) {
+    net.join(name);
+    const changes = [{ type: 'add', id: nodeId(name), address: `mem:${name}`, role: 'voter' } as const];
+    net.step('a', { type: 'changeMembership', now: net.now, id, changes, expected: undefined, force: false });
+    net.advance(2_000);
+  }
+  expect(net.node('c').state.configuration.voters).to.have.length(3);
+  return net;
+}
+
+const codesOf = (net: Net, id: string): string[] =>
+  net
+    .node(id)
+    .of('stop')
+    .map(({ error }) => error.code);
+
+describe('a bootstrap record that the host has stored (rule 21)', () => {
+  it('waits for no absent member, and binds it all the same', () => {
+    const net = new Net(['a', 'b', 'c'], { configuration: recordOf('a', 'b', 'c') });
+    net.crash('c');
+    net.advance(2_000);
+    const [first] = net.leaders();
+    expect(first?.committedLog).to.equal('c-');
+    net.crash(String(first?.id));
+    net.restart('c');
+    net.advance(5_000);
+    expect(net.leaders(), 'the member that was absent votes at once').to.have.length(1);
+  });
+
+  it('is needed on one member only: the others vote for the candidate that binds their stores', () => {
+    const net = new Net(['a', 'b', 'c'], { configuration: recordOf('a', 'b', 'c') });
+    for (const id of ['b', 'c']) {
+      net.crash(id);
+      net.wipe(id, 0, 'joins');
+      net.restart(id);
+    }
+    net.advance(3_000);
+    expect(net.leaders().map(({ id }) => id)).to.deep.equal(['a']);
+    expect(net.node('c').state.configuration).to.deep.equal(recordOf('a', 'b', 'c'));
+  });
+
+  it('gets no vote from a store that it does not bind', () => {
+    const net = new Net(['a', 'b', 'c'], { configuration: recordOf('a', 'b', 'c') });
+    for (const id of ['b', 'c']) net.crash(id);
+    net.wipe('b', 1, 'joins');
+    net.restart('b');
+    net.advance(LONG);
+    expect(net.messages('preVoteReply', 'b').filter(({ message }) => message.granted)).to.deep.equal([]);
+    expect(net.leaders()).to.have.length(0);
+  });
+});
+
+describe('a cluster that has grown from one node, which then loses its disk (rule 21)', () => {
+  it('gets no second cluster: the empty node listens first, and never bootstraps afterwards', () => {
+    const net = grown();
+    net.crash('a');
+    net.advance(5_000);
+    net.cut(['a'], ['b', 'c']);
+    net.wipe('a');
+    net.restart('a');
+    net.step('a', { type: 'listening', now: net.now, until: net.now + 1_000 });
+    net.advance(900);
+    expect(net.node('a').state.role).to.equal('follower');
+    net.heal();
+    net.advance(200);
+    expect(codesOf(net, 'a')).to.deep.equal(['STORE_REFUSED']);
+    for (const id of ['a', 'b', 'c']) net.crash(id);
+    net.restart('a');
+    net.advance(LONG);
+    expect(net.node('a').log).to.equal('');
+  });
+
+  for (const met of [['b', 'c'], ['follower']])
+    it(`stops a second cluster for good as soon as it meets ${met.join(' and ')} of the older one`, () => {
+      const net = grown();
+      net.crash('a');
+      net.advance(5_000);
+      const follower = net.node('b').state.role === 'leader' ? 'c' : 'b';
+      net.cut(['a'], ['b', 'c']);
+      net.wipe('a');
+      net.restart('a');
+      net.advance(1_000);
+      expect(net.node('a').state.role, 'no node could tell it').to.equal('leader');
+      net.uncut('a', follower);
+      if (met.length > 1) net.heal();
+      net.settle();
+      expect(net.node('a').of('stop').at(-1)?.error.message).to.include('second cluster');
+      net.crash('a');
+      net.restart('a');
+      expect(codesOf(net, 'a')).to.deep.equal(['STORE_REFUSED', 'STORE_REFUSED']);
+      expect([...codesOf(net, 'b'), ...codesOf(net, 'c')]).to.deep.equal([]);
+      expect(net.leaders().filter(({ state }) => !state.stopped)).to.have.length(1);
+    });
+
+  it('does not stop the older cluster for a node that it has never heard of', () => {
+    const net = grown();
+    tell(net, 'b', 'x', { type: 'storeRefused', term: 50 });
+    net.settle();
+    expect(codesOf(net, 'b')).to.deep.equal([]);
+  });
+});
+
+describe('the automatic bootstrap (rule 21)', () => {
+  it('is not put off by a member that restarts in a loop', () => {
+    const net = new Net(['a', 'b', 'c']);
+    net.crash('c');
+    for (let starts = 0; starts < 4; starts++) {
+      net.advance(2_000);
+      for (const id of ['a', 'b']) net.up(id, 'c');
+      for (const id of ['a', 'b']) net.down(id, 'c');
+    }
+    expect(net.leaders()).to.have.length(1);
+  });
+
+  it('waits from the time when a majority is there, not from the start of the first member', () => {
+    const net = new Net(['a', 'b', 'c']);
+    for (const id of ['b', 'c']) net.crash(id);
+    net.advance(LONG);
+    net.restart('b');
+    net.advance(4_000);
+    expect(net.leaders()).to.have.length(0);
+  });
+
+  it('never goes on without a member at whose address another cluster runs', () => {
+    const net = new Net(['a', 'b', 'c']);
+    net.crash('a');
+    for (const id of ['b', 'c', 'b']) net.step(id, { type: 'otherCluster', now: net.now, peer: nodeId('a') });
+    net.advance(LONG);
+    expect(net.leaders()).to.have.length(0);
+    expect(net.node('b').of('bootstrapBlocked')).to.have.length(1);
+    net.restart('a');
+    net.advance(3_000);
+    expect(net.leaders(), 'the member itself runs there now').to.have.length(1);
+  });
+
+  it('never goes on without a member that has a record, even if that is not known to be committed', () => {
+    const net = new Net(['a', 'b', 'c']);
+    net.hold(({ message }) => message.type === 'appendReply');
+    net.elect('a');
+    for (const id of ['a', 'b', 'c']) net.crash(id);
+    lose(net, 'b', 'c');
+    net.restart('a');
+    net.heal();
+    net.advance(LONG);
+    expect(net.node('a').state.seated).to.equal(false);
+    expect(net.leaders()).to.have.length(0);
+  });
+
+  it('finds a leader whichever part of the first entries its first two leaders have sent', () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const net = new Net(['a', 'b', 'c'], { seed, options: { maxAppendBytes: 1 } });
+      net.hold(({ message }) => message.type === 'append');
+      net.elect('a');
+      net.crash('a');
+      net.advance(10_000);
+      const [second] = net.leaders();
+      const first = net.queue.find(({ to, message }) => to !== 'a' && message.type === 'append');
+      if (second === undefined || first === undefined) throw new Error('no second leader');
+      net.deliverOne(first);
+      net.sync(first.to);
+      expect(net.node(first.to).log).to.equal('c');
+      for (const id of ['b', 'c']) net.crash(id);
+      for (const id of ['a', 'b', 'c']) net.restart(id);
+      net.heal();
+      net.advance(10_000);
+      expect(net.leaders(), `seed ${seed}`).to.have.length(1);
+    }
+  });
+
+  it('sends no refusal in term 0, at which older builds close the connection', () => {
+    const net = cluster('a', 'b', 'c');
+    for (const id of ['a', 'c']) net.crash(id);
+    lose(net, 'c');
+    net.advance(5_000);
+    expect(net.messages('preVoteRequest', 'b')).to.not.have.length(0);
+    expect(net.sent.filter(({ message }) => message.term === 0)).to.deep.equal([]);
+  });
+
   it('the first entries say which stores founded the cluster, before any command', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold(({ message }) => message.type === 'append');
@@ -208,6 +393,17 @@ describe('a store with a seat', () => {
 });
 
 describe('a loss that shows (rule 22)', () => {
+  it('a deposed leader that meets a member which was bound since steps down, and reports no loss', () => {
+    const net = new Net(['a', 'b', 'c']);
+    net.crash('c');
+    net.elect('a');
+    const { term } = net.node('a').state;
+    const seated = { accepted: false, prevIndex: 0, hintIndex: 4, hintTerm: term + 1, committed: true } as const;
+    tell(net, 'a', 'c', { type: 'appendReply', term: term + 1, ...seated });
+    expect(codesOf(net, 'a')).to.deep.equal([]);
+    expect(net.node('a').state).to.include({ role: 'follower', term: term + 1 });
+  });
+
   it('a leader that lacks what a member has committed stops, and the member keeps it', () => {
     const net = cluster('a', 'b', 'c');
     const older = { disk: [...net.node('c').disk], hardState: net.node('c').hardState, noted: net.node('c').noted };
@@ -245,7 +441,7 @@ describe('a loss that shows (rule 22)', () => {
 
 describe('an old copy of a store', () => {
   const start = (opened: number, draw: number): number => 2 ** 52 + opened * 2 ** 20 + draw;
-  const connect = (net: Net, to: string, peer: string, incarnation: number): void => {
+  const connect = (net: Net, to: string, peer: string, incarnation: number, history?: number[]): void => {
     net.step(to, {
       type: 'peerUp',
       now: net.now,
@@ -253,6 +449,7 @@ describe('an old copy of a store', () => {
       store: storeOf(peer),
       build: { min: 1, max: 1 },
       incarnation,
+      history,
     });
   };
 
@@ -313,6 +510,34 @@ describe('an old copy of a store', () => {
     for (const incarnation of [900, 5, start(4, 9), 7, start(5, 1), start(5, 1), start(6, 0)])
       connect(net, 'b', 'c', incarnation);
     expect(net.messages('storeRefused', 'b')).to.have.length(0);
+  });
+
+  it('is refused although it was opened more often than the original, since its history lacks a start', () => {
+    const net = cluster('a', 'b', 'c');
+    connect(net, 'b', 'c', start(4, 1), [start(3, 5), start(4, 1)]);
+    net.settle();
+    net.crash('b');
+    net.restart('b');
+    connect(net, 'b', 'c', start(9, 2), [start(3, 5), start(9, 2)]);
+    expect([...net.node('b').state.outdated]).to.deep.equal([storeOf('c')]);
+  });
+
+  it('is not suspected for a start under an older build, which is in no history', () => {
+    const net = cluster('a', 'b', 'c');
+    connect(net, 'b', 'c', start(3, 5), [start(3, 5)]);
+    connect(net, 'b', 'c', start(4, 1));
+    connect(net, 'b', 'c', start(5, 2), [start(3, 5), start(5, 2)]);
+    expect(net.messages('storeRefused', 'b')).to.have.length(0);
+  });
+
+  it('stops for good if a peer has found its original running', () => {
+    const net = cluster('a', 'b', 'c');
+    net.step('c', { type: 'originalRunning', now: net.now });
+    net.settle();
+    net.crash('c');
+    net.restart('c');
+    expect(codesOf(net, 'c')).to.deep.equal(['STORE_REFUSED', 'STORE_REFUSED']);
+    expect(net.node('c').of('stop')[1]?.error.message).to.include('is a copy');
   });
 
   it('nothing that it says counts', () => {

@@ -1,0 +1,162 @@
+import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { type RaftError, RaftHost, type RestoreSource, waitForInit } from '@lolraft/raft-core';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { ELECTION_MS, TestCluster, testTerminal, until } from './support/cluster.js';
+import { listApp } from './support/list-app.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+
+describe('raftctl init', () => {
+  let cluster: TestCluster;
+  let end: AbortController;
+  let starts: Promise<unknown>[] = [];
+  beforeEach(async () => {
+    cluster = await TestCluster.start('manual', 0);
+    cluster.pointTo('n1');
+    end = new AbortController();
+    starts = [];
+  });
+  afterEach(async () => {
+    end.abort();
+    const failures = (await Promise.allSettled(starts)).filter((start) => start.status === 'rejected');
+    await cluster[Symbol.asyncDispose]();
+    for (const { reason } of failures) expect(reason).to.include({ code: 'ABORTED' });
+  });
+
+  /** Starts a node with an empty storage. Resolves when it waits or runs. */
+  function start(id: string, { ids = IDS, restore }: { ids?: string[]; restore?: RestoreSource } = {}): Promise<void> {
+    const { network, nodes } = cluster;
+    const storage = new MemoryStorage();
+    const transport = () => network.transport(`mem:${id}`);
+    const members = ids.map((each) => ({ id: each, address: `mem:${each}` }));
+    return new Promise((onWaiting) => {
+      const options = { id, members, storage, transport, clients: network.client(), restore, signal: end.signal };
+      const started = waitForInit({ ...options, onWaiting }).then(async (found) => {
+        const groups = { main: { app: listApp(), ...(restore && { restore }) } };
+        const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
+        const snapshots = new MemorySnapshots();
+        nodes.set(
+          id,
+          await RaftHost.start({ id, ...found, groups, storage, transport: transport(), consensus, snapshots }),
+        );
+        onWaiting();
+      });
+      started.catch(() => undefined);
+      starts.push(started);
+    });
+  }
+  const startAll = (...ids: string[]) => Promise.all(ids.map((id) => start(id)));
+  const statusOf = (id: string) => cluster.nodes.get(id)?.group('main').status();
+
+  it('creates the cluster once, with every store bound by the first entry', async () => {
+    await startAll(...IDS);
+    expect(await cluster.json(['init'])).to.deep.include({ created: true, leader: 'n1', members: IDS });
+    await until('all have the record', () => IDS.every((id) => statusOf(id)?.membership.index === 1));
+    expect(statusOf('n3')?.membership.members.filter(({ store }) => store !== undefined)).to.have.length(3);
+    const again = await cluster.ctl(['init']);
+    expect(again).to.include({ code: 0 });
+    expect(again.out).to.include(`cluster ${statusOf('n1')?.clusterId} exists already`);
+  });
+
+  it('creates one cluster if it is sent to all members at once', async () => {
+    await startAll(...IDS);
+    const results = await Promise.all(
+      IDS.map((id) => cluster.json<{ clusterId: string }>(['init', '--endpoints', `mem:${id}`])),
+    );
+    expect(new Set(results.map(({ clusterId }) => clusterId)).size).to.equal(1);
+  });
+
+  it('names a member that does not run, and waits for it', async () => {
+    await startAll('n1', 'n2');
+    const terminal = testTerminal();
+    const said = cluster.ctl(['init'], terminal);
+    await until('it says why it waits', () => terminal.err.some((line) => line.includes('n1 cannot ask n3')));
+    expect(cluster.nodes.size).to.equal(0);
+    await start('n3');
+    expect(await said).to.include({ code: 0 });
+  });
+
+  it('refuses members with different lists', async () => {
+    await Promise.all([startAll('n1', 'n2'), start('n3', { ids: ['n1', 'n3'] })]);
+    const { code, err } = await cluster.ctl(['init']);
+    expect([code, cluster.nodes.size]).to.deep.equal([2, 0]);
+    expect(err).to.include('n3 has n1, n3');
+  });
+
+  it('gives a new cluster another id, and a node that has lost its directory no cluster of its own', async () => {
+    await start('n1', { ids: ['n1'] });
+    const first = await cluster.json<{ clusterId: string }>(['init']);
+    await cluster.stop('n1');
+    await start('n1', { ids: ['n1'] });
+    const { code, err } = await cluster.ctl(['status']);
+    expect(code).to.equal(1);
+    expect(err).to.include('n1 has no cluster yet');
+    expect((await cluster.json<{ clusterId: string }>(['init'])).clusterId).to.not.equal(first.clusterId);
+  });
+
+  it('begins with the backup of one member, and is refused at a member without it', async () => {
+    await using old = await TestCluster.start('old', 1);
+    const group = old.nodes.get('n1')?.group('main');
+    if (group === undefined) throw new Error('no node');
+    const { index } = await group.write(new TextEncoder().encode('kept'));
+    await group.takeSnapshot();
+    const parts: Uint8Array[] = [];
+    for await (const { bytes } of group.readSnapshot(end.signal)) parts.push(bytes);
+    const restore = async function* () {
+      yield* parts;
+    };
+    await Promise.all([startAll('n1', 'n3'), start('n2', { restore })]);
+    expect((await cluster.ctl(['init'])).err).to.include('send the command to mem:n2');
+    cluster.pointTo('n2');
+    await cluster.json(['init']);
+    await until('all have the state', () => IDS.every((id) => (statusOf(id)?.appliedIndex ?? 0) > index));
+    const read = (id: string) => cluster.nodes.get(id)?.group('main').read(new Uint8Array(0));
+    expect(new TextDecoder().decode((await read('n3'))?.value)).to.include('kept');
+  });
+});
+
+describe('raftctl trust', () => {
+  let folder = '';
+  beforeEach(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'raftctl-trust-'));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  it('lets a refused directory start again, and gets its rival refused', async () => {
+    await using cluster = await TestCluster.start('trust', 3, folder);
+    const { clusterId } = await cluster.leader();
+    const [original, copy] = [cluster.directory('n3'), path.join(folder, 'copy')];
+    /** Starts n3, and stops it once it is refused or all peers have written down its start. */
+    const run = async (directory: string): Promise<RaftError | undefined> => {
+      const group = (await cluster.resume('n3', clusterId, directory)).group('main');
+      const isConnected = () =>
+        group.status().leader !== undefined && group.status().peers.every((peer) => peer.connected);
+      await until('it is refused or connected', () => group.failure !== undefined || isConnected());
+      if (group.failure === undefined) await group.read(new Uint8Array(0)).catch(() => undefined);
+      const { failure } = group;
+      await cluster.stop('n3');
+      return failure;
+    };
+    await cluster.stop('n3');
+    cpSync(original, copy, { recursive: true });
+    expect(await run(copy), 'nothing tells it from the original').to.equal(undefined);
+    expect((await run(original))?.message).to.include('raftctl trust');
+
+    expect((await cluster.ctl(['trust', original])).err).to.include('--yes');
+    expect(await cluster.json(['trust', original, '--yes'])).to.include({ wasRefused: true });
+    expect(await run(original)).to.equal(undefined);
+    expect(await run(copy)).to.include({ code: 'STORE_REFUSED' });
+  });
+
+  it('makes no store in a directory that has none', async () => {
+    await using cluster = await TestCluster.start('trust', 0);
+    const missing = path.join(folder, 'missing');
+    expect(await cluster.ctl(['trust', missing, '--yes'])).to.include({ code: 1 });
+    expect(existsSync(missing)).to.equal(false);
+  });
+});

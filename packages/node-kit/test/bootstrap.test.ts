@@ -1,0 +1,131 @@
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { openStorage } from '@lolraft/data-directory';
+import { nodeId } from '@lolraft/raft-core';
+import { requestInit } from '@lolraft/raft-core/internal';
+import { WsClientTransport } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { pino } from 'pino';
+import { findFreePorts } from '../src/local/ports.js';
+import { checkSettings, serve, type Server } from '../src/node.js';
+import { PLAIN } from './support/plain-app.js';
+import { until } from './support/until.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+
+describe('the bootstrap of served nodes', () => {
+  let folder = '';
+  let port = 0;
+  let lines: string[] = [];
+  const servers = new Map<string, Server>();
+  beforeEach(async () => {
+    folder = mkdtempSync(path.join(tmpdir(), 'node-kit-'));
+    port = await findFreePorts(4);
+    lines = [];
+  });
+  afterEach(async () => {
+    await stop(...servers.keys());
+    rmSync(folder, { recursive: true });
+  });
+
+  const log = pino({}, { write: (line) => void lines.push(line) });
+  const listen = (id: string): string => `127.0.0.1:${port + IDS.indexOf(id)}`;
+  const address = (id: string): string => `ws://${listen(id)}`;
+  const membersOf = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, address(id)]));
+  async function start(id: string, given: object, signal = new AbortController().signal): Promise<Server> {
+    const server = await serve(
+      PLAIN,
+      checkSettings(PLAIN, { id, dataDir: path.join(folder, id), snapshots: 'none', ...given }),
+      log,
+      signal,
+    );
+    servers.set(id, server);
+    return server;
+  }
+  async function stop(...ids: string[]): Promise<void> {
+    await Promise.all(ids.map(async (id) => servers.get(id)?.close()));
+    for (const id of ids) servers.delete(id);
+  }
+  const groups = () => [...servers.values()].map(({ host }) => host.group('main'));
+  async function leader() {
+    const find = () => groups().find((group) => group.status().role === 'leader');
+    await until(() => find() !== undefined, 'a node leads');
+    const group = find();
+    if (group === undefined) return await leader();
+    await group.write(Uint8Array.of(1));
+    return group;
+  }
+  const logged = (text: string): number => lines.filter((line) => line.includes(text)).length;
+
+  it('refuses the first node of a grown cluster that comes back empty, before it serves', async () => {
+    await start('n1', { members: membersOf('n1') });
+    const group = await leader();
+    for (const id of ['n2', 'n3']) {
+      await start(id, { join: address('n1'), listen: listen(id) });
+      await group.changeMembership([{ type: 'add', id: nodeId(id), address: address(id), role: 'voter' }]);
+    }
+    await stop('n1');
+    await leader();
+    rmSync(path.join(folder, 'n1'), { recursive: true });
+    const { failed } = await start('n1', { members: membersOf('n1') });
+    expect(await failed).to.include({ code: 'STORE_REFUSED' });
+  });
+
+  it('makes no cluster of the nodes that were added to the list of members, and keeps the data served', async () => {
+    const { host } = await start('n1', { members: membersOf('n1') });
+    await leader();
+    await stop('n1');
+    for (const id of IDS) await start(id, { members: membersOf(...IDS) });
+    await until(() => logged('a member runs another cluster') === 2, 'both new nodes say why they wait');
+    expect((await leader()).status()).to.include({ id: 'n1', clusterId: host.clusterId });
+    expect(logged('editing the list adds no node')).to.equal(1);
+  });
+
+  it('waits for raftctl init if it is manual, and finds its cluster again with any list of members', async () => {
+    const manual = { members: membersOf(...IDS), bootstrap: 'manual' };
+    const started = IDS.map((id) => start(id, manual));
+    await until(() => logged('raftctl init --endpoints') === 3, 'all wait');
+    const connection = await new WsClientTransport().connect(address('n2'));
+    const cluster = await requestInit(connection, {});
+    await connection.close();
+    expect((await Promise.all(started)).map(({ host }) => host.clusterId)).to.deep.equal([cluster, cluster, cluster]);
+    await leader();
+    await stop(...IDS);
+    for (const id of ['n1', 'n3']) await start(id, { ...manual, members: membersOf('n1', 'n3') });
+    await leader();
+    rmSync(path.join(folder, 'n2'), { recursive: true });
+    expect(await (await start('n2', manual)).failed).to.include({ code: 'STORE_REFUSED' });
+  });
+
+  it('ends the wait at a signal, and releases the directory and the port', async () => {
+    const end = new AbortController();
+    const started = start('n1', { members: membersOf('n1'), bootstrap: 'manual' }, end.signal);
+    await until(() => logged('raftctl init --endpoints') === 1, 'it waits');
+    end.abort();
+    expect(await started.catch((error: unknown) => error)).to.include({ code: 'ABORTED' });
+    await start('n1', { members: membersOf('n1') });
+  });
+
+  it('refuses an old copy that was opened more often than its original', async () => {
+    const [directory, copy] = [path.join(folder, 'n3'), path.join(folder, 'copy')];
+    const usual = { members: membersOf(...IDS) };
+    const isMet = () => groups().every((group) => group.status().peers.every(({ connected }) => connected));
+    for (const id of IDS) await start(id, usual);
+    await leader();
+    await stop('n3');
+    cpSync(directory, copy, { recursive: true });
+    await start('n3', usual);
+    await until(isMet, 'all are connected');
+    await stop('n3');
+    for (let i = 0; i < 3; i++) await (await openStorage(copy)).close();
+    const { failed } = await start('n3', { ...usual, dataDir: copy });
+    expect(await failed).to.include({ code: 'STORE_REFUSED', isOldCopy: true });
+  });
+
+  it('takes no manual bootstrap together with initial new', () => {
+    const given = { id: 'n1', members: membersOf('n1'), bootstrap: 'manual', initial: 'new' };
+    expect(() => checkSettings(PLAIN, given)).to.throw(/raftctl init/);
+  });
+});
