@@ -65,8 +65,8 @@ export const ELECTION: readonly Mutant[] = [
     'pre-vote-changes-the-term',
     'rule 8, E4',
     'election',
-    'const granted = m.term > s.term && isEligible && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);',
-    'const granted = m.term > s.term && isEligible && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);\n  if (granted) catchUpTerm(s, m.term - 1 > s.term ? m.term - 1 : m.term);',
+    'const granted = m.term > s.term && isEligible(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);',
+    'const granted = m.term > s.term && isEligible(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);\n  if (granted) catchUpTerm(s, m.term - 1 > s.term ? m.term - 1 : m.term);',
   ),
   one(
     'pre-vote-refusal-teaches-no-term',
@@ -79,8 +79,8 @@ export const ELECTION: readonly Mutant[] = [
     'learners-do-not-vote',
     'rule 8, E7',
     'election',
-    '!promised &&\n    mayVoteFor(s, m) &&',
-    '!promised &&\n    s.configuration.voters.some((v) => v.id === s.identity.node) &&\n    mayVoteFor(s, m) &&',
+    '!promised &&\n    isEligible(s, m) &&',
+    '!promised &&\n    s.configuration.voters.some((v) => v.id === s.identity.node) &&\n    isEligible(s, m) &&',
   ),
   one(
     'longer-log-wins-whatever-its-term',

@@ -435,15 +435,15 @@ const NODES: readonly Mutant[] = [
     'a-blank-joiner-votes',
     'rule 19',
     'election',
-    'mayVoteFor(s, m) &&\n    s.leader === undefined',
+    'isEligible(s, m) &&\n    s.leader === undefined',
     's.leader === undefined',
   ),
   core(
     'a-blank-joiner-grants-pre-votes',
     'rule 19',
     'election',
-    'mayVoteFor(s, m) || areBothEmpty(s, m)',
-    'mayVoteFor(s, m) || areBothEmpty(s, m) || s.blank',
+    'm.term > s.term && isEligible(s, m) &&',
+    'm.term > s.term &&',
   ),
   core(
     'the-progress-of-a-lost-store-counts-on',

@@ -31,6 +31,7 @@ export function isListening(s: ConsensusState): boolean {
   return isPending(s) && s.now < s.listenUntil;
 }
 
+/** Two nodes that may both bootstrap vote for each other. */
 export function areBothEmpty(s: ConsensusState, { standing = 'none' }: Acquaintance): boolean {
   return isPending(s) && standing === 'none';
 }

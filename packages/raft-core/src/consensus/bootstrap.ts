@@ -7,7 +7,7 @@ import type { ConsensusState } from './state.js';
  * first entry of the log. Only a node that has the record campaigns. A node without it votes only for a candidate whose
  * record binds its store. So an empty directory never stands in for a lost one.
  *
- * The host stores the record as the base of the log, or `auto-bootstrap.ts` proposes one.
+ * The host stores the record as the base of the log, or empty nodes agree on one (`auto-bootstrap.ts`).
  */
 export function hasRecord(s: Readonly<ConsensusState>): boolean {
   return s.configurations.current.agreed;

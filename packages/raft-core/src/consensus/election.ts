@@ -1,6 +1,6 @@
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import { bindsStore, type Seat } from '../model/seat.js';
+import type { Seat } from '../model/seat.js';
 import type {
   Acquaintance,
   PreVoteReply,
@@ -198,10 +198,11 @@ function countVote(s: ConsensusState, from: NodeId, granted: boolean): void {
 
 /** Candidates introduce themselves. */
 function acquaintance(s: ConsensusState, to: NodeId): Acquaintance {
-  const record = s.role === 'candidate' ? s.proposedRecord : undefined;
-  const store = s.peerStores.get(to);
-  const isProposed = record !== undefined && store !== undefined && bindsStore(record, to, store);
-  return { seat: isProposed ? 'offered' : peerSeat(s, to), standing: standingOf(s) };
+  return { seat: peerSeat(s, to), standing: standingOf(s) };
+}
+
+function isEligible(s: ConsensusState, candidate: Acquaintance): boolean {
+  return mayVoteFor(s, candidate) || areBothEmpty(s, candidate);
 }
 
 /** A node with the record is not empty, even if the record does not bind its store. */
@@ -221,8 +222,7 @@ function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   noteSeeker(s, from);
   rouse(s, from);
-  const isEligible = mayVoteFor(s, m) || areBothEmpty(s, m);
-  const granted = m.term > s.term && isEligible && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
+  const granted = m.term > s.term && isEligible(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
   // Older builds close the connection at a refusal in term 0.
   if (!granted && s.term === 0) return;
   s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
@@ -251,7 +251,7 @@ export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): 
     m.term === s.term &&
     free &&
     !promised &&
-    mayVoteFor(s, m) &&
+    isEligible(s, m) &&
     s.leader === undefined &&
     isUpToDate(s, m.lastTerm, m.lastIndex);
   if (granted && s.votedFor === undefined) {

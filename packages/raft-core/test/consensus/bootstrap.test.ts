@@ -205,6 +205,14 @@ describe('the automatic bootstrap (rule 21)', () => {
     }
   });
 
+  it('votes for an empty candidate that proposes no stores, as those of older builds', () => {
+    const net = new Net(['a', 'b', 'c']);
+    const empty = { lastIndex: 0, lastTerm: 0, seat: 'none', standing: 'none' } as const;
+    tell(net, 'b', 'a', { type: 'voteRequest', term: 1, transfer: false, ...empty });
+    net.sync('b');
+    expect(net.node('b').hardState).to.deep.equal({ term: 1, votedFor: 'a' });
+  });
+
   it('sends no refusal in term 0, at which older builds close the connection', () => {
     const net = cluster('a', 'b', 'c');
     for (const id of ['a', 'c']) net.crash(id);

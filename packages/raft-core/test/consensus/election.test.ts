@@ -6,7 +6,6 @@ import { Net, voters } from '../support/net.js';
 
 const vote = (term: number, lastIndex: number, lastTerm: number): ConsensusMessage => ({
   type: 'voteRequest',
-  seat: 'offered',
   term,
   lastIndex,
   lastTerm,
