@@ -123,4 +123,18 @@ export const REST: readonly Mutant[] = [
     'begun < this.#atOnce && this.#running.size < this.#atOnce',
     'true',
   ),
+  core(
+    'an-election-slot-is-never-freed',
+    'a host with many groups goes on electing',
+    'node/group-driver',
+    'this.consensus.isCampaigning && this.hasProspect',
+    'this.hasProspect',
+  ),
+  core(
+    'a-group-that-waits-for-its-bootstrap-holds-a-slot',
+    'a host with many groups goes on electing',
+    'consensus/election',
+    "return s.role === 'candidate' || mayStand(s);",
+    'return true;',
+  ),
 ];

@@ -11,6 +11,7 @@ import type { Effect, Input } from './effects.js';
 import {
   becomeFollower,
   catchUpTerm,
+  isCampaigning,
   onElectionTimeout,
   onLeaderConnectionClosed,
   onLeaderNotVouched,
@@ -103,6 +104,11 @@ export class Consensus {
   get isAtRest(): boolean {
     const { leadership, atRest, appliedIndex, log } = this.#s;
     return appliedIndex === log.lastIndex && (leadership === undefined ? atRest : leadership.heartbeatAt === Infinity);
+  }
+
+  /** @internal */
+  get isCampaigning(): boolean {
+    return isCampaigning(this.#s);
   }
 
   /** Begins: a follower of nobody. A sole voter has nobody to wait for. */

@@ -107,6 +107,15 @@ export function onElectionTimeout(s: ConsensusState): void {
   startPreVote(s);
 }
 
+/**
+ * Whether this node waits for the responses of an election that it can win, with a timer that ends the wait.
+ * A pre-candidate that may not stand only collects information, and may do so for a long time.
+ */
+export function isCampaigning(s: ConsensusState): boolean {
+  if (s.role === 'follower' || s.electionAt === Infinity || s.stopped || s.diskFull) return false;
+  return s.role === 'candidate' || mayStand(s);
+}
+
 /** Whoever may not stand for election gives up a silent leader as others do: callers are told, and do not wait for the dead. */
 function loseSightOfLeader(s: ConsensusState): void {
   if (s.leader === undefined) return;

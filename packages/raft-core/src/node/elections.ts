@@ -4,10 +4,10 @@ import type { Turns, Wakeable } from './turns.js';
 
 /** A group that may have to look for a leader. */
 export interface Candidate extends Wakeable {
-  /** When it wants to; Infinity if it leads. */
+  /** When it wants to; Infinity if it leads or has stopped. */
   readonly electionAt: number;
-  /** Whether a majority of its voters is connected: else it can only say that it has no leader. */
-  readonly hasProspect: boolean;
+  /** Whether it waits for the responses of an election that it can win. It holds a slot only while this is true. */
+  readonly isCampaigning: boolean;
   /** Whether its leader is gone, and it is for this node to look for another one, before all others that are connected. */
   readonly goesFirst: boolean;
 }
@@ -33,6 +33,9 @@ const NOT_FIRST = 1_000;
  *
  * The one whose time came first goes first, but behind those that are for this node. So nodes that look for leaders of the same groups share them, and
  * seldom split their votes.
+ *
+ * A slot cannot leak, because no event takes or frees one: `update` derives it from the group's state after each step.
+ * A group that campaigns has a timer, and goes back into the queue when that expires.
  */
 export class Elections implements Wakeable {
   readonly deadline = Infinity;
@@ -84,9 +87,17 @@ export class Elections implements Wakeable {
     return this.#places.has(group);
   }
 
-  /** The group has a leader, has lost the election, or has stopped. */
-  ended(group: Candidate): void {
-    this.#leave(group);
+  /** Makes the group's slot and its position in the queue match its state. Call it after each change of that state. */
+  update(group: Candidate): void {
+    if (this.#places.has(group)) {
+      if (group.electionAt <= this.#clock.now()) return;
+      this.#leave(group);
+    }
+    if (!group.isCampaigning) this.#release(group);
+    else if (!this.#running.has(group)) this.#running.set(group, ++this.#begun);
+  }
+
+  #release(group: Candidate): void {
     if (!this.#running.delete(group)) return;
     this.#atOnce = Math.min(this.#atOnce + 1, AT_ONCE.max);
     if (this.#places.size > 0) this.#turns.wake(this);
@@ -109,13 +120,12 @@ export class Elections implements Wakeable {
       this.#leave(group);
       // It may have heard its leader meanwhile.
       if (group.electionAt > this.#clock.now()) continue;
-      if (group.hasProspect) this.#running.set(group, ++this.#begun);
       begun++;
       this.#called = group;
       group.tick();
       this.#called = undefined;
     }
-    // Those without a prospect hold nobody up, and do not keep the loop from hearing of one.
+    // Groups that took no slot leave room for more. These begin in the next turn, so that the loop reads its input.
     if (this.#running.size < this.#atOnce && this.#places.size > 0) this.#turns.wake(this);
   }
 

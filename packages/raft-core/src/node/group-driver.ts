@@ -229,9 +229,14 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   get electionAt(): number {
-    return this.consensus.state.role === 'leader' ? Infinity : this.consensus.deadline;
+    return this.#failure !== undefined || this.consensus.state.role === 'leader' ? Infinity : this.consensus.deadline;
   }
 
+  get isCampaigning(): boolean {
+    return this.#failure === undefined && this.consensus.isCampaigning && this.hasProspect;
+  }
+
+  /** Whether a majority of the voters is connected. */
   get hasProspect(): boolean {
     const { configuration, identity } = this.consensus.state;
     return quorumValue(configuration, (id) => (id === identity.node || this.host.peersUp.has(id) ? 1 : 0)) > 0;
@@ -468,7 +473,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.dropWrites(this.id);
     this.host.logMemory.delete(this);
     this.host.companionsChanged(this, []);
-    this.host.elections.ended(this);
+    this.host.elections.update(this);
     this.#writes?.failAll(error);
     this.#administration?.failAll(error);
     this.#reads?.failAll(() => notApplied(error));
@@ -497,6 +502,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.turns.retime(this);
     try {
       const effects = this.consensus.step(input);
+      this.host.elections.update(this);
       if (this.consensus.isAtRest) this.host.logMemory.rests(this);
       return effects;
     } catch (error) {
@@ -554,7 +560,6 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           if (effect.role !== 'leader') this.#writes?.leadershipLost(this.applier.committedIndex);
           this.#administration?.leaderChanged(effect.leader, effect.term);
           host.forwarder?.leaderChanged(this.id, effect.leader, this.consensus.state.options.electionTimeoutMax);
-          if (effect.role === 'leader' || effect.role === 'follower') host.elections.ended(this);
           host.events.emit('state', { group: this.id, role: effect.role, term: effect.term, leader: effect.leader });
           break;
         case 'configuration':

@@ -1,11 +1,16 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { groupId } from '../../src/model/ids.js';
 import { Elections, type Candidate } from '../../src/node/elections.js';
+import type { NewGroupOptions } from '../../src/node/host-options.js';
+import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
 
 /** A group that looks for a leader when it is called, or asks whether it may. */
 class Group implements Candidate {
   electionAt: number;
-  hasProspect = true;
+  isCampaigning = false;
+  /** Whether its timeout begins an election. */
+  campaigns = true;
   goesFirst = true;
   readonly deadline = Infinity;
   readonly #elections: Elections;
@@ -20,7 +25,17 @@ class Group implements Candidate {
   }
 
   tick(): void {
-    if (this.#elections.admits(this)) this.#begun.push(this.name);
+    if (!this.#elections.admits(this)) return;
+    this.#begun.push(this.name);
+    this.isCampaigning = this.campaigns;
+    this.#elections.update(this);
+  }
+
+  /** It wins. */
+  end(): void {
+    this.electionAt = Infinity;
+    this.isCampaigning = false;
+    this.#elections.update(this);
   }
 
   takeQueued(): void {
@@ -52,7 +67,7 @@ function host(count: number) {
 
 describe('elections of many groups', () => {
   it('are held a few at a time, whose time came first, and go on as they end', () => {
-    const { elections, groups, begun, run } = host(100);
+    const { groups, begun, run } = host(100);
     for (const group of [...groups].reverse()) group.tick();
     run();
     const first = begun.length;
@@ -60,26 +75,24 @@ describe('elections of many groups', () => {
     expect(begun).to.deep.equal(groups.slice(0, first).map(({ name }) => name));
     for (const group of groups) {
       expect(begun).to.include(group.name);
-      group.electionAt = Infinity;
-      elections.ended(group);
+      group.end();
       run();
     }
     expect(begun).to.have.length(100);
   });
 
   it('are held the more at once, the more come to their end, and half as many where one is tried again', () => {
-    const { elections, groups, begun, run } = host(1_000);
+    const { groups, begun, run } = host(1_000);
     for (const group of groups) group.tick();
     run();
     const least = begun.length;
-    for (const group of groups.slice(0, least)) elections.ended(group);
+    for (const group of groups.slice(0, least)) group.end();
     run();
     expect(begun).to.have.length(3 * least);
     const [slow, ...others] = groups.slice(least, 3 * least);
     slow?.tick();
     for (const group of others) {
-      group.electionAt = Infinity;
-      elections.ended(group);
+      group.end();
     }
     run();
     expect(begun.length, 'fewer than without the one that has failed').to.be.below(7 * least);
@@ -87,17 +100,17 @@ describe('elections of many groups', () => {
   });
 
   it('are half as many only once for all that ran at the same time', () => {
-    const { elections, groups, begun, run } = host(2_000);
+    const { groups, begun, run } = host(2_000);
     for (const group of groups) group.tick();
     run();
     for (const group of groups.slice(0, 400)) {
-      elections.ended(group);
+      group.end();
       run();
     }
     const before = begun.length;
     const running = groups.filter((group) => begun.includes(group.name)).slice(-100);
     for (const group of running) group.tick();
-    for (const group of groups.slice(0, before)) elections.ended(group);
+    for (const group of groups.slice(0, before)) group.end();
     run();
     expect(begun.length - before).to.be.above(100);
   });
@@ -110,7 +123,7 @@ describe('elections of many groups', () => {
     expect(elections.isWaiting(last)).to.equal(true);
     last.electionAt = 5_000;
     for (const group of groups.slice(0, 99)) {
-      elections.ended(group);
+      group.end();
       run();
     }
     expect(begun).to.have.length(99);
@@ -118,14 +131,14 @@ describe('elections of many groups', () => {
   });
 
   it('are held for groups of other nodes when the own ones have had their turn', () => {
-    const { elections, groups, begun, run } = host(100);
+    const { groups, begun, run } = host(100);
     const others = groups.slice(20, 60);
     for (const group of others) group.goesFirst = false;
     for (const group of groups) group.tick();
     run();
     // More begin while it goes on.
     for (const name of begun) {
-      elections.ended(groups.find((group) => group.name === name)!);
+      groups.find((group) => group.name === name)?.end();
       run();
     }
     expect(begun).to.have.length(100);
@@ -146,11 +159,73 @@ describe('elections of many groups', () => {
     expect(new Set(begun).size).to.equal(100);
   });
 
-  it('need no turn where no majority is connected', () => {
+  it('take no slot if the timeout begins no election', () => {
     const { groups, begun, run } = host(100);
-    for (const group of groups.slice(0, 90)) group.hasProspect = false;
+    for (const group of groups.slice(0, 90)) group.campaigns = false;
     for (const group of groups) group.tick();
     run();
     expect(begun).to.have.length(100);
+  });
+});
+
+describe('a host with more groups than election slots', () => {
+  const IDS = ['a', 'b', 'c'];
+  const NAMES = Array.from({ length: 60 }, (_, i) => `g${i}`);
+
+  /** Stops the leader of `main`, and returns the milliseconds until another node leads it. */
+  async function failOver(cluster: SnapshotCluster): Promise<number> {
+    await cluster.stop((await cluster.leader()).id);
+    const begun = cluster.clock.now();
+    const nodes = [...cluster.nodes.values()];
+    await cluster.until('a leader', () => nodes.some(({ host }) => host?.group('main').status().role === 'leader'));
+    return cluster.clock.now() - begun;
+  }
+
+  async function withWaitingGroups(options: () => NewGroupOptions): Promise<SnapshotCluster> {
+    const cluster = new SnapshotCluster(IDS);
+    await cluster.up();
+    for (const { id, host } of cluster.nodes.values()) {
+      for (const name of NAMES) void host?.createGroup(groupId(`${id}${name}`), options());
+    }
+    await cluster.clock.advance(2_000);
+    return cluster;
+  }
+
+  it('elects after a pause in which all timeouts were excused', async () => {
+    const cluster = new SnapshotCluster(IDS, { rest: false });
+    for (const id of IDS)
+      await cluster.start(id, { others: Object.fromEntries(NAMES.map((name) => [name, new ListApp()])) });
+    const { id: first } = await cluster.leader();
+    await cluster.clock.advance(1_000);
+    // The host that dies leads no other group: their elections would free the slots.
+    const others = [...cluster.nodes.values()].filter(({ id }) => id !== first);
+    for (const [i, name] of NAMES.entries()) {
+      const group = cluster.node(first).host?.group(name);
+      if (group?.status().role === 'leader') void group.transferLeadership(others[i % 2]?.id);
+    }
+    await cluster.clock.advance(500);
+    cluster.clock.pause(4_020);
+    // Each host sees its timeouts before the next heartbeat.
+    cluster.lose = () => true;
+    await cluster.clock.advance(1);
+    cluster.lose = () => false;
+    await cluster.clock.advance(1_000);
+    expect((await cluster.leader()).id).to.equal(first);
+    expect(await failOver(cluster)).to.be.at.most(150);
+    await cluster.close();
+  });
+
+  it('elects while groups wait to be added', async () => {
+    const cluster = await withWaitingGroups(() => ({ initial: 'existing', app: new ListApp() }));
+    expect(await failOver(cluster)).to.be.at.most(150);
+    await cluster.close();
+  });
+
+  it('elects while groups wait for their bootstrap', async () => {
+    // The other members are connected, but do not have these groups.
+    const members = IDS.map((id) => ({ id, address: `mem:${id}` }));
+    const cluster = await withWaitingGroups(() => ({ initial: 'new', members, app: new ListApp() }));
+    expect(await failOver(cluster)).to.be.at.most(150);
+    await cluster.close();
   });
 });

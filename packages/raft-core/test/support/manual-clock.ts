@@ -41,6 +41,11 @@ export class ManualClock implements Clock {
     }
   }
 
+  /** Lets time pass in which nothing runs, as in a paused process. */
+  pause(milliseconds: number): void {
+    this.#now += milliseconds;
+  }
+
   /** Lets time pass, timer by timer. */
   async advance(milliseconds: number): Promise<void> {
     const end = this.#now + milliseconds;
