@@ -125,7 +125,13 @@ export const ELECTION: readonly Mutant[] = [
     'return hasMajority(s, s.seekers.keys());',
   ),
   one('one-that-has-lost-the-leader-speaks-for-all', 'rule 9', 'restart', "=== 'won'", "!== 'lost'"),
-  one('closed-connection-is-no-hint', 'rule 9', 'election', '  lookSoon(s, Math.max(s.now, promised));\n', ''),
+  one(
+    'closed-connection-is-no-hint',
+    'rule 9',
+    'election',
+    '!s.isElectable()) return;\n  lookSoon(s, 0);',
+    '!s.isElectable()) return;',
+  ),
   one(
     'no-check-quorum',
     'rule 10',

@@ -99,9 +99,9 @@ export const LEASES: readonly Mutant[] = [
   one(
     'a-closed-connection-lets-a-voter-stand',
     'rule 9',
-    'election',
-    'lookSoon(s, Math.max(s.now, promised))',
-    'lookSoon(s, s.now)',
+    'patience',
+    's.settings.leases ? Math.max(s.now, promiseEnd) : s.now',
+    'Math.min(s.now, Math.max(s.now, promiseEnd))',
   ),
   one('a-term-heard-of-ends-the-promise', 'rule 9', 'election', '    !promised &&\n', ''),
 ];

@@ -12,7 +12,7 @@ import type {
 import { mayStand, mayVoteFor, nextTerm } from './founding.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
-import { armElection, armRetry, electionDeadline } from './patience.js';
+import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './patience.js';
 import { ownSeat, peerSeat } from './seats.js';
 import { tally } from './quorum.js';
 import { isLeaderless, noteSeeker } from './restart.js';
@@ -262,17 +262,15 @@ function rouse(s: ConsensusState, from: NodeId): void {
 export function onLeaderConnectionClosed(s: ConsensusState): void {
   if (s.atRest) countLeadership(s, s.now);
   s.leaderLost = true;
-  s.atRest = false;
+  wake(s);
   // A learner has nothing to win by haste.
   if (s.role !== 'follower' || !s.isElectable()) return;
-  const { electionTimeoutMin } = s.options;
-  const promised = s.settings.leases ? (s.leaderContact ?? -Infinity) + electionTimeoutMin : -Infinity;
-  lookSoon(s, Math.max(s.now, promised));
+  lookSoon(s, 0);
 }
 
-function lookSoon(s: ConsensusState, from: number): void {
-  const { closedConnectionSpread } = s.options;
-  s.electionAt = Math.min(s.electionAt, from + s.random.between(0, closedConnectionSpread));
+/** Begins a pre-vote after `delay` and a random time, so that two nodes seldom begin together. */
+function lookSoon(s: ConsensusState, delay: number): void {
+  shortenElectionTimer(s, delay + s.random.between(0, s.options.closedConnectionSpread));
 }
 
 /**
@@ -280,9 +278,7 @@ function lookSoon(s: ConsensusState, from: number): void {
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
   countRest(s);
-  if (!s.atRest) return;
-  s.atRest = false;
-  lookSoon(s, s.now + s.options.heartbeatInterval);
+  if (s.atRest) lookSoon(s, s.options.heartbeatInterval);
 }
 
 /** The leader of this term wants this node to take over. A node without a state, or without room, leads nobody. */

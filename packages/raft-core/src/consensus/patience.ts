@@ -36,6 +36,23 @@ export function armElection(s: ConsensusState): void {
     );
 }
 
+/** Ends the quiescence of a follower or learner. It gets a timer, so that it notices a leader that stays silent. */
+export function wake(s: ConsensusState): void {
+  if (s.atRest) armElection(s);
+}
+
+/**
+ * Lets the election timer expire after `delay` at the latest. Nothing else shortens it. If leases are on, the delay
+ * begins when the promise to the leader ends, because a node that stands votes for itself (rule 9).
+ */
+export function shortenElectionTimer(s: ConsensusState, delay: number): void {
+  // A node that has restarted may have made a promise just before.
+  const promiseEnd = (s.leaderContact ?? s.startedAt) + s.options.electionTimeoutMin;
+  const from = s.settings.leases ? Math.max(s.now, promiseEnd) : s.now;
+  wake(s);
+  s.electionAt = Math.min(s.electionAt, from + delay);
+}
+
 /** Elections that were split or lost are tried again after a random time, so that one candidate gets ahead. */
 export function armRetry(s: ConsensusState): void {
   s.atRest = false;

@@ -1,5 +1,6 @@
 import type { NodeId } from '../model/ids.js';
 import { isForeignStore } from './identity.js';
+import { shortenElectionTimer } from './patience.js';
 import { isVoter, tally } from './quorum.js';
 import { VOTES, type ConsensusState } from './state.js';
 
@@ -28,10 +29,9 @@ export function isLeaderless(s: ConsensusState): boolean {
  */
 export function lookForLeader(s: ConsensusState): void {
   const isNew = s.leaderContact === undefined && (s.role === 'follower' || s.role === 'preCandidate');
-  if (!isNew || s.settings.leases || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
+  if (!isNew || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
   const { heartbeatInterval, closedConnectionSpread } = s.options;
-  const wait = heartbeatInterval / 2 + closedConnectionSpread * votersBefore(s);
-  s.electionAt = Math.min(s.electionAt, s.now + wait);
+  shortenElectionTimer(s, heartbeatInterval / 2 + closedConnectionSpread * votersBefore(s));
 }
 
 /**

@@ -355,3 +355,37 @@ describe('a group at rest that loses its leader', () => {
     expect(named('a').slice(-2), 'its next leader lets it rest at once').to.deep.equal([[], ['b']]);
   });
 });
+
+describe('a quiescent member that is woken', () => {
+  const WAYS: Record<string, (net: Net, id: string) => void> = {
+    'a closed connection': (net, id) => net.down(id, 'a'),
+    'a host that does not vouch': (net, id) => notVouched(net, id, 'a'),
+    'a read': (net, id) => read(net, id, 1),
+  };
+
+  for (const [way, wake] of Object.entries(WAYS)) {
+    it(`by ${way} does not stand while the lease of its leader holds (rule 9)`, () => {
+      const net = resting({ configuration: { ...voters(...IDS), settings: { leases: true } } });
+      net.propose('a', 'x');
+      while (!isAtRest(net)) net.advance(10);
+      const { state } = net.node('a');
+      const hasLease = (): boolean => state.leadership !== undefined && holdsLease(state, state.leadership, net.now);
+      expect(hasLease()).to.equal(true);
+      net.cut(['a'], ['b', 'c']);
+      wake(net, 'b');
+      for (; hasLease(); net.advance(10)) expect(net.node('b').state.role).to.equal('follower');
+      net.advance(1_500);
+      expect(net.node('b').state.role).to.equal('preCandidate');
+    });
+
+    it(`by ${way} gives up a dead leader, also as a learner`, () => {
+      const configuration = { ...voters(...IDS), learners: voters('d').voters };
+      const net = resting({ configuration }, [...IDS, 'd']);
+      expect(isAtRest(net)).to.equal(true);
+      net.cut(['d'], IDS);
+      wake(net, 'd');
+      net.advance(2_000);
+      expect(net.node('d').state.leader).to.equal(undefined);
+    });
+  }
+});
