@@ -14,8 +14,8 @@ import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
 import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './patience.js';
 import { ownSeat, peerSeat } from './seats.js';
-import { tally } from './quorum.js';
-import { isLeaderless, noteSeeker } from './restart.js';
+import { isVoter, tally } from './quorum.js';
+import { comesFirst, isLeaderless, noteSeeker } from './restart.js';
 import { STORES, VOTES, type ConsensusState } from './state.js';
 
 /** A live leader of this term was heard. Who rests because of it goes on doing so. */
@@ -103,7 +103,7 @@ export function onElectionTimeout(s: ConsensusState): void {
     loseSightOfLeader(s);
     return;
   }
-  if (s.role === 'candidate') s.silentCandidacies++;
+  if (s.role === 'candidate' && !isSplit(s)) s.silentCandidacies++;
   startPreVote(s);
 }
 
@@ -199,7 +199,7 @@ function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?
 }
 
 /**
- * A pure question: nothing is written and nothing changes here (rule 8). Answered without the own configuration; but a node that
+ * A pure question: nothing is written, and neither term nor vote changes (rule 8). Answered without the own configuration; but a node that
  * has joined and never had an entry votes for nobody, since it may be what is left of a voter that has lost its log (rule 19).
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
@@ -207,6 +207,32 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
   rouse(s, from);
   const granted = m.term > s.term && mayVoteFor(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
   s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
+  if (granted) giveWay(s, from, m);
+  else standInstead(s, from, m);
+}
+
+/**
+ * Two pre-candidates that grant each other's request would both stand, and split the vote. So the one with the older
+ * log, or else the later one in the order of the voters, ends its own pre-vote. The other one's request arrives before
+ * its grant, so this happens in time. Refusing instead would let a node that cannot win block one that can.
+ */
+function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+  if (s.role !== 'preCandidate') return;
+  const isTie = m.lastTerm === s.log.lastTerm && m.lastIndex === s.log.lastIndex;
+  if (isTie && !comesFirst(s, from)) return;
+  s.role = 'follower';
+  s.emitState();
+}
+
+/**
+ * A voter that has lost the leader is refused only because its log is older. It may not be able to win, so this node
+ * does not wait for its own timeout. A pre-candidate asks again only if that voter has refused it, while it still
+ * followed the leader.
+ */
+function standInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+  if (m.term <= s.term || isSticky(s, from) || isUpToDate(s, m.lastTerm, m.lastIndex)) return;
+  if (!s.isElectable() || !isVoter(s.configuration, from)) return;
+  if (s.role === 'follower' || (s.role === 'preCandidate' && s.votes.get(from) === false)) lookSoon(s, 0);
 }
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
@@ -248,6 +274,21 @@ export function onVoteReply(s: ConsensusState, from: NodeId, m: VoteReply): void
   const store = s.peerStores.get(from);
   if (m.granted && store !== undefined) s.voters = STORES.with(s.voters, from, store);
   countVote(s, from, m.granted);
+  // Another candidate may have won. It gets the time to say so.
+  if (isSplit(s)) lookSoon(s, s.options.heartbeatInterval / 2 + s.voteTime);
+}
+
+/**
+ * Whether a voter has refused this candidate, and the votes that can still be expected make no majority. None is
+ * expected from a voter that is not connected, or from the leader whose silence has caused the election.
+ */
+function isSplit(s: ConsensusState): boolean {
+  if (![...s.votes.values()].includes(false)) return false;
+  const votes = new Map(s.votes);
+  for (const { id } of s.others()) {
+    if (!votes.has(id) && (id === s.contactLeader || !s.peerStores.has(id))) votes.set(id, false);
+  }
+  return tally(s.configuration, votes) === 'lost';
 }
 
 /** Who looks for a leader is awake: if this is one, it is heard with the next heartbeats. */

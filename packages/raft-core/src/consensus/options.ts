@@ -15,7 +15,10 @@ export interface ConsensusOptions {
   readonly electionTimeoutMax: number;
   /** Suspicion level at which a leader is taken for dead: 8 is one wrong suspicion in 10^8 heartbeats of a normal distribution. */
   readonly phiThreshold: number;
-  /** After the own connection to the leader closed, a pre-vote starts within this time, at random so that two nodes seldom collide. */
+  /**
+   * Longest random delay of a pre-vote that does not wait for the election timeout, as after the connection to the
+   * leader has closed, or after a split vote.
+   */
   readonly closedConnectionSpread: number;
   /** Largest sum of entries in one append message; a single larger entry still travels alone. */
   readonly maxAppendBytes: number;

@@ -55,15 +55,24 @@ function votersBefore(s: ConsensusState): number {
  * same first voter, half go on forwards from there and half backwards: if it dies, the others have as many each.
  */
 export function goesFirst(s: Readonly<ConsensusState>): boolean {
+  const { node } = s.identity;
+  return firstVoter(s, (id) => id === node || s.peerStores.has(id)) === node;
+}
+
+/** Whether `peer` comes before this node in the order of `goesFirst`. Nodes with equal logs agree on that. */
+export function comesFirst(s: ConsensusState, peer: NodeId): boolean {
+  return firstVoter(s, (id) => id === peer || id === s.identity.node) === peer;
+}
+
+function firstVoter(s: Readonly<ConsensusState>, matches: (id: NodeId) => boolean): NodeId | undefined {
   const { voters } = s.configuration;
-  const { node, precedence = 0 } = s.identity;
+  const { precedence = 0 } = s.identity;
   const step = Math.floor(precedence / voters.length) % 2 === 0 ? 1 : voters.length - 1;
   for (let i = 0; i < voters.length; i++) {
     const id = voters[(precedence + i * step) % voters.length]?.id;
-    if (id === node) return true;
-    if (id !== undefined && s.peerStores.has(id)) return false;
+    if (id !== undefined && matches(id)) return id;
   }
-  return false;
+  return undefined;
 }
 
 function hasMajority(s: ConsensusState, others: Iterable<NodeId>): boolean {
