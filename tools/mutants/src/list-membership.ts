@@ -47,7 +47,7 @@ const CHANGES: readonly Mutant[] = [
     'two-changes-at-once',
     'rule 7, M8',
     'membership',
-    "    if (l.change !== undefined) throw new ChangeInProgressError('another change of the configuration is under way');\n",
+    "    if (l.change !== undefined && l.change.id !== input.supersedes)\n      throw new ChangeInProgressError('another change of the configuration is under way');\n",
     '',
   ),
   core(
@@ -431,6 +431,27 @@ const TRANSFER: readonly Mutant[] = [
 
 /** Faults of identity and settings. */
 const NODES: readonly Mutant[] = [
+  driver(
+    'a-change-without-a-caller-blocks-others',
+    'a wrong address can be corrected',
+    'administration',
+    '        this.#changes.delete(id);\n',
+    '',
+  ),
+  driver(
+    'a-change-supersedes-one-whose-caller-waits',
+    'rule 7',
+    'administration',
+    ' && !this.#changes.has(running)',
+    '',
+  ),
+  model(
+    'two-members-get-one-address',
+    'an address belongs to one member',
+    'membership',
+    'if (other === undefined) continue;',
+    'if (other === undefined || members.length > 0) continue;',
+  ),
   core(
     'a-blank-joiner-votes',
     'rule 19',

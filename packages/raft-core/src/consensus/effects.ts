@@ -54,6 +54,8 @@ export type Input =
       readonly expected: number | undefined;
       /** Takes a learner as soon as it knows that it is one, and takes no notice of who is not reachable. */
       readonly force: boolean;
+      /** The id of a change whose caller has gone. If that change is still under way, this one takes its place. */
+      readonly supersedes?: number | undefined;
     }
   /** Hands leadership over, to the best voter where no `target` is named; `id` is the driver's. */
   | { readonly type: 'transfer'; readonly now: number; readonly id: number; readonly target: NodeId | undefined }

@@ -1,5 +1,6 @@
 import { isJoint, type Configuration } from '../model/configuration.js';
 import {
+  AbortedError,
   ChangeInProgressError,
   ConfigurationChangedError,
   InvalidArgumentError,
@@ -28,7 +29,8 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     const l = s.leadership;
     if (l === undefined) throw new NotLeaderError(s.leaderElsewhere);
     const { index, configuration } = s.configurations.current;
-    if (l.change !== undefined) throw new ChangeInProgressError('another change of the configuration is under way');
+    if (l.change !== undefined && l.change.id !== input.supersedes)
+      throw new ChangeInProgressError('another change of the configuration is under way');
     if (l.transfer !== undefined) throw new ChangeInProgressError('leadership is being handed over');
     if (s.commitIndex < l.termStart)
       throw new ChangeInProgressError('the leader has committed nothing in its term yet');
@@ -44,6 +46,8 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     checkRaise(s, goal.configuration, 'not_applied');
     checkNewVoters(s, goal.configuration);
     if (!input.force) checkHopeless(s, l, goal);
+    // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
+    endChange(s, l, new AbortedError('unknown', 'another change has taken its place'));
     l.change = {
       id: input.id,
       goal,

@@ -28,7 +28,13 @@ export type MemberChange =
   | { readonly type: 'replace'; readonly id: NodeId; readonly by: { readonly id: NodeId; readonly address: string } }
   /** The member comes back with another data directory, since the one that it is bound to is lost (rule 19). */
   | { readonly type: 'renew'; readonly id: NodeId }
-  | { readonly type: 'move'; readonly id: NodeId; readonly address: string }
+  | {
+      readonly type: 'move';
+      readonly id: NodeId;
+      readonly address: string;
+      /** @internal The member has responded at this address, so another member that is listed there is out of date. */
+      readonly found?: true;
+    }
   | { readonly type: 'prioritize'; readonly id: NodeId; readonly priority: number };
 
 /** A wish about what the members agree on, or may write. It is made for itself, and no majority is touched by it. */
@@ -97,6 +103,8 @@ class Draft {
     switch (change.type) {
       case 'add': {
         const learner = this.learners.get(id);
+        if (learner !== undefined && learner.address !== change.address)
+          throw new InvalidArgumentError(`${id} is a member already, at ${learner.address}: move it first`);
         if (change.role === 'voter' && learner?.address === change.address) this.apply({ type: 'promote', id });
         else this.#add({ id, address: change.address }, change.role === 'voter' ? this.voters : this.learners);
         return;
@@ -177,6 +185,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (configuration.voters.every(({ id }) => draft.renewed.has(id)))
     throw new InvalidArgumentError('every voter would lose its data directory: nobody would be left who has the data');
   validateConfiguration(goal);
+  checkAddresses(configuration, goal, changes);
   // Who leaves is there with who comes, on the way: what could not be written must not be begun.
   const all = new Set([...membersOf(configuration), ...membersOf(goal)].map(({ id }) => id));
   if (all.size > MAX_MEMBERS)
@@ -186,6 +195,23 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (draft.renewed.size === 0 && sameMembership(configuration, goal))
     throw new InvalidArgumentError('the membership is as asked for already');
   return { configuration: goal, renewed: draft.renewed };
+}
+
+/**
+ * Checks only addresses that the changes assign, so that members which share one already do not block other changes.
+ * @throws {InvalidArgumentError} if a member gets an address that another member of the goal has.
+ */
+function checkAddresses(before: Configuration, goal: Configuration, changes: readonly ConfigurationChange[]): void {
+  const members = membersOf(goal);
+  for (const { id, address } of members) {
+    if (findMember(before, id)?.address === address) continue;
+    if (changes.some((change) => change.type === 'move' && change.id === id && change.found === true)) continue;
+    const other = members.find((member) => member.id !== id && member.address === address);
+    if (other === undefined) continue;
+    throw new InvalidArgumentError(
+      `${id} and ${other.id} would both be at ${address}: give ${id} another address, or move or remove ${other.id}`,
+    );
+  }
 }
 
 /** @throws {InvalidArgumentError} on what is not possible, or not in this cluster version. */

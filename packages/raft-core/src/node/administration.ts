@@ -59,6 +59,7 @@ export interface AdministrationSite {
 /** Calls of administrators that one group has not settled: changes of membership and transfers of leadership. */
 export class Administration {
   readonly #site: AdministrationSite;
+  /** The changes whose callers still wait. */
   readonly #changes = new Map<number, Settle<ChangedMembership>>();
   readonly #transfers = new Map<number, PendingTransfer>();
   #calls = 0;
@@ -78,8 +79,16 @@ export class Administration {
       // An id is spent once a member has had it, be it one that nobody ever reached.
       for (const address of addressesOf(changes)) this.#site.host.checkAddress(address);
       const id = ++this.#calls;
-      this.#changes.set(id, bounded(this.#site.host.clock, caller, 'unknown', { resolve, reject }));
-      this.#site.step({ type: 'changeMembership', now: this.#site.host.clock.now(), id, changes, expected, force });
+      const { clock } = this.#site.host;
+      // A change goes on after its caller has gone, but only until another one is requested.
+      const running = this.#site.consensus.state.leadership?.change?.id;
+      const supersedes = running !== undefined && !this.#changes.has(running) ? running : undefined;
+      const fail = (error: RaftError): void => {
+        this.#changes.delete(id);
+        reject(error);
+      };
+      this.#changes.set(id, bounded(clock, caller, 'unknown', { resolve, reject: fail }));
+      this.#site.step({ type: 'changeMembership', now: clock.now(), id, changes, expected, force, supersedes });
     });
   }
 

@@ -64,7 +64,7 @@ export class FoundMembers {
     if (found === undefined) return [];
     const members = new Map(membersOf(group.consensusState.configuration).map((member) => [member.id, member.address]));
     for (const [node, { former }] of found) if (members.get(node) !== former) found.delete(node);
-    return [...found].map(([node, { address }]) => ({ type: 'move', id: node, address }));
+    return [...found].map(([node, { address }]) => ({ type: 'move', id: node, address, found: true }));
   }
 
   async #change(id: GroupId, group: RaftGroup): Promise<void> {

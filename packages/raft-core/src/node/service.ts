@@ -85,7 +85,7 @@ export class Service {
       case 'changeMembership': {
         const { changes, expected, force } = request;
         return group
-          .changeMembership(changes, { expected, force, timeout: context.remaining }, context)
+          .changeMembership(changes, { expected, force, timeout: context.remaining, signal: context.signal }, context)
           .then(({ index }) => ({ type: 'changeMembership', index }));
       }
       case 'transferLeadership':

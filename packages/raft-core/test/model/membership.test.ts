@@ -346,3 +346,45 @@ describe('membership', () => {
     expect(refused({ type: 'move', id: nodeId('a'), address: 'mem:a' })).to.match(/as asked for already/);
   });
 });
+
+describe('two members at one address', () => {
+  const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
+  const two: Configuration = {
+    voters: [a, b].map((id) => ({ id, address: `mem:${id}` })),
+    outgoing: [],
+    learners: [],
+    clusterVersion: 1,
+  };
+  const addresses = (from: Configuration, ...changes: MemberChange[]): string[] =>
+    goalOf(from, changes).configuration.voters.map(({ address }) => address);
+
+  it('are refused, with both ids', () => {
+    const cases: [MemberChange, string][] = [
+      [{ type: 'add', id: c, address: 'mem:a', role: 'voter' }, 'c and a'],
+      [{ type: 'add', id: c, address: 'mem:a', role: 'learner' }, 'c and a'],
+      [{ type: 'move', id: b, address: 'mem:a' }, 'b and a'],
+      [{ type: 'replace', id: b, by: { id: c, address: 'mem:a' } }, 'c and a'],
+    ];
+    for (const [change, ids] of cases)
+      expect(() => goalOf(two, [change])).to.throw(InvalidArgumentError, `${ids} would both be at mem:a`);
+  });
+
+  it('do not result from a swap, or from a replacement at the same address', () => {
+    expect(
+      addresses(two, { type: 'move', id: a, address: 'mem:b' }, { type: 'move', id: b, address: 'mem:a' }),
+    ).to.deep.equal(['mem:b', 'mem:a']);
+    expect(addresses(two, { type: 'replace', id: b, by: { id: c, address: 'mem:b' } })).to.deep.equal([
+      'mem:a',
+      'mem:b',
+    ]);
+  });
+
+  it('are accepted if the member was found there, and then block no other change', () => {
+    const shared = goalOf(two, [{ type: 'move', id: b, address: 'mem:a', found: true }]).configuration;
+    expect(addresses(shared, { type: 'add', id: c, address: 'mem:c', role: 'voter' })).to.deep.equal([
+      'mem:a',
+      'mem:a',
+      'mem:c',
+    ]);
+  });
+});

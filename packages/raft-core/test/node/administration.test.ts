@@ -122,6 +122,57 @@ describe('a change of membership', () => {
     }
   });
 
+  describe('that waits for a member at a wrong address', () => {
+    const id = nodeId('d');
+    const add = (address: string): MemberChange => ({ type: 'add', id, address, role: 'voter' });
+
+    async function waiting() {
+      const { cluster, leader } = await up();
+      const caller = new AbortController();
+      watch(leader.group.changeMembership([add('mem:wrong')], { signal: caller.signal, timeout: 1_000 }));
+      await cluster.clock.advance(100);
+      const change = async (each: MemberChange): Promise<unknown> => {
+        const call = watch(leader.group.changeMembership([each]));
+        await cluster.until('the change ends', () => call.ending !== 'open');
+        return call.ending;
+      };
+      return { cluster, state: leader.group.consensusState, caller, change };
+    }
+
+    it('keeps other changes out while its caller waits', async () => {
+      const { cluster, change } = await waiting();
+      expect(await change(remove('d'))).to.equal('CHANGE_IN_PROGRESS not_applied');
+      await cluster.close();
+    });
+
+    it('is corrected by a move after its deadline, and can be repeated', async () => {
+      const { cluster, state, change } = await waiting();
+      await cluster.clock.advance(1_000);
+      expect(await change({ type: 'move', id, address: 'mem:d' })).to.have.property('index');
+      await cluster.join('d');
+      expect(await change(add('mem:d'))).to.have.property('index');
+      expect(state.configuration.voters.at(-1)).to.include({ id, address: 'mem:d' });
+      await cluster.close();
+    });
+
+    it('is taken back by a removal after its caller has aborted it', async () => {
+      const { cluster, state, caller, change } = await waiting();
+      caller.abort();
+      expect(await change(remove('d'))).to.have.property('index');
+      expect(state.configuration.learners).to.deep.equal([]);
+      await cluster.close();
+    });
+
+    it('is not ended by a change that is refused', async () => {
+      const { cluster, state, caller, change } = await waiting();
+      caller.abort();
+      expect(await change(remove('x'))).to.equal('INVALID_ARGUMENT not_applied');
+      await cluster.join('d');
+      await cluster.until('d votes', () => state.configuration.voters.length === 4);
+      await cluster.close();
+    });
+  });
+
   it('is unknown where leadership is lost on the way, and where the node closes', async () => {
     const { cluster, leader, others } = await up();
     lose(cluster, 'appendReply');
