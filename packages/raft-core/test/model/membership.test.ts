@@ -28,11 +28,14 @@ const configuration = (part: Partial<Configuration> = {}): Configuration => ({
   ...part,
 });
 
+/** Members at the start share the first two. The others are free, so that most changes are possible. */
+const address = fc.constantFrom('mem:x', 'mem:y', 'mem:p', 'mem:q', 'mem:r', 'mem:s');
+
 const change: fc.Arbitrary<MemberChange> = fc.oneof(
   fc.record({
     type: fc.constant('add' as const),
     id: fc.constantFrom(...NAMES),
-    address: fc.constantFrom('mem:x', 'mem:y'),
+    address,
     role: fc.constantFrom('voter' as const, 'learner' as const),
   }),
   fc.record({
@@ -42,12 +45,12 @@ const change: fc.Arbitrary<MemberChange> = fc.oneof(
   fc.record({
     type: fc.constant('replace' as const),
     id: fc.constantFrom(...NAMES),
-    by: fc.record({ id: fc.constantFrom(...NAMES), address: fc.constantFrom('mem:x', 'mem:y') }),
+    by: fc.record({ id: fc.constantFrom(...NAMES), address }),
   }),
   fc.record({
     type: fc.constant('move' as const),
     id: fc.constantFrom(...NAMES),
-    address: fc.constantFrom('mem:x', 'mem:y'),
+    address,
   }),
   fc.record({
     type: fc.constant('prioritize' as const),
@@ -139,6 +142,10 @@ function model(from: Configuration, wishes: readonly MemberChange[]): Modelled |
   }
   if (![...members.values()].some(({ role }) => role === 'voter')) return undefined;
   if (from.voters.every(({ id }) => renewed.has(id))) return undefined;
+  for (const [id, { address }] of members) {
+    const isShared = [...members].some(([other, member]) => other !== id && member.address === address);
+    if (isShared && findMember(from, id)?.address !== address) return undefined;
+  }
   return { members, renewed };
 }
 
