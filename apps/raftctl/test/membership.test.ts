@@ -20,18 +20,26 @@ import { stepsOf, tolerance } from '../src/membership/steps.js';
 
 const ids = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map(nodeId);
 const address = fc.integer({ min: 1, max: 4 }).map((port) => `ws://h:${port}`);
+/** One for each id. A declaration has no address twice, but two declarations often give one to different members. */
+const addresses = fc.shuffledSubarray(
+  ids.map((_, i) => `ws://h:${i + 1}`),
+  { minLength: ids.length },
+);
 const priority = fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 1_000_000 }));
 
 /** Some of the ids, each with a role, an address and a priority; at least one votes. */
 const declaration: fc.Arbitrary<DeclaredMember[]> = fc
   .tuple(
     fc.subarray(ids, { minLength: 1 }),
-    fc.array(fc.record({ address, priority, role: fc.constantFrom('voter' as const, 'learner' as const) }), {
+    fc.array(fc.record({ priority, role: fc.constantFrom('voter' as const, 'learner' as const) }), {
       minLength: ids.length,
       maxLength: ids.length,
     }),
+    addresses,
   )
-  .map(([some, rest]) => some.map((id, i) => ({ id, ...rest[i]!, ...(i === 0 ? { role: 'voter' as const } : {}) })));
+  .map(([some, rest, at]) =>
+    some.map((id, i) => ({ id, address: at[i]!, ...rest[i]!, ...(i === 0 ? { role: 'voter' as const } : {}) })),
+  );
 
 function configuration(members: readonly DeclaredMember[], stores = false): Configuration {
   const inRole = (role: string): Member[] =>

@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
@@ -394,6 +395,32 @@ describe('commands against a cluster', function () {
         /raftctl: waits: there is no majority: of 3 voters, n\d .* and n\d .* are missing/,
       );
       expect((await waiting).code).to.equal(1);
+    });
+
+    it('move corrects an add with a wrong address whose caller has gone, and add can be repeated', async () => {
+      const id = nodeId('n4');
+      const caller = new AbortController();
+      const wrong = { type: 'add', id, address: 'mem:wrong', role: 'voter' } as const;
+      await using client = cluster.client();
+      const first = client.changeMembership([wrong], { signal: caller.signal }).catch(() => undefined);
+      await until('it is a learner', async () => (await roles())[id] === 'learner');
+      caller.abort();
+      await first;
+      await succeeds('move', id, 'mem:n4', '--timeout', '20000');
+      await cluster.join(id);
+      await succeeds('add', id, 'mem:n4');
+      expect(await roles()).to.include({ n4: 'voter' });
+    });
+
+    it('add and move refuse the address of another member', async () => {
+      for (const args of [
+        ['add', 'n4', 'mem:n1'],
+        ['move', 'n2', 'mem:n1'],
+      ]) {
+        const { code, err } = await cluster.ctl(args);
+        expect(code).to.equal(2);
+        expect(err).to.include('and n1 would both be at mem:n1');
+      }
     });
 
     it('say what became of a change that nobody waited for', async () => {

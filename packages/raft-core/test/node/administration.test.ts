@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { encodeConfiguration } from '../../src/model/configuration.js';
+import { encodeConfiguration, findMember } from '../../src/model/configuration.js';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind } from '../../src/model/entry.js';
 import { RaftError } from '../../src/model/errors.js';
@@ -171,6 +171,16 @@ describe('a change of membership', () => {
       await cluster.until('d votes', () => state.configuration.voters.length === 4);
       await cluster.close();
     });
+  });
+
+  it('moves a member that was found at the address of another one', async () => {
+    const { cluster, leader, others } = await up();
+    const { id } = other(others);
+    const address = `mem:${others[1]?.id}`;
+    leader.handlers?.onFound?.(id, address);
+    const { consensusState } = leader.group;
+    await cluster.until('it is moved', () => findMember(consensusState.configuration, id)?.address === address);
+    await cluster.close();
   });
 
   it('is unknown where leadership is lost on the way, and where the node closes', async () => {
