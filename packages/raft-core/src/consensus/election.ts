@@ -199,8 +199,9 @@ function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?
 }
 
 /**
- * A pure question: nothing is written, and neither term nor vote changes (rule 8). Answered without the own configuration; but a node that
- * has joined and never had an entry votes for nobody, since it may be what is left of a voter that has lost its log (rule 19).
+ * A pure question: nothing is written, and neither term nor vote changes (rule 8). Answered without the own
+ * configuration; but a node that has joined and never had an entry votes for nobody, since it may be what is left of a
+ * voter that has lost its log (rule 19).
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   noteSeeker(s, from);
