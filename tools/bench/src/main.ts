@@ -3,6 +3,7 @@ import { etcdVersion } from './etcd/etcd-cluster.js';
 import { appRows } from './modes/app-rows.js';
 import { benchmark } from './modes/benchmark.js';
 import { core } from './modes/core.js';
+import { failover } from './modes/failover.js';
 import { goClient } from './modes/go-client.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
@@ -38,6 +39,7 @@ async function main(): Promise<void> {
     else if (options.appRows !== undefined) await appRows(options, options.appRows);
     else if (options.start !== undefined) await start(options, options.start);
     else if (options.handover !== undefined) await handover(options, options.handover);
+    else if (options.failover !== undefined) await failover(options, options.failover);
     else if (options.watchers !== undefined) await watchers(options, options.watchers);
     else if (options.goClient) await goClient(options);
     else if (options.overview) await overview(available(options), options);

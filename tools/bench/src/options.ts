@@ -36,6 +36,10 @@ export interface BenchOptions {
   readonly idleElections: number | undefined;
   /** How often leadership is handed over in each way; undefined: a benchmark instead. */
   readonly handover: number | undefined;
+  /** How often the leader of a busy cluster fails in each way; undefined: a benchmark instead. */
+  readonly failover: number | undefined;
+  /** Milliseconds for which the nodes of kvs block their event loops at most; undefined: they do not. */
+  readonly longTurns: number | undefined;
   /** How often each short command is started; undefined: a benchmark instead. */
   readonly start: number | undefined;
   /** Keys of the state of kvs that is measured alone, within this process; undefined: a benchmark instead. */
@@ -76,6 +80,8 @@ export const USAGE = `npm run bench -- [options]
   --memory                   kvs with its log in memory: what the disk costs
   --idle-elections MINUTES   full load for so long; fails if an election happens
   --handover TIMES           how long no write is taken when kvs hands leadership over, and when its leader gets SIGTERM
+  --failover TIMES           split votes and time without writes when the leader of kvs is killed or stopped under load
+  --long-turns MS            with --failover: nodes block their event loops half of the time, up to so long at once
   --start TIMES              what short commands of kvs take from start to end, beside a Node that does nothing
   --state KEYS               the state of kvs alone, in this process: memory and processor time of so many keys
   --watchers N               what so many watchers of kvs cost, beside none: processor time, and how soon they are told
@@ -106,6 +112,8 @@ const OPTIONS = {
   memory: { type: 'boolean' },
   'idle-elections': { type: 'string' },
   handover: { type: 'string' },
+  failover: { type: 'string' },
+  'long-turns': { type: 'string' },
   start: { type: 'string' },
   state: { type: 'string' },
   watchers: { type: 'string' },
@@ -162,6 +170,14 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.handover === undefined
         ? undefined
         : numberIn('--handover', values.handover, { min: 1, max: 10_000, whole: true }),
+    failover:
+      values.failover === undefined
+        ? undefined
+        : numberIn('--failover', values.failover, { min: 1, max: 10_000, whole: true }),
+    longTurns:
+      values['long-turns'] === undefined
+        ? undefined
+        : numberIn('--long-turns', values['long-turns'], { min: 1, max: 10_000 }),
     start:
       values.start === undefined ? undefined : numberIn('--start', values.start, { min: 1, max: 10_000, whole: true }),
     state:

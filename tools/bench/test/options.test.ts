@@ -35,6 +35,11 @@ describe('options', () => {
     expect(parse('--handover', '20').handover).to.equal(20);
   });
 
+  it('say how often a busy leader fails, and how long turns are', () => {
+    expect(parse()).to.include({ failover: undefined, longTurns: undefined });
+    expect(parse('--failover', '20', '--long-turns', '100')).to.include({ failover: 20, longTurns: 100 });
+  });
+
   it('say how often commands are started', () => {
     expect(parse().start).to.equal(undefined);
     expect(parse('--start', '20').start).to.equal(20);

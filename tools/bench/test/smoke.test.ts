@@ -6,6 +6,7 @@ import { handOver } from '../src/handover/hand-over.js';
 import { startKvs } from '../src/kvs/kvs-cluster.js';
 import type { Workload } from '../src/load/workload.js';
 import { measure } from '../src/measure.js';
+import { failOver } from '../src/outage/fail-over.js';
 import { killLeader, restartAll } from '../src/outage/outage.js';
 
 const WORKLOAD: Workload = {
@@ -61,7 +62,7 @@ describe('a short run', function () {
   it('measures a declared app', () => withCluster(startApp({ data: undefined, profile: undefined }), smoke));
 
   it('measures a leader that hands over, one that is ended or killed, and a restart of all', async () => {
-    const cluster = await startKvs({ data: undefined, profile: undefined, storage: 'rocksdb' });
+    const cluster = await startKvs({ data: undefined, profile: undefined, storage: 'rocksdb', longTurns: 2 });
     try {
       const first = await agreedLeader(cluster);
       expect((await handOver(cluster, 'transfer')).served).to.be.above(0);
@@ -70,6 +71,7 @@ describe('a short run', function () {
       const { served, pause } = await handOver(cluster, 'SIGTERM');
       expect(Math.min(served, pause)).to.be.above(0);
       expect(await killLeader(cluster)).to.be.above(0);
+      expect((await failOver(cluster, 'SIGSTOP')).terms).to.be.at.least(1);
       expect(await restartAll(cluster)).to.be.above(0);
       expect(cluster.nodes.every(({ pid }) => isAlive(pid))).to.equal(true);
     } finally {

@@ -26,7 +26,7 @@ const AROUND = 50;
 const PATIENCE_MS = 30_000;
 
 /** When a node that does not lead has acknowledged a write: it is asked until then. */
-async function servedBy(connection: ClientConnection, signal: AbortSignal): Promise<number> {
+export async function servedBy(connection: ClientConnection, signal: AbortSignal): Promise<number> {
   const end = performance.now() + PATIENCE_MS;
   for (;;) {
     try {

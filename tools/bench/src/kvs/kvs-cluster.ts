@@ -13,6 +13,7 @@ import { profilingFlags } from '../profile/flags.js';
 const IDS = ['n1', 'n2', 'n3'];
 /** The command, as npm links it. */
 const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
+const LONG_TURNS = new URL('../outage/long-turns.js', import.meta.url).href;
 
 export interface KvsClusterOptions {
   /** Where the data goes; undefined: where temporary files do. */
@@ -20,6 +21,8 @@ export interface KvsClusterOptions {
   /** Where each node leaves a CPU profile when it ends; undefined: nowhere. */
   readonly profile: string | undefined;
   readonly storage: StorageName;
+  /** Each node blocks its event loop again and again, for up to so many milliseconds. */
+  readonly longTurns?: number | undefined;
 }
 
 export function profileFile(folder: string, id: string): string {
@@ -38,7 +41,7 @@ export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdClust
 
 /** @param etcdPorts of each node; then clients are to use these. */
 async function startServers(
-  { data, profile, storage }: KvsClusterOptions,
+  { data, profile, storage, longTurns }: KvsClusterOptions,
   etcdPorts?: readonly number[],
 ): Promise<Servers> {
   const folder = makeDataFolder(data, 'kvs');
@@ -48,6 +51,7 @@ async function startServers(
   const launch = (id: string): Promise<ServerProcess> => {
     const args = [
       ...(profile === undefined ? [] : profilingFlags(profileFile(profile, id))),
+      ...(longTurns === undefined ? [] : ['--import', `${LONG_TURNS}?ms=${longTurns}`]),
       ...[KVS, 'serve', '--id', id],
       ...['--members', members.map((member) => `${member.id}=${member.address}`).join(',')],
       ...['--data-dir', path.join(folder.path, id)],

@@ -63,7 +63,7 @@ export async function closedLoop(client: BenchClient, workload: Workload, window
 }
 
 /** Calls that follow each other, `count` of them at any time, until `end`. */
-class Lanes {
+export class Lanes {
   readonly errors: Record<string, number> = {};
   /** Where latencies go; undefined while nothing counts. */
   latencies: Latencies | undefined;

@@ -1,0 +1,48 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { KvsBenchClient } from '../kvs/kvs-client.js';
+import { startKvs } from '../kvs/kvs-cluster.js';
+import { Lanes } from '../load/closed-loop.js';
+import { Operations } from '../load/workload.js';
+import type { BenchOptions } from '../options.js';
+import { failOver, type FailOver, type Failure } from '../outage/fail-over.js';
+import { significant, table } from '../report/table.js';
+import { print, say } from './say.js';
+
+const FAILURES: readonly Failure[] = ['SIGKILL', 'SIGSTOP'];
+/** Load before each failure. It is longer than the election timeout, in which a restarted node refuses votes. */
+const LOAD_MS = 1_200;
+
+function row(failure: Failure, all: readonly FailOver[]): string[] {
+  const results = all.filter((result) => result.failure === failure);
+  const times = results.map(({ served }) => served).sort((a, b) => a - b);
+  const quantile = (share: number): string => significant(times[Math.ceil(share * times.length) - 1] ?? 0);
+  const split = results.filter(({ terms }) => terms > 1).length;
+  return [failure, `${split} of ${results.length}`, ...[0.5, 0.9, 1].map(quantile)];
+}
+
+/** How long a busy cluster takes no write after its leader has failed, and how often the vote is split. */
+export async function failover(options: BenchOptions, times: number): Promise<void> {
+  const cluster = await startKvs({ ...options, profile: undefined });
+  const addresses = cluster.nodes.map(({ address }) => address);
+  const client = new KvsBenchClient(addresses, options.clients ?? 1);
+  const concurrency = Math.max(...options.concurrency);
+  const lanes = new Lanes(client, new Operations({ ...options, concurrency }), options.readLevel, concurrency);
+  const results: FailOver[] = [];
+  try {
+    for (let n = 1; n <= times; n++) {
+      for (const failure of FAILURES) {
+        await pause(LOAD_MS);
+        const result = await failOver(cluster, failure);
+        results.push(result);
+        say(`${n} ${failure}: a write after ${significant(result.served)} ms, ${result.terms} term(s)`);
+      }
+    }
+  } finally {
+    await lanes.end();
+    await client.close();
+    await cluster.stop();
+  }
+  const rows = FAILURES.map((failure) => row(failure, results));
+  if (options.json) print(JSON.stringify(results, undefined, 2));
+  else print(table(['leader', 'split votes', 'ms p50', 'p90', 'max'], rows, 1));
+}
