@@ -1,4 +1,5 @@
 import { StorageFailedError } from '@lolraft/raft-core';
+import { isOutOfDescriptors } from './files/descriptors.js';
 import { isDiskFull } from './files/durable.js';
 
 /**
@@ -21,9 +22,19 @@ export class Failure {
   note(cause: unknown): StorageFailedError {
     this.#error ??= new StorageFailedError(
       `${this.#path} has failed, and nothing more is written to it: ${cause instanceof Error ? cause.message : String(cause)}. ` +
-        `${isDiskFull(cause) ? 'Free some space' : 'Check the disk'}, then start again.`,
+        `${adviceFor(cause)}, then start again.`,
       cause,
     );
     return this.#error;
   }
+
+  /** @throws {StorageFailedError} the first failure, if there was one. */
+  check(): void {
+    if (this.#error !== undefined) throw this.#error;
+  }
+}
+
+export function adviceFor(cause: unknown): string {
+  if (isOutOfDescriptors(cause)) return 'Raise the limit of open files';
+  return isDiskFull(cause) ? 'Free some space' : 'Check the disk';
 }

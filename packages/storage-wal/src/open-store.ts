@@ -120,6 +120,8 @@ async function openFiles(
   { store }: IdentityFile,
   options: LogOptions,
 ): Promise<Pick<OpenStore, 'marks' | 'log' | 'torn'>> {
+  // A killed process may have renamed the identity file without a sync. A loss of power must not undo that later.
+  await syncDirectory(directory.root);
   const marks = await MarkFile.open(directory.markFile, store);
   try {
     const replayed = await replay(new SegmentFolder(directory.log, store), marks.mark);

@@ -11,13 +11,15 @@ import {
   RaftError,
   type RaftStorage,
   type StorageCapabilities,
+  StorageFailedError,
   StorageFullError,
   type StoredGroup,
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { DelayedTask } from './delayed-task.js';
-import { Failure } from './failure.js';
+import { adviceFor, Failure } from './failure.js';
+import { isOutOfDescriptors } from './files/descriptors.js';
 import { writeIdentityFile } from './files/identity-file.js';
 import { SpaceGuard } from './files/space.js';
 import { GroupLog, type StoredChange } from './log/group-log.js';
@@ -73,8 +75,7 @@ export class WalStorage implements RaftStorage {
     const checked = checkOptions(options);
     const failure = new Failure(path.resolve(directory));
     const { create, segmentBytes } = checked;
-    const onFailure = (error: unknown): void => void failure.note(error);
-    return new WalStorage(await openStore(directory, create, { segmentBytes, onFailure }), failure, checked);
+    return new WalStorage(await openStore(directory, create, { segmentBytes, failure }), failure, checked);
   }
 
   /**
@@ -136,6 +137,9 @@ export class WalStorage implements RaftStorage {
       } catch (error) {
         // A write that ran beside the read may have moved the entries, and deleted the file that they were in.
         if (log.moves !== moves) continue;
+        // The disk is sound, so the other groups go on.
+        if (isOutOfDescriptors(error))
+          throw new StorageFailedError(`${this.#path} cannot be read. ${adviceFor(error)}, then start again.`, error);
         throw error instanceof RaftError ? error : this.#failure.note(error);
       }
     }
@@ -186,7 +190,7 @@ export class WalStorage implements RaftStorage {
   /** @throws {StorageFullError} where the reserve is reached, also once what is dead was deleted. */
   async #admit(bytes: number): Promise<void> {
     if (this.#space.takes(bytes) || (await this.#space.takesNow(bytes))) return;
-    await this.#store.log.reclaim();
+    await this.#store.log.reclaim(this.#space.free);
     if (!(await this.#space.takesNow(bytes))) throw this.#space.refusal();
   }
 
@@ -204,7 +208,7 @@ export class WalStorage implements RaftStorage {
       if (commitIndex > (state?.commitIndex ?? 0)) changes.push({ change: { group, commitIndex }, bytes: [] });
     }
     this.#commits.clear();
-    if (changes.length > 0 && this.#failure.error === undefined) await this.#append(changes);
+    if (changes.length > 0) await this.#append(changes);
   }
 
   async #mark(): Promise<void> {
@@ -215,9 +219,10 @@ export class WalStorage implements RaftStorage {
   async #close(): Promise<void> {
     await this.#noting.end();
     await this.#turn;
+    await this.#marking.end();
     try {
+      if (this.#failure.error !== undefined) return;
       await this.#writeCommits();
-      await this.#marking.end();
       await this.#mark();
     } catch (error) {
       throw this.#failure.note(error);
@@ -226,7 +231,7 @@ export class WalStorage implements RaftStorage {
     }
   }
 
-  /** Runs a caller's change; one that fails for any but a stated reason poisons the store. */
+  /** Runs a caller's change. */
   async #exclusively(change: () => Promise<void>): Promise<void> {
     this.#checkUsable();
     if (this.#isChanging) throw new InternalError('a second write began before the first one had ended');
@@ -234,24 +239,29 @@ export class WalStorage implements RaftStorage {
     try {
       await this.#inTurn(change);
       // What was done in the background may have failed meanwhile: then nothing is known to be written.
-      if (this.#failure.error !== undefined) throw this.#failure.error;
-    } catch (error) {
-      throw isRefusal(error) ? error : this.#failure.note(error);
+      this.#failure.check();
     } finally {
       this.#isChanging = false;
     }
   }
 
-  /** Runs a change once the one before it has ended. */
+  /** Runs a change after the one before it. Any failure but a refusal stops the store before the next change begins. */
   #inTurn(change: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(change);
+    const done = this.#turn.then(async () => {
+      try {
+        this.#failure.check();
+        await change();
+      } catch (error) {
+        throw isRefusal(error) ? error : this.#failure.note(error);
+      }
+    });
     this.#turn = done.catch(() => undefined);
     return done;
   }
 
   #checkUsable(): void {
     if (this.#closing !== undefined) throw new ClosedError(`the store in ${this.#path}`);
-    if (this.#failure.error !== undefined) throw this.#failure.error;
+    this.#failure.check();
   }
 }
 

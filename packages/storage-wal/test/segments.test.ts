@@ -167,7 +167,7 @@ describe('the files of the log', function () {
     await storage.close();
   });
 
-  it('an entry that is damaged is nothing to its neighbours, and is not passed on when files are emptied', async () => {
+  it('an entry that is damaged is nothing to its neighbours, until its file has to be emptied: then the store stops', async () => {
     const storage = await open(64 * KIB);
     await storage.write([founding(A), founding(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 5, 1, 100)] }]);
@@ -179,9 +179,13 @@ describe('the files of the log', function () {
     await file.write(Buffer.from([(bytes[at] ?? 0) ^ 1]), 0, 1, at);
     await file.close();
     await refusal(storage.read(AB, 1, 5, 10_000), 'CORRUPTION');
-    await churn(storage, A, 5, 60);
-    expect((await storage.read(A, 604, 605, 10_000)).count).to.equal(2);
+    await churn(storage, A, 5, 8);
+    expect((await storage.read(A, 84, 85, 10_000)).count).to.equal(2);
     await refusal(storage.read(AB, 1, 5, 10_000), 'CORRUPTION');
+    const { message } = await refusal(churn(storage, A, 85, 60), 'STORAGE_FAILED');
+    expect(message).to.match(/group ab: segment 1 of the log is damaged/);
+    expect((await readdir(log)).length).to.be.below(6);
     await storage.close();
+    await refusal(open(64 * KIB), 'CORRUPTION');
   });
 });

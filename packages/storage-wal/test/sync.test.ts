@@ -47,8 +47,9 @@ describe('what is synced before a call is acknowledged', function () {
       'mark',
     ]);
     // What a start reads may have been written and not synced by a process that is gone: it is made durable before use.
-    const again = syncedDuring(run(), 'open')[0]?.map(kind) ?? [];
-    expect(again).to.deep.equal(['log', 'log', 'mark', 'mark']);
+    const again = syncedDuring(run(), 'open')[0] ?? [];
+    expect(again, 'the names of the segments').to.include(path.join(directory, 'log'));
+    expect(again.map(kind)).to.deep.equal(['data', 'log', 'log', 'log', 'mark', 'mark']);
   });
 });
 

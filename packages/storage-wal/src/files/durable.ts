@@ -1,11 +1,12 @@
 import { open, rename } from 'node:fs/promises';
 import path from 'node:path';
+import { retryOpen } from './descriptors.js';
 
 /** Makes the names in a directory durable: files made, renamed and removed there. */
 export async function syncDirectory(directory: string): Promise<void> {
   // Windows knows no sync of a directory; its file systems journal names themselves.
   if (process.platform === 'win32') return;
-  const handle = await open(directory, 'r');
+  const handle = await retryOpen(() => open(directory, 'r'));
   try {
     await handle.sync();
   } finally {
@@ -16,7 +17,7 @@ export async function syncDirectory(directory: string): Promise<void> {
 /** Replaces a small file as a whole: after a crash there is the old one or the new one. Durable once it resolves. */
 export async function replaceFile(file: string, content: Uint8Array): Promise<void> {
   const draft = `${file}.new`;
-  const handle = await open(draft, 'w');
+  const handle = await retryOpen(() => open(draft, 'w'));
   try {
     await handle.writeFile(content);
     await handle.sync();

@@ -36,6 +36,11 @@ export class SpaceGuard {
     return this.takes(bytes);
   }
 
+  /** Free bytes of the disk, the reserve included. */
+  get free(): number {
+    return this.#free - this.#spent;
+  }
+
   refusal(): StorageFullError {
     return new StorageFullError(
       `${inMiB(this.#free)} are free on the disk of ${this.#path}, and ${inMiB(this.#reserve)} are kept in reserve: ` +

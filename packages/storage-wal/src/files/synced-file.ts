@@ -1,5 +1,6 @@
 import { close, constants, fdatasync, open, writev } from 'node:fs';
 import { promisify } from 'node:util';
+import { retryOpen } from './descriptors.js';
 
 /**
  * On Linux a file can be opened so that each write returns once it is on the disk: one call for two. Elsewhere that does
@@ -23,7 +24,7 @@ export class SyncedFile {
   /** @param mode `create` makes an empty one, over whatever is there; its name is not durable by that. */
   static async open(path: string, mode: 'create' | 'change'): Promise<SyncedFile> {
     const flags = constants.O_RDWR | (mode === 'create' ? constants.O_CREAT | constants.O_TRUNC : 0);
-    return new SyncedFile(await opening(path, flags | SYNCED_WRITES, OWNER_ALONE));
+    return new SyncedFile(await retryOpen(() => opening(path, flags | SYNCED_WRITES, OWNER_ALONE)));
   }
 
   async write(buffers: readonly Uint8Array[], position: number): Promise<void> {

@@ -1,4 +1,4 @@
-import { CorruptionError, type EntryBatch } from '@lolraft/raft-core';
+import type { EntryBatch } from '@lolraft/raft-core';
 import { packRuns } from './entry-runs.js';
 import type { GroupLog, StoredChange } from './group-log.js';
 import type { Groups } from './groups.js';
@@ -28,8 +28,12 @@ export class Mover {
     return this.#log === undefined;
   }
 
-  /** The next entries, of about so many bytes; to be written before anything else happens to the logs. */
-  async take(bytes: number): Promise<StoredChange[]> {
+  /**
+   * The next entries, of about so many bytes; to be written before anything else happens to the logs.
+   * @param deadline The time of `performance.now()` after which no further block is read.
+   * @throws {CorruptionError} if an entry is damaged. Neither its segment nor a later one could ever be deleted.
+   */
+  async take(bytes: number, deadline = Infinity): Promise<StoredChange[]> {
     const changes: StoredChange[] = [];
     while (this.#log !== undefined && bytes > 0) {
       const log = this.#log;
@@ -42,15 +46,11 @@ export class Mover {
       }
       const last = blocks.last(at);
       this.#next = last + 1;
-      try {
-        for (const { run, bytes: pieces } of packRuns([await this.#read(log, blocks.first(at), last)], true)) {
-          changes.push({ change: { group: log.group, entries: run }, bytes: pieces });
-          bytes -= run.byteLength;
-        }
-      } catch (error) {
-        // It stays where it is, for its group to find: others have nothing to do with it.
-        if (!(error instanceof CorruptionError)) throw error;
+      for (const { run, bytes: pieces } of packRuns([await this.#read(log, blocks.first(at), last)], true)) {
+        changes.push({ change: { group: log.group, entries: run }, bytes: pieces });
+        bytes -= run.byteLength;
       }
+      if (performance.now() >= deadline) break;
     }
     return changes;
   }

@@ -32,6 +32,8 @@ export interface Replayed {
   readonly end: LogEnd;
   /** The last write, as it stands before the end. */
   readonly lastWrite: Buffer;
+  /** Bytes that the last segment begins with: the state of all groups. */
+  readonly headBytes: number;
   /** Bytes of each segment, in order. */
   readonly sizes: Map<number, number>;
   readonly torn: TornEnd | undefined;
@@ -74,6 +76,7 @@ class Replay {
   readonly #groups = new Groups();
   #end: LogEnd | undefined;
   #lastWrite: Buffer = Buffer.alloc(0);
+  #headBytes = 0;
   #sliceEnd = 0;
 
   constructor(folder: SegmentFolder, marked: Acknowledged) {
@@ -110,6 +113,7 @@ class Replay {
       checksum = header.checksum;
       if (!header.endsWrite) continue;
       if (start === 0) this.#folder.checkPreamble(segment, bytes, false);
+      if (start === 0) this.#headBytes = at;
       for (const { change, place } of changes) this.#apply(file, change, place);
       changes = [];
       this.#checkMark(file, write, checksum);
@@ -124,14 +128,14 @@ class Replay {
     return { bytes, seed, start, stop: at, write: write ?? 1 };
   }
 
-  finish(): Pick<Replayed, 'groups' | 'end' | 'lastWrite'> {
+  finish(): Pick<Replayed, 'groups' | 'end' | 'lastWrite' | 'headBytes'> {
     const end = this.#end;
     if (end === undefined) throw damage(`${this.#folder.path} has lost everything that was in it`);
     for (const log of this.#groups.all()) {
       const missing = log.missing();
       if (missing !== undefined) throw damage(`group ${log.group} has lost its entry ${missing}, and maybe more`);
     }
-    return { groups: this.#groups, end, lastWrite: this.#lastWrite };
+    return { groups: this.#groups, end, lastWrite: this.#lastWrite, headBytes: this.#headBytes };
   }
 
   #read(file: string, bytes: Buffer, place: Place, header: RecordHeader, each: (change: GroupChange) => void): void {

@@ -1,5 +1,6 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { CorruptionError } from '@lolraft/raft-core';
+import { retryOpen } from '../files/descriptors.js';
 import type { SegmentFolder } from '../files/segment-folder.js';
 import type { Place } from './block-index.js';
 import type { PlaceReader } from './read-entries.js';
@@ -28,7 +29,7 @@ export class SegmentReaders implements PlaceReader {
   /** The bytes belong to the caller. @throws {CorruptionError} where the segment is shorter. */
   async read({ segment, offset, length }: Place): Promise<Buffer> {
     const reader = this.#readers.get(segment) ?? {
-      handle: open(this.#folder.file(segment), 'r'),
+      handle: retryOpen(() => open(this.#folder.file(segment), 'r')),
       users: 0,
       isForgotten: false,
     };

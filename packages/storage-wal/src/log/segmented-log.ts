@@ -1,7 +1,8 @@
 import { open } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import { type EntryBatch, invariant } from '@lolraft/raft-core';
-import { isDiskFull } from '../files/durable.js';
+import type { Failure } from '../failure.js';
+import { isDiskFull, syncDirectory } from '../files/durable.js';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
 import { SyncedFile } from '../files/synced-file.js';
 import type { GroupLog, StoredChange } from './group-log.js';
@@ -20,13 +21,16 @@ import { type LogEnd, WriteDraft } from './write-draft.js';
 const ROOM = Buffer.alloc(1024 * 1024);
 /** Bytes of old entries that a write takes along at least, where old segments are to be emptied. */
 const LEAST_MOVED_BYTES = 64 * 1024;
+/** What one refused write moves at most, in bytes and in milliseconds of reading: votes wait behind it. */
+const RECLAIM_BYTES = 4 * 1024 * 1024;
+const RECLAIM_MS = 20;
 /** Groups that are described before the event loop is let go. */
 const GROUPS_PER_SLICE = 256;
 
 export interface LogOptions {
   readonly segmentBytes: number;
-  /** What was done in the background has failed: nothing may be written any more. */
-  readonly onFailure: (error: unknown) => void;
+  /** Takes the failures of background work. After the first one, the log changes no file. */
+  readonly failure: Failure;
 }
 
 /** The log of all groups: segments, of which the last one is written to. One write at a time. */
@@ -47,8 +51,10 @@ export class SegmentedLog {
   #mover: Mover | undefined;
   /** Grows with each write that gives entries a new place. */
   moves = 0;
-  /** A segment that is as long as this is the last one no more. */
-  #limit: number;
+  /** Bytes that the last segment begins with: the state of all groups. */
+  #headBytes: number;
+  /** `reclaim` has begun a segment, and no group has changed since. Another segment would free nothing. */
+  #isReclaimed = false;
   /** Zeros. */
   readonly #room: Buffer;
 
@@ -67,7 +73,7 @@ export class SegmentedLog {
     this.#end = replayed.end;
     this.#room = roomFor(options);
     this.#prepared = replayed.end.offset + this.#room.length;
-    this.#limit = options.segmentBytes;
+    this.#headBytes = replayed.headBytes;
   }
 
   /** Makes the first segment of an empty log. */
@@ -93,6 +99,8 @@ export class SegmentedLog {
     } finally {
       await handle.close();
     }
+    // That process may also have made or deleted a segment without a sync of the folder.
+    await syncDirectory(folder.path);
     const file = await SyncedFile.open(path, 'change');
     try {
       await file.write([lastWrite, roomFor(options)], end.offset - lastWrite.length);
@@ -113,8 +121,17 @@ export class SegmentedLog {
   /** Writes changes as a whole, and applies them once they are durable. */
   async write(changes: readonly StoredChange[]): Promise<void> {
     if (this.#end.offset >= this.#limit) await this.beginSegment();
+    this.#isReclaimed = false;
+    await this.#write(await this.#takeMoved(changes), changes);
+  }
+
+  /** The length at which the next segment begins. Most of a segment is for new writes, however many groups exist. */
+  get #limit(): number {
+    return Math.max(this.#options.segmentBytes, 4 * this.#headBytes);
+  }
+
+  async #write(moved: readonly StoredChange[], changes: readonly StoredChange[]): Promise<void> {
     const draft = this.#draft;
-    const moved = await this.#takeMoved(changes);
     draft.begin(this.#end);
     for (const change of moved) draft.add(change);
     // Entries that are moved and cut off by one write would be twice in one record, and a read takes the first.
@@ -147,12 +164,12 @@ export class SegmentedLog {
     for (const group of this.groups.removed) draft.add({ change: { group, isRemoved: true }, bytes: [] });
     const { buffers, end } = draft.finish();
     await this.#preparing;
+    this.#options.failure.check();
     const before = this.#file;
     this.#file = await this.#folder.create(segment, [...buffers, this.#room]);
     this.#end = end;
     this.#prepared = end.offset + this.#room.length;
-    // Most of it is for what is new, however many groups there are.
-    this.#limit = Math.max(this.#options.segmentBytes, 4 * end.offset);
+    this.#headBytes = end.offset;
     this.#sizes.set(segment, end.offset);
     await before.close();
     this.#removeEmptySegments();
@@ -163,14 +180,45 @@ export class SegmentedLog {
     return readEntries(this.#readers, log, from, to, maxBytes);
   }
 
-  /** Gives back what space it can at once: the last segment is left, and the oldest one is emptied, where that is worth it. */
-  async reclaim(): Promise<void> {
-    const { segment, offset } = this.#end;
-    if (offset - this.groups.usage.of(segment) > this.#room.length) await this.beginSegment();
-    this.#chooseSegmentToEmpty(0);
-    const mover = this.#mover;
-    while (mover?.isDone === false && mover === this.#mover) await this.write([]);
+  /**
+   * Takes one short step to free space: begins a new segment, or moves entries out of the oldest one, if that frees
+   * more than it takes. The space comes back only when the oldest segment is empty.
+   * @param free Free bytes of the disk. If they are too few to empty the oldest segment, nothing is written.
+   */
+  async reclaim(free: number): Promise<void> {
+    const newSegment = this.#headBytes + this.#room.length;
+    if (free > newSegment + this.groups.usage.of(this.#oldest)) {
+      const isFull = this.#end.offset >= this.#limit && this.#mover?.isDone === false;
+      if (isFull || this.#isLastSegmentWorthDeleting(newSegment)) {
+        await this.beginSegment();
+        this.#isReclaimed = true;
+      }
+      this.#chooseSegmentToEmpty(0);
+      const moved = (await this.#mover?.take(RECLAIM_BYTES, performance.now() + RECLAIM_MS)) ?? [];
+      if (moved.length > 0) await this.#write(moved, []);
+    }
     await this.#removing;
+  }
+
+  /** @param cost Bytes that a new segment takes. */
+  #isLastSegmentWorthDeleting(cost: number): boolean {
+    const { usage } = this.groups;
+    const { segment, offset } = this.#end;
+    const deadInLast = offset - this.#headBytes - usage.of(segment);
+    // Segments are emptied only while most of the log is dead.
+    return !this.#isReclaimed && deadInLast > cost && this.#deadBytes - this.#headBytes > usage.total;
+  }
+
+  get #deadBytes(): number {
+    let dead = -this.groups.usage.total;
+    for (const bytes of this.#sizes.values()) dead += bytes;
+    return dead;
+  }
+
+  get #oldest(): number {
+    const [oldest] = this.#sizes.keys();
+    invariant(oldest !== undefined, 'a log without segments');
+    return oldest;
   }
 
   async close(): Promise<void> {
@@ -184,6 +232,7 @@ export class SegmentedLog {
     const { offset } = this.#end;
     // Zeros that are under way must not fall on what is written now.
     if (offset + length > this.#prepared) await this.#preparing;
+    this.#options.failure.check();
     await this.#file.write(buffers, offset);
     this.#prepared = Math.max(this.#prepared, offset + length);
   }
@@ -191,6 +240,7 @@ export class SegmentedLog {
   #prepareAhead(): void {
     const left = this.#prepared - this.#end.offset;
     if (this.#preparing !== undefined || left > this.#room.length / 2 || this.#prepared >= this.#limit) return;
+    if (this.#options.failure.error !== undefined) return;
     this.#preparing = this.#file
       .write([this.#room], this.#prepared)
       .then(() => {
@@ -198,7 +248,7 @@ export class SegmentedLog {
       })
       .catch((error: unknown) => {
         // Without room ahead, writes are only slower, as long as the disk takes them.
-        if (!isDiskFull(error)) this.#options.onFailure(error);
+        if (!isDiskFull(error)) this.#options.failure.note(error);
       })
       .finally(() => {
         this.#preparing = undefined;
@@ -211,8 +261,15 @@ export class SegmentedLog {
       if (segment === this.#end.segment || this.groups.usage.of(segment) > 0) return;
       this.#sizes.delete(segment);
       this.#readers.forget(segment);
-      this.#removing = this.#removing.then(() => this.#folder.remove(segment)).catch(this.#options.onFailure);
+      this.#removing = this.#removing.then(() => this.#remove(segment));
     }
+  }
+
+  async #remove(segment: number): Promise<void> {
+    const { failure } = this.#options;
+    // If an older segment could not be deleted, deleting this one would leave a gap in the log.
+    if (failure.error !== undefined) return;
+    await this.#folder.remove(segment).catch((error: unknown) => failure.note(error));
   }
 
   /**
@@ -221,11 +278,8 @@ export class SegmentedLog {
    */
   #chooseSegmentToEmpty(spare: number): void {
     const live = this.groups.usage.total;
-    let dead = -live;
-    for (const bytes of this.#sizes.values()) dead += bytes;
-    const [oldest] = this.#sizes.keys();
-    invariant(oldest !== undefined, 'a log without segments');
-    // One that was emptied and is still there holds something that cannot be read.
+    const dead = this.#deadBytes;
+    const oldest = this.#oldest;
     const canBeEmptied = oldest !== this.#end.segment && this.#mover?.segment !== oldest;
     if (canBeEmptied && dead > live + spare)
       this.#mover = new Mover(oldest, this.groups, (log, from, to) => this.read(log, from, to, Infinity));

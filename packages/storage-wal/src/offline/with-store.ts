@@ -11,12 +11,11 @@ export async function withStore(
   use: (store: OpenStore) => Promise<void>,
 ): Promise<void> {
   const failure = new Failure(path.resolve(directory));
-  const onFailure = (error: unknown): void => void failure.note(error);
-  const store = await openStore(directory, create, { segmentBytes: DEFAULT_SEGMENT_BYTES, onFailure }, origin);
+  const store = await openStore(directory, create, { segmentBytes: DEFAULT_SEGMENT_BYTES, failure }, origin);
   try {
     await use(store);
   } finally {
     await closeStore(store);
   }
-  if (failure.error !== undefined) throw failure.error;
+  failure.check();
 }

@@ -1,0 +1,25 @@
+import { setTimeout } from 'node:timers/promises';
+
+const WAIT_MS = 10_000;
+const RETRY_MS = 20;
+
+/** Whether the process, or the system, has too many open files. */
+export function isOutOfDescriptors(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && (error.code === 'EMFILE' || error.code === 'ENFILE');
+}
+
+/**
+ * Opens a file, and waits up to ten seconds for a free descriptor. Connections share the limit with files, and a burst
+ * of them must not stop the store. An `open` that failed has changed nothing, so it is safe to repeat.
+ */
+export async function retryOpen<T>(open: () => Promise<T>): Promise<T> {
+  const deadline = performance.now() + WAIT_MS;
+  for (;;) {
+    try {
+      return await open();
+    } catch (error) {
+      if (!isOutOfDescriptors(error) || performance.now() >= deadline) throw error;
+    }
+    await setTimeout(RETRY_MS);
+  }
+}
