@@ -1,5 +1,6 @@
 import { StorageFailedError } from '@lolraft/raft-core';
 import { isOutOfDescriptors } from './files/descriptors.js';
+import { LockRemovedError } from './files/directory-lock.js';
 import { isDiskFull } from './files/durable.js';
 
 /**
@@ -35,6 +36,7 @@ export class Failure {
 }
 
 export function adviceFor(cause: unknown): string {
+  if (cause instanceof LockRemovedError) return 'Make sure that no other process has the directory open';
   if (isOutOfDescriptors(cause)) return 'Raise the limit of open files';
   return isDiskFull(cause) ? 'Free some space' : 'Check the disk';
 }

@@ -76,8 +76,8 @@ export async function withLocked<T>(
   let file: IdentityFile | undefined;
   try {
     // Before anything is put into a directory that may be somebody else's.
-    await requireStore(directory, create);
-    lock = await DirectoryLock.acquire(directory.lock);
+    const heldStore = await requireStore(directory, create);
+    lock = await DirectoryLock.acquire(directory.lock, heldStore);
     const holdsStore = await requireStore(directory, create);
     file = holdsStore ? await readIdentityFile(directory.identityFile) : undefined;
     return await open({ directory, lock, file });

@@ -20,6 +20,7 @@ import {
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
 import { isOutOfDescriptors } from './files/descriptors.js';
+import { LockRemovedError } from './files/directory-lock.js';
 import { writeIdentityFile } from './files/identity-file.js';
 import { SpaceGuard } from './files/space.js';
 import { GroupLog, type StoredChange } from './log/group-log.js';
@@ -212,7 +213,8 @@ export class WalStorage implements RaftStorage {
   }
 
   async #mark(): Promise<void> {
-    const { marks, log } = this.#store;
+    const { marks, log, lock } = this.#store;
+    await lock.verify();
     if (this.#failure.error === undefined && marks.mark.write !== log.end.write) await marks.advance(log.end);
   }
 
@@ -222,10 +224,12 @@ export class WalStorage implements RaftStorage {
     await this.#marking.end();
     try {
       if (this.#failure.error !== undefined) return;
+      await this.#store.lock.verify();
       await this.#writeCommits();
       await this.#mark();
     } catch (error) {
-      throw this.#failure.note(error);
+      // A program may remove the directory before it closes the store. No acknowledged write depends on these two.
+      if (!(error instanceof LockRemovedError)) throw this.#failure.note(error);
     } finally {
       await closeStore(this.#store);
     }
@@ -249,6 +253,7 @@ export class WalStorage implements RaftStorage {
   #inTurn(change: () => Promise<void>): Promise<void> {
     const done = this.#turn.then(async () => {
       try {
+        await this.#store.lock.verify();
         this.#failure.check();
         await change();
       } catch (error) {

@@ -159,9 +159,9 @@ describe('the work that a store does by itself', () => {
 
     it('nothing is moved if the disk has no room for it', async () => {
       await prepare(2, 4);
-      Object.assign(fs, { statfs: async (at: string) => ({ ...(await statfs(at)), bavail: 2, bsize: MIB }) });
-      syncBuiltinESMExports();
       const storage = await open(FULL);
+      Object.assign(fs, { statfs: () => Promise.resolve({ bavail: 2, bsize: MIB }) });
+      syncBuiltinESMExports();
       const writes = countWrites();
       await refuse(storage);
       expect(writes.count).to.equal(0);

@@ -25,14 +25,14 @@ async function hasRoomInMemory(): Promise<boolean> {
 }
 
 /**
- * The files as they are now, without the lock: what a process that is killed at this moment leaves behind. An open store
+ * The files as they are now, without the socket of the lock: what a process that is killed at this moment leaves behind. An open store
  * deletes old segments in the background. If one goes meanwhile, the copy may have a gap that no crash leaves, and is made again.
  */
 export async function copyStore(from: string, to: string): Promise<void> {
   for (;;) {
     const before = await namesIn(from);
     try {
-      await cp(from, to, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
+      await cp(from, to, { recursive: true, filter: (name) => path.basename(path.dirname(name)) !== 'lock' });
       return;
     } catch (error) {
       if ((await namesIn(from)) === before) throw error;
