@@ -16,6 +16,7 @@ export class LowerBounds {
   /** What the groups have committed, as far as this was said. */
   readonly #commits = new Map<GroupId, number>();
   #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
 
   constructor(
     hardStates: HardStateFile,
@@ -70,12 +71,19 @@ export class LowerBounds {
     this.#timer = undefined;
   }
 
+  /** Writes nothing more. After a failed write, the logs in memory may reach further than those on the disk. */
+  stop(): void {
+    this.#isStopped = true;
+    this.cancel();
+  }
+
   /** Lets the hard state file say how far the logs reach by the time that it is written. */
   raise(): Promise<void> {
     return this.#hardStates.commitInTurn(() => this.#risen());
   }
 
   #risen(): SlotChange[] {
+    if (this.#isStopped) return [];
     const changes: SlotChange[] = [];
     for (const log of this.#groups.values()) {
       const bound = this.#hardStates.get(log.group)?.bound;

@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import {
   ClosedError,
   CorruptionError,
@@ -28,6 +29,10 @@ import { LowerBounds } from './lower-bounds.js';
 import { closeStore, deleteKeys, isDiskFull, openStore, type OpenStore } from './open-store.js';
 import { SpaceKeeper } from './space-keeper.js';
 import { checkOptions, type RocksStorageOptions } from './options.js';
+
+/** How long a read waits for a free file descriptor, which connections may have taken, and how often it tries. */
+const DESCRIPTOR_WAIT_MS = 10_000;
+const DESCRIPTOR_RETRY_MS = 20;
 
 /**
  * Hard states, logs and snapshot records of any number of groups in one directory: a RocksDB database for the logs and the
@@ -117,6 +122,7 @@ export class RocksStorage implements RaftStorage {
   }
 
   async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
+    const deadline = performance.now() + DESCRIPTOR_WAIT_MS;
     for (;;) {
       this.#checkUsable();
       const log = this.#groups.get(group);
@@ -125,6 +131,10 @@ export class RocksStorage implements RaftStorage {
       try {
         return await readEntries(this.#store.database, log, from, to, maxBytes);
       } catch (error) {
+        if (isOutOfDescriptors(error) && performance.now() < deadline) {
+          await setTimeout(DESCRIPTOR_RETRY_MS);
+          continue;
+        }
         // A write that ran beside the read may have cut the block in two: then the entries have moved.
         if (!(error instanceof CorruptionError)) throw error instanceof RaftError ? error : this.#poison(error);
         await this.#change?.catch(() => undefined);
@@ -165,6 +175,8 @@ export class RocksStorage implements RaftStorage {
   async #write(writes: readonly GroupWrite[]): Promise<void> {
     const plans = await this.#plan(writes);
     await this.#space.admit(plans);
+    // Background work may have failed while this write waited.
+    if (this.#failure !== undefined) throw this.#failure;
     const { database, hardStates } = this.#store;
     const founded = plans.filter(({ isNew }) => isNew);
     this.#bounds.beginCut(plans);
@@ -230,10 +242,11 @@ export class RocksStorage implements RaftStorage {
   }
 
   #poison(cause: unknown): StorageFailedError {
-    this.#bounds.cancel();
+    this.#bounds.stop();
+    this.#space.stop();
     this.#failure ??= new StorageFailedError(
       `${this.#path} has failed, and nothing more is written to it: ${cause instanceof Error ? cause.message : String(cause)}. ` +
-        `${isDiskFull(cause) ? 'Free some space' : 'Check the disk'}, then start again.`,
+        `${adviceFor(cause)}, then start again.`,
       cause,
     );
     return this.#failure;
@@ -243,6 +256,15 @@ export class RocksStorage implements RaftStorage {
     if (this.#closing !== undefined) throw new ClosedError(`the store in ${this.#path}`);
     if (this.#failure !== undefined) throw this.#failure;
   }
+}
+
+function isOutOfDescriptors(error: unknown): boolean {
+  return error instanceof Error && /too many open files/i.test(error.message);
+}
+
+function adviceFor(cause: unknown): string {
+  if (isOutOfDescriptors(cause)) return 'Raise the limit of open files';
+  return isDiskFull(cause) ? 'Free some space' : 'Check the disk';
 }
 
 /** A copy that shares nothing with the state. */

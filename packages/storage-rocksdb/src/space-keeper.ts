@@ -16,6 +16,7 @@ export class SpaceKeeper {
   /** Groups with entries that were compacted since space was last reclaimed. */
   readonly #compacted = new Set<GroupLog>();
   #reclaiming = false;
+  #isStopped = false;
 
   constructor(database: Database, guard: SpaceGuard, onFailure: (error: unknown) => void) {
     this.#database = database;
@@ -48,6 +49,11 @@ export class SpaceKeeper {
     return operations;
   }
 
+  /** Begins no further compaction. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
   /**
    * Makes RocksDB give back the space of what was deleted. It does so by itself only as further writes come in, and these
    * are refused just now.
@@ -68,6 +74,7 @@ export class SpaceKeeper {
 
   async #compact(logs: readonly GroupLog[]): Promise<void> {
     for (const { prefix, state } of logs) {
+      if (this.#isStopped) return;
       await this.#database.compact(blockKey(prefix, 0, 0), blockKey(prefix, state?.firstIndex ?? 0, 0));
     }
   }

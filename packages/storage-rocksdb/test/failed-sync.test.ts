@@ -4,13 +4,15 @@ import { StorageFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
+import { Database } from '../src/native/database.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, entries, founding, N2 } from './support/sample.js';
+import { A, AB, entries, founding, N2 } from './support/sample.js';
 
 describe('a sync that fails in the background', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let files: Pick<FileHandle, 'datasync'>;
   let datasync: FileHandle['datasync'];
+  const batch = Reflect.get(Database.prototype, 'batch');
 
   beforeEach(async () => {
     folder = await temporaryFolder();
@@ -21,6 +23,7 @@ describe('a sync that fails in the background', () => {
   });
   afterEach(async () => {
     files.datasync = datasync;
+    Database.prototype.batch = batch;
     await folder.remove();
   });
 
@@ -60,5 +63,36 @@ describe('a sync that fails in the background', () => {
     expect(await vote).to.be.instanceOf(StorageFailedError);
     expect(await endOf(storage.write([{ group: A, entries: [entries(6, 1)] }]))).to.be.instanceOf(StorageFailedError);
     await storage.close();
+  });
+
+  it('of a truncation is not followed by a bound that the log no longer reaches', async () => {
+    const directory = path.join(folder.path, 'data');
+    const storage = await RocksStorage.open(directory, { boundIntervalMs: 1, reserveBytes: 0 });
+    await storage.write([founding(A), founding(AB)]);
+    await storage.write([A, AB].map((group) => ({ group, entries: [entries(1, 5)] })));
+    let resume: () => void = () => undefined;
+    Database.prototype.batch = async function (operations) {
+      await batch.call(this, operations);
+      // One raise of the bounds is in its sync when the truncation fails, and a second one waits behind it.
+      await new Promise<void>((begun) => {
+        files.datasync = () => {
+          files.datasync = datasync;
+          begun();
+          return new Promise((resolve) => (resume = resolve));
+        };
+        storage.noteCommit(AB, 1);
+      });
+      storage.noteCommit(AB, 2);
+      // Timers of one duration fire in order.
+      await new Promise((resolve) => setTimeout(resolve, 1));
+      throw new Error('IO error: by the test');
+    };
+    expect(await endOf(storage.write([{ group: A, truncateFrom: 3 }]))).to.be.instanceOf(StorageFailedError);
+    Database.prototype.batch = batch;
+    resume();
+    await storage.close();
+    const again = await RocksStorage.open(directory, { reserveBytes: 0 });
+    expect((await again.loadGroup(A))?.lastIndex).to.equal(2);
+    await again.close();
   });
 });

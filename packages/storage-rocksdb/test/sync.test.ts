@@ -48,6 +48,7 @@ describe('what is synced before a call is acknowledged', function () {
     // What a start reads may have been written and not synced by a process that is gone: it is made durable before use.
     const again = syncedDuring(run(), 'open')[0]?.map(kind) ?? [];
     expect(again, 'the log, as a table').to.include('sst');
+    expect(again, 'the name of the store file').to.include('data');
     expect(again.filter((name) => name === 'hardstate')).to.have.length.of.at.least(2);
   });
 });

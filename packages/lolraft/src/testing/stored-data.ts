@@ -87,7 +87,11 @@ async function openCopy(directory: string): Promise<StoredData> {
   };
   try {
     // A process that closes RocksDB's file LOCK loses its lock, and the node may run in this process.
-    const options = { recursive: true, dereference: true, filter: (file: string) => path.basename(file) !== 'LOCK' };
+    const options = {
+      recursive: true,
+      dereference: true,
+      filter: (file: string) => !/^LOCK\b/.test(path.basename(file)),
+    };
     for (const name of [...format.files, SNAPSHOTS].filter((each) => names.includes(each)))
       await cp(path.join(directory, name), path.join(copy, name), options);
     const opened = await format.open(copy, { create: false });

@@ -128,8 +128,8 @@ export class DataDirectory {
       await unlink(this.#marker);
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
-      return;
     }
+    // Also without a marker: a killed process may have renamed the store file without a sync.
     await syncDirectory(this.root);
   }
 

@@ -1,5 +1,7 @@
+import { mkdir } from 'node:fs/promises';
 import { ClosedError, StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
 import { damage } from '../damage.js';
+import { MountClaim } from '../files/mount-claim.js';
 import type { Handle, Iterator, Operation } from './binding.js';
 
 export type { Operation } from './binding.js';
@@ -25,12 +27,14 @@ const PAGE_RECORDS = 1000;
  */
 export class Database {
   readonly #handle: Handle;
+  readonly #claim: MountClaim;
   #pending = 0;
   #closing: Promise<void> | undefined;
   #onIdle: (() => void) | undefined;
 
-  private constructor(handle: Handle) {
+  private constructor(handle: Handle, claim: MountClaim) {
     this.#handle = handle;
+    this.#claim = claim;
   }
 
   /**
@@ -39,6 +43,8 @@ export class Database {
    */
   static async open(path: string, options: DatabaseOptions): Promise<Database> {
     const handle = (await loadNative())(path);
+    if (options.createIfMissing) await mkdir(path, { recursive: true });
+    const claim = await MountClaim.make(path);
     try {
       await settle((done) => {
         handle.open(
@@ -55,10 +61,18 @@ export class Database {
         );
       });
     } catch (error) {
+      await claim.release();
       // The handle is dropped here: a second use of it could crash the process.
       throw isLockError(error) ? lockedError(path, error) : error;
     }
-    return new Database(handle);
+    const database = new Database(handle, claim);
+    try {
+      await claim.removeOthers();
+      return database;
+    } catch (error) {
+      await database.close();
+      throw error;
+    }
   }
 
   /** Undefined where there is no such key. */
@@ -116,6 +130,7 @@ export class Database {
       });
     }
     await settle<undefined>((done) => this.#handle.close(done));
+    await this.#claim.release();
   }
 
   async #run<T = undefined>(call: (done: (error?: Error | null, value?: T) => void) => void): Promise<T> {

@@ -27,7 +27,9 @@ async function inspectCopy(directory: string, workplace: string): Promise<StoreI
   try {
     // Refuses a directory that is in use, or none.
     await (await StoreInspector.open(directory).catch(unlessDamaged))?.close();
-    await cp(directory, workplace, { recursive: true, filter: (from) => path.basename(from) !== 'snapshots' });
+    // The copy of a symbolic link would lead RocksDB to the original.
+    const filter = (from: string): boolean => from === directory || !/^(snapshots$|LOCK-)/.test(path.basename(from));
+    await cp(directory, workplace, { recursive: true, dereference: true, filter });
     const copy = await StoreInspector.open(workplace, { isCopy: true });
     const close = async (): Promise<void> => {
       await copy.close();
