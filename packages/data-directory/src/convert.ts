@@ -1,4 +1,4 @@
-import { realpath } from 'node:fs/promises';
+import { lstat, realpath } from 'node:fs/promises';
 import path from 'node:path';
 import {
   type DirectoryFormat,
@@ -35,13 +35,14 @@ export interface ConvertedDirectory {
  * as soon as the node runs. Takes as much space again meanwhile. Whatever ends it, the same call goes on.
  *
  * @throws {StorageLockedError} where the node runs.
+ * @throws {InvalidArgumentError} if a file of the store is a symbolic link. The directory itself may be one.
  * @throws {StorageFullError} where there is no room for the copy; the directory is as it was.
  * @throws as the `open` of the storages does.
  */
 export async function convertDirectory(directory: string, to: StorageName): Promise<ConvertedDirectory> {
   if (to === 'wal' && process.platform === 'win32')
     throw new InvalidArgumentError('storage wal does not run on Windows: it cannot lock a directory there');
-  const root = await realpath(directory).catch(() => path.resolve(directory));
+  const root = await realpath(path.resolve(directory)).catch(() => path.resolve(directory));
   try {
     return await convert(root, to);
   } catch (error) {
@@ -61,10 +62,23 @@ async function convert(root: string, to: StorageName): Promise<ConvertedDirector
     if (await swap.isBegun()) await removeRest(root, from, swap);
     return { directory: root, from: finished ?? to, to, groups: undefined };
   }
+  await refuseLinks(root, from);
   const state = await makeCopy(root, { from, to: formatNamed(to) }, swap);
   await swap.finish(from, formatNamed(to));
   const groups = state.groups.map(({ group, firstIndex, lastIndex }) => ({ group, firstIndex, lastIndex }));
   return { directory: root, from: found, to, groups };
+}
+
+/** A conversion would move the link, leave the old files behind it, and put the new ones on another disk. */
+async function refuseLinks(root: string, { files }: DirectoryFormat): Promise<void> {
+  for (const file of files.map((name) => path.join(root, name))) {
+    // The storage reports files that are missing or cannot be read.
+    const found = await lstat(file).catch(() => undefined);
+    if (found?.isSymbolicLink() === true)
+      throw new InvalidArgumentError(
+        `${file} is a symbolic link, and a conversion would leave its target behind: put the target in its place first`,
+      );
+  }
 }
 
 /** Ends what was decided. @returns what the directory was kept by; undefined where there was nothing to end. */

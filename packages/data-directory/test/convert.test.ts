@@ -1,8 +1,8 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, rename, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { RaftError, StorageLockedError } from '@lolraft/raft-core';
+import { InvalidArgumentError, RaftError, StorageLockedError } from '@lolraft/raft-core';
 import { quickProgram } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -51,6 +51,16 @@ describe('a converted directory', () => {
   }
 
   for (const [from, to] of WAYS) {
+    it(`from ${from} to ${to}: is refused if the log is behind a symbolic link`, async () => {
+      const before = await make(from);
+      const log = path.join(directory, from === 'wal' ? 'log' : 'db');
+      await rename(log, path.join(folder, 'disk'));
+      await symlink(path.join(folder, 'disk'), log);
+      const refusal = await convertDirectory(directory, to).catch((error: unknown) => error);
+      expect(refusal).to.be.instanceOf(InvalidArgumentError);
+      expect(await read(directory)).to.equal(before);
+    });
+
     it(`from ${from} to ${to}: has all that it had, under the same name, and nothing of the old store`, async () => {
       const before = await make(from);
       const opened = await openings();

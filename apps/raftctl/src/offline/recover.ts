@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
+import { lstat, mkdir, open, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli-kit';
 import { existingFormat } from '@lolraft/data-directory';
@@ -144,7 +144,7 @@ export async function recover(
 }
 
 async function refuseExisting(into: string): Promise<void> {
-  const found = await stat(into).catch((error: unknown) => {
+  const found = await lstat(into).catch((error: unknown) => {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
     throw new InvalidArgumentError(`${into} cannot be made: ${error instanceof Error ? error.message : String(error)}`);
   });
