@@ -22,12 +22,22 @@ export interface LostSeatOptions {
   readonly signal: AbortSignal;
 }
 
+export interface CheckedSeat {
+  /** The addresses of the other members. */
+  readonly others: readonly string[];
+  /** Undefined if the group has forgotten the directory already. */
+  readonly isVoter: boolean | undefined;
+}
+
 /** The place of a node in a group that trusts another data directory than the one that the node has. */
 export class LostSeat {
   readonly #options: LostSeatOptions;
   readonly #client: RaftClient;
   /** Somebody has begun to renew it: an administrator, or this node before it was ended. */
   #isForgotten = false;
+  /** The original has answered. It keeps its seat, also if it stops a moment later. */
+  #hasMetOriginal = false;
+  #renewal: Promise<void> | undefined;
 
   constructor(options: LostSeatOptions) {
     const { tls, endpoints, group, signal } = options;
@@ -36,30 +46,35 @@ export class LostSeat {
     signal.addEventListener('abort', () => void this.#client.close(), { once: true });
   }
 
+  get group(): string {
+    return this.#options.group;
+  }
+
   /**
    * Waits until it is safe to give up the directory: all other voters answer, one of them leads, one knows that the directory is an
    * old copy, and the original does not run. Then the copy has nothing that they have not got.
    *
-   * @returns The addresses of the other members.
    * @throws {RaftError} that says what is missing.
    */
-  check(): Promise<string[]> {
+  check(): Promise<CheckedSeat> {
     return this.#soon(async (call) => {
       const { id } = this.#options;
       const { membership } = await this.#client.status(undefined, call);
       const seat = membership.members.find((member) => member.id === id);
+      this.#hasMetOriginal ||= await this.#answers(seat?.address, call);
+      if (this.#hasMetOriginal) throw unsafe(`another ${id} runs`);
       const others = membership.members.filter((member) => member !== seat);
       const voters = others.filter(({ role }) => role !== 'learner');
       const statuses = await Promise.all(voters.map(({ address }) => this.#client.status(address, call)));
       const failed = statuses.find(({ failure }) => failure !== undefined);
       if (failed !== undefined) throw unsafe(`${failed.id} has failed: ${failed.failure ?? ''}`);
       const views = statuses.flatMap(({ peers }) => peers.filter((peer) => peer.id === id));
-      if (views.some(({ connected }) => connected) || (await this.#answers(seat?.address, call)))
-        throw unsafe(`another ${id} runs`);
+      if (views.some(({ connected }) => connected)) throw unsafe(`another ${id} runs`);
       this.#isForgotten = seat !== undefined && seat.store === undefined;
       if (!this.#isForgotten && !views.some(({ oldCopy }) => oldCopy === true))
         throw unsafe('no member knows a later start of the directory');
-      return others.map(({ address }) => address);
+      const isVoter = this.#isForgotten ? undefined : seat?.role !== 'learner';
+      return { others: others.map(({ address }) => address), isVoter };
     });
   }
 
@@ -72,38 +87,40 @@ export class LostSeat {
     );
   }
 
-  /** Has the group forget the directory. It gives the vote back as soon as the node has caught up; that is not waited for. */
+  /** Has the group forget the directory. Resolves when the node can join with an empty one; call `finish` then. */
   async renew(): Promise<void> {
-    if (this.#isForgotten) {
-      void this.#regainVote(this.#change('promote'));
-      return;
-    }
-    const renewal = this.#change('renew');
+    if (this.#isForgotten) return;
+    this.#renewal = this.#change('renew');
     const begun = this.#soon(async (call) => {
       const { membership } = await this.#client.status(undefined, call);
       const seat = membership.members.find(({ id }) => id === this.#options.id);
       if (seat?.store !== undefined) throw unsafe('the cluster keeps the old directory');
     });
-    await Promise.race([begun, renewal]);
-    void this.#regainVote(renewal);
+    await Promise.race([begun, this.#renewal]);
   }
 
-  /** A change ends with its leader. Then the node is a learner, and asks for its vote itself. */
-  async #regainVote(renewal: Promise<void>): Promise<void> {
+  /**
+   * Waits until the node has its former role. The renewal gives the vote back, but it ends with its leader or with this
+   * process. Then the node is a learner, and asks for its vote itself.
+   * @returns False if the node ends first.
+   */
+  async finish(isVoter: boolean): Promise<boolean> {
     const { log, signal } = this.#options;
-    for (let change = renewal; ; change = this.#change('promote')) {
+    if (!isVoter) await this.#renewal?.catch(() => undefined);
+    for (let renewal = this.#renewal; isVoter; renewal = undefined) {
       try {
-        await change;
+        await (renewal ?? this.#change('promote'));
         log.info('this node has its vote again');
         break;
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) return false;
         if (error instanceof RaftError && error.code === 'INVALID_ARGUMENT') break; // it is a voter
         log.warn({ err: error }, 'this node has no vote yet, and asks for it again');
       }
       await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
     }
     await this.#client.close();
+    return isVoter || !signal.aborted;
   }
 
   async #change(type: 'renew' | 'promote'): Promise<void> {
@@ -119,7 +136,8 @@ export class LostSeat {
       try {
         return await attempt({ timeout: ANSWER_MS, signal });
       } catch (error) {
-        if (!(error instanceof RaftError) || signal.aborted || performance.now() >= end) throw error;
+        if (!(error instanceof RaftError) || signal.aborted || this.#hasMetOriginal || performance.now() >= end)
+          throw error;
       }
       await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
     }

@@ -6,7 +6,7 @@ import type { Logger } from 'pino';
 import { checkSettings } from './check-settings.js';
 import { type Options, overFile, readConfig } from './config-file.js';
 import type { NodeApp } from './node-app.js';
-import { leaveOldCopy } from './old-copy.js';
+import { leaveOldCopy, resumeReplacement } from './old-copy.js';
 import { markRemoved } from './removed-mark.js';
 import { checkFiles } from './security.js';
 import { serve } from './serve.js';
@@ -54,7 +54,7 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
   const over = new AbortController();
   let end: End;
   try {
-    for (let current: (Settings & Own) | undefined = settings; ; ) {
+    for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log, over.signal); ; ) {
       end = await runOnce(app, current, log);
       if (end.type === 'signal') break;
       // What other groups had there, only those who place them can replace.

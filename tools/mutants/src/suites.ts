@@ -101,7 +101,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/health-kit': [{ project: 'packages/health-kit', only: /^http\b/ }],
   'packages/node-kit': [
     { project: 'packages/node-kit', only: /^backup\b/, sources: /\/backup\// },
-    { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/lost-seat/ },
+    { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
   ],
   'packages/app-kit': [
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/ },

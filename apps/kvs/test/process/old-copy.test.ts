@@ -1,5 +1,5 @@
 import { findFreePorts, type LocalNode, NodeProcess } from '@lolraft/node-kit/local';
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
@@ -78,6 +78,69 @@ describe('a node whose directory was put back from an old copy', function () {
     await writes.many(SOME, 1);
     await processes.caughtUp(victim);
     await processes.check();
+  });
+
+  /** Starts a node with its usual flags, and a preload that kills it at a step of the replacement. */
+  async function dieInReplacement({ id }: LocalNode, after: 'move' | 'renewal'): Promise<void> {
+    const { cluster, folder } = processes;
+    const args = [
+      ...['--id', id, '--members', cluster.nodes.map((node) => `${node.id}=${node.address}`).join()],
+      ...['--data-dir', path.join(folder, id), '--cluster-name', 'local', '--cluster-token', cluster.plan.token],
+    ];
+    const preload = new URL(`support/die-in-replacement.js?after=${after}`, import.meta.url).href;
+    const dying = await NodeProcess.start(LOCAL_KVS.program, args, path.join(folder, 'dying.log'), [preload]);
+    expect((await dying.exited).signal).to.equal('SIGKILL');
+  }
+
+  it('gets its vote back on the disk behind a symbolic link, though it is killed at each step', async () => {
+    const { cluster, writes, folder } = processes;
+    const victim = await putBackOldCopy(processes);
+    const seat = async () => (await processes.client.status()).membership.members.find(({ id }) => id === victim.id);
+    const before = (await seat())?.store;
+    const [link, disk] = [path.join(folder, victim.id), path.join(realpathSync(folder), 'disk')];
+    mkdirSync(disk);
+    renameSync(link, path.join(disk, 'data'));
+    symlinkSync(path.join(disk, 'data'), link);
+
+    await dieInReplacement(victim, 'move');
+    await dieInReplacement(victim, 'renewal');
+    // The renewal ends with its leader.
+    await until(async () => (await seat())?.role === 'learner', 'the replacement has begun');
+    const leader = await processes.leader();
+    await cluster.kill(leader.id);
+    await cluster.startNode(leader.id);
+    await cluster.startNode(victim.id);
+    await until(async () => (await seat())?.role === 'voter', 'it votes again', 30_000);
+    expect((await seat())?.store).to.not.be.oneOf([undefined, before]);
+    await until(() => !existsSync(path.join(disk, 'data.old-copy-1', 'REPLACING')), 'the replacement is finished');
+    expect(readdirSync(disk)).to.have.members(['data', 'data.old-copy-1']);
+    expect(realpathSync(link)).to.equal(path.join(disk, 'data'));
+    await writes.many(SOME, 1);
+    await processes.caughtUp(victim);
+    await processes.check();
+
+    await cluster.kill(victim.id);
+    rmSync(link);
+    renameSync(path.join(disk, 'data'), link);
+    await cluster.startNode(victim.id);
+  });
+
+  it('ends, and changes nothing, if its log is behind a symbolic link', async () => {
+    const { cluster, folder } = processes;
+    const victim = await putBackOldCopy(processes);
+    const directory = path.join(folder, victim.id);
+    const before = oldCopies();
+    renameSync(path.join(directory, 'log'), path.join(folder, 'log-disk'));
+    symlinkSync(path.join(folder, 'log-disk'), path.join(directory, 'log'));
+    await cluster.startNode(victim.id);
+    const { process } = cluster.node(victim.id);
+    await until(() => process?.exit !== undefined || oldCopies().length > before.length, 'it ends or goes on');
+    expect(oldCopies()).to.deep.equal(before);
+    expect(await process?.exited).to.deep.equal({ code: 1, signal: null });
+
+    rmSync(directory, { recursive: true });
+    renameSync(`${directory}.later`, directory);
+    await cluster.startNode(victim.id);
   });
 
   it('ends, and changes nothing, if the original runs', async () => {
