@@ -69,4 +69,32 @@ export const DIRECTORIES: readonly Mutant[] = [
     'bound: { index: 0, term: 0 }, notes: kept };',
     'bound: { index: 0, term: 0 }, notes: kept?.subarray(0, 0) };',
   ),
+  rocksdb(
+    'rocksdb-a-holder-behind-another-mount-is-ignored',
+    'port: a store belongs to one process',
+    'files/mount-claim',
+    'if (foreign !== undefined) throw',
+    "if (foreign === '') throw",
+  ),
+  rocksdb(
+    'rocksdb-bounds-are-raised-after-a-failure',
+    'rule 17, D4',
+    'lower-bounds',
+    'if (this.#isStopped) return [];',
+    'if (this.#isStopped && this.#interval < 0) return [];',
+  ),
+  rocksdb(
+    'rocksdb-an-inspection-follows-a-link-to-the-original',
+    'a damaged directory is only read',
+    'offline/directory-format',
+    'dereference: true',
+    'dereference: false',
+  ),
+  directory(
+    'a-conversion-moves-a-symbolic-link',
+    'nothing is renamed behind a symbolic link',
+    'convert',
+    'found?.isSymbolicLink() === true',
+    'found?.isFIFO() === true',
+  ),
 ];
