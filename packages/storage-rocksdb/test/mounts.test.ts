@@ -40,7 +40,7 @@ describe('a directory among mounts, links and limits', () => {
   const claims = async () => (await readdir(database)).filter((name) => name.startsWith('LOCK-'));
 
   function mountAsFuse(): void {
-    Object.assign(fs, { statfs: async (at: string) => ({ ...(await statfs(at)), type: FUSE }) });
+    Object.assign(fs, { statfs: async (at: string) => Object.assign(await statfs(at), { type: FUSE }) });
     syncBuiltinESMExports();
   }
 
