@@ -101,6 +101,23 @@ describe('nodes that get new addresses', () => {
     await until(() => known().every((each) => JSON.stringify(each) === JSON.stringify(members)), 'all know it');
   });
 
+  it('are moved although a node of another cluster has taken a former address', async () => {
+    const first = await freeAddresses();
+    await start(first);
+    await write();
+    await stop();
+    const members = { n2: first['n2'] ?? '' };
+    const settings = checkSettings(app, { id: 'n2', members, dataDir: path.join(folder, 'other') });
+    const other = await serve(app, settings, log, new AbortController().signal);
+    try {
+      const second = await freeAddresses();
+      await start(second);
+      await until(() => known().every((each) => JSON.stringify(each) === JSON.stringify(second)), 'all know it');
+    } finally {
+      await other.close();
+    }
+  });
+
   it('stay where the configuration has them, as long as they are reached there', async () => {
     const first = await freeAddresses();
     await start(first);

@@ -1,3 +1,4 @@
+import type { NodeId } from '@lolraft/raft-core';
 import type { Hello, HelloReply, RefusalReason } from '@lolraft/raft-wire';
 import { decodeHelloReply, encodeHello, type FrameType } from '@lolraft/raft-wire';
 import type { Opening, OpeningEvents } from './carrier.js';
@@ -16,7 +17,8 @@ export interface DialOptions extends ConnectionOptions {
 export interface DialEvents {
   /** The other side has accepted. The callee takes over the connection, in the same turn. */
   onAccepted(connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void;
-  onFailed(reason: string, refused: RefusalReason | undefined, cause: unknown): void;
+  /** @param refuser The node that has refused, if it has named itself. */
+  onFailed(reason: string, refused: RefusalReason | undefined, cause: unknown, refuser?: NodeId): void;
 }
 
 /** One attempt to reach an address, up to the end of the handshake. */
@@ -61,7 +63,7 @@ export class Dial implements ConnectionOwner {
     if (connection === undefined || this.#settled) return;
     const reply = decodeHelloReply(bytes);
     if (reply.type === 'refused') {
-      this.#fail(reply.message, reply.reason, undefined);
+      this.#fail(reply.message, reply.reason, undefined, reply.node);
       return;
     }
     this.#settle();
@@ -80,12 +82,12 @@ export class Dial implements ConnectionOwner {
     clearTimeout(this.#timer);
   }
 
-  #fail(reason: string, refused: RefusalReason | undefined, cause: unknown): void {
+  #fail(reason: string, refused: RefusalReason | undefined, cause: unknown, refuser?: NodeId): void {
     if (this.#settled) return;
     this.#settle();
     if (refused === undefined) this.#opening.terminate();
     else this.#connection?.close(CloseCode.GoingAway, 'refused');
-    this.#events.onFailed(reason, refused, cause);
+    this.#events.onFailed(reason, refused, cause, refuser);
   }
 
   /** Gives up; no event follows. The other side is told why where it can be. */

@@ -15,13 +15,14 @@ import {
   type TransportCapabilities,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, OpeningEvents } from './carrier.js';
 import type { Channel } from './channel.js';
 import { ClientShare } from './client-share.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, NOBODY, type ConnectionOptions } from './connection.js';
-import { Dial } from './dial.js';
+import { Dial, type DialEvents } from './dial.js';
 import { Entrance } from './entrance.js';
 import { loudly } from './fail-loudly.js';
 import { piecewise, whole } from './framing.js';
@@ -106,6 +107,7 @@ export class FrameTransport implements Transport {
   #state: State = 'new';
   #starting: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
+  #local: LocalIdentity | undefined;
   #clock: AwakeClock | undefined;
   #listener: CarrierListener | undefined;
   #peers: Peers | undefined;
@@ -162,6 +164,7 @@ export class FrameTransport implements Transport {
     if (this.#state === 'closing') throw new ClosedError('the transport');
     if (this.#state !== 'new') throw new InvalidArgumentError('the transport has been started already');
     this.#state = 'starting';
+    this.#local = identity;
     this.#starting = this.#start(identity, this.#guard(handlers));
     await this.#starting;
   }
@@ -282,16 +285,7 @@ export class FrameTransport implements Transport {
       },
       timings: this.#timings,
       now,
-      dial: (address, hello, events) => {
-        const options = {
-          ...this.#connectionOptions,
-          handshakeTimeout: this.#timings.handshakeTimeout,
-          open: (opening: OpeningEvents) => this.#carrier.open(address, `lol (node ${local.node})`, opening),
-        };
-        const dial = new Dial(hello, this.#turn, options, events);
-        this.#track(dial.ended);
-        return dial;
-      },
+      dial: (address, hello, events) => this.#dial(address, hello, events),
       session: (peer, connection, outgoing, events) =>
         new PeerSession(peer, connection, outgoing, now(), this.#limits, events),
       certificateProblem: (peer, { channel }) => peerProblem(this.#tls, this.#nodes, channel.security, peer),
@@ -304,6 +298,18 @@ export class FrameTransport implements Transport {
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address) => handlers.onOtherCluster?.(peer, address),
     };
+  }
+
+  #dial(address: string, hello: Hello, events: DialEvents): Dial {
+    const dialler = hello.type === 'peer' ? `lol (node ${hello.identity.node})` : 'lol (is anybody there?)';
+    const options = {
+      ...this.#connectionOptions,
+      handshakeTimeout: this.#timings.handshakeTimeout,
+      open: (opening: OpeningEvents) => this.#carrier.open(address, dialler, opening),
+    };
+    const dial = new Dial(hello, this.#turn, options, events);
+    this.#track(dial.ended);
+    return dial;
   }
 
   #track(ended: Promise<void>): void {
@@ -364,7 +370,7 @@ export class FrameTransport implements Transport {
     if (this.#state === 'started') this.#peers?.set(this.#wanted, this.#others);
   }
 
-  async isOpen(address: string): Promise<boolean> {
+  async isOpen(address: string, node?: NodeId): Promise<boolean> {
     try {
       this.#carrier.checkAddress(address);
     } catch (error) {
@@ -372,23 +378,26 @@ export class FrameTransport implements Transport {
       if (error instanceof InvalidArgumentError) return false;
       throw error;
     }
+    const identity = node === undefined ? undefined : this.#local;
+    const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
+    // Every node refuses a hello that is addressed to its own sender, so no connection of a peer is replaced.
+    const hello: Hello =
+      identity === undefined
+        ? { type: 'client', ...versions }
+        : { type: 'peer', ...versions, identity, target: identity.node, token: undefined };
     return await new Promise((resolve) => {
-      const settle = (open: boolean): void => {
-        clearTimeout(timer);
-        resolve(open);
-      };
-      const opening = this.#carrier.open(address, 'lol (is anybody there?)', {
-        onOpen: (channel) => {
-          channel.terminate();
-          settle(true);
+      const dial = this.#dial(address, hello, {
+        onAccepted: (connection) => {
+          connection.close(CloseCode.GoingAway, 'no longer needed');
+          resolve(true);
         },
-        onFailed: () => settle(false),
+        onFailed: (_reason, refused, _cause, refuser) => {
+          if (identity === undefined) resolve(dial.greeted);
+          else if (refused === 'same_node') resolve(node === identity.node);
+          // An older build does not name itself, and may be any other node.
+          else resolve(refused === 'wrong_node' && (refuser === undefined ? node !== identity.node : refuser === node));
+        },
       });
-      const timer = setTimeout(() => {
-        opening.terminate();
-        settle(false);
-      }, this.#timings.handshakeTimeout);
-      this.#track(opening.ended);
     });
   }
 

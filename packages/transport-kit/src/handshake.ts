@@ -43,7 +43,8 @@ export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused
   }
   if (identity.node === local.node) return refusal('same_node', sameNode(identity, local));
   if (target !== undefined && target !== local.node) {
-    return refusal('wrong_node', `${identity.node} meant to reach ${target}, and reached ${local.node}`);
+    const wish = target === identity.node ? 'asked which node has this address' : `meant to reach ${target}`;
+    return { ...refusal('wrong_node', `${identity.node} ${wish}, and reached ${local.node}`), node: local.node };
   }
   return undefined;
 }

@@ -6,6 +6,7 @@ import type { Connection } from './connection.js';
 import type { Dial, DialEvents } from './dial.js';
 import { identityOf, judgeReply } from './handshake.js';
 import type { TransportTimings } from './limits.js';
+import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
 
 /** What a link needs of the transport that it is part of. */
@@ -55,22 +56,16 @@ function isSameProcess(a: PeerIdentity, b: PeerIdentity): boolean {
  * A dial while we hold an older connection of the same process means that the other side has lost that one: the new
  * connection replaces it. So does one of another process (a restart), at once.
  *
- * Where the peer does not answer at its address, it is looked for where else it may be. A peer that has dialled us and says that it
- * is elsewhere is dialled too: whether others reach it at its address is to be known.
+ * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and states
+ * another address is dialled too, until it has responded once: only that shows whether it has moved.
  */
 export class PeerLink implements PeerSessionEvents {
   readonly id: NodeId;
   readonly #context: LinkContext;
   readonly #backoff: Backoff;
-  #address: string | undefined;
-  /** Where it may be, by what this node was started with. */
-  #other: string | undefined;
-  /** Where it says that it is. */
-  #stated: string | undefined;
-  /** Where it has answered last, or is to be looked for next. */
-  #place: string | undefined;
-  /** Whether nobody has answered for it at its address the last time. */
-  #isAway = false;
+  readonly #addresses = new PeerAddresses();
+  /** The process that responded last to a dial of ours. */
+  #responder: PeerIdentity | undefined;
   #dial: Dial | undefined;
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
@@ -93,7 +88,7 @@ export class PeerLink implements PeerSessionEvents {
   /** Whether there is any reason to remember this peer. */
   get isIdle(): boolean {
     return (
-      this.#address === undefined &&
+      this.#addresses.configured === undefined &&
       this.#primary === undefined &&
       this.#standby === undefined &&
       this.#dial === undefined
@@ -105,16 +100,17 @@ export class PeerLink implements PeerSessionEvents {
    * @param other where it may be if it does not answer there.
    */
   setAddress(address: string | undefined, other?: string): void {
-    this.#other = other;
-    if (address === this.#address) return;
-    const hasMoved = this.#address !== undefined;
-    this.#address = address;
-    this.#isAway = false;
-    // It was found there before it was said to be there.
-    if (hasMoved && address !== undefined && address === this.#reached) return;
-    this.#place = address;
-    // Said by its former self.
-    this.#stated = undefined;
+    const addresses = this.#addresses;
+    addresses.other = other;
+    if (address === addresses.configured) return;
+    const hasMoved = addresses.configured !== undefined;
+    const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.stated;
+    addresses.configure(address);
+    // The peer was found at this address before the configuration named it.
+    if (hasMoved && address !== undefined && address === reached) return;
+    // An earlier process may have stated it.
+    addresses.stated = undefined;
+    this.#responder = undefined;
     clearTimeout(this.#retry);
     this.#retry = undefined;
     this.#backoff.reset();
@@ -124,18 +120,6 @@ export class PeerLink implements PeerSessionEvents {
     if (address === undefined) return;
     if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.GoingAway, 'the address has changed');
     else if (this.#primary === undefined || hasMoved) this.#connect();
-  }
-
-  /** Where the peer at the other end of the connection is. */
-  get #reached(): string | undefined {
-    if (this.#primary === undefined) return undefined;
-    return this.#primary.outgoing ? this.#place : this.#stated;
-  }
-
-  /** Where it is looked for, one after the other. */
-  get #places(): string[] {
-    const places = [this.#address, this.#stated, this.#other].filter((place) => place !== undefined);
-    return this.#address === undefined ? [] : [...new Set(places)];
   }
 
   /** @returns how many were dropped; where that is because there is no connection, nobody else reports it. */
@@ -149,12 +133,11 @@ export class PeerLink implements PeerSessionEvents {
 
   /** Also where the peer has dialled us, if it has moved: who did so may be its former self. */
   #connect(): void {
-    if (this.#closed || this.#address === undefined || this.#dial !== undefined) return;
+    const address = this.#addresses.current;
+    if (this.#closed || address === undefined || this.#dial !== undefined) return;
     clearTimeout(this.#retry);
     this.#retry = undefined;
     const { local, address: own } = this.#context;
-    const places = this.#places;
-    const address = places.find((place) => place === this.#place) ?? this.#address;
     const hello: PeerHello = {
       type: 'peer',
       protocolMin: PROTOCOL_MIN,
@@ -163,7 +146,7 @@ export class PeerLink implements PeerSessionEvents {
       target: this.id,
       token: undefined,
       ...(own === undefined ? undefined : { address: own }),
-      ...(this.#isAway && address !== this.#address ? { dialledAddress: address } : undefined),
+      ...(this.#addresses.isInstead(address) ? { dialledAddress: address } : undefined),
     };
     try {
       this.#dial = this.#context.dial(address, hello, {
@@ -184,20 +167,23 @@ export class PeerLink implements PeerSessionEvents {
   #onDialFailed(reason: string, address: string): void {
     this.#context.onRefused(reason, address);
     if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason);
-    if (address === this.#address) this.#isAway = true;
-    const places = this.#places;
-    const next = places[places.indexOf(address) + 1];
-    this.#place = next ?? this.#address;
-    if (next !== undefined && (this.#primary === undefined || this.#isAstray)) this.#connect();
+    if (this.#addresses.failed(address) && this.#needsDial) this.#connect();
     else this.#connectLater();
   }
 
   #connectLater(): void {
-    if (this.#closed || this.#address === undefined || this.#retry !== undefined || this.#primary !== undefined) return;
+    if (this.#closed || this.#addresses.configured === undefined || this.#retry !== undefined || !this.#needsDial)
+      return;
     this.#retry = setTimeout(() => {
       this.#retry = undefined;
-      if (this.#primary === undefined) this.#connect();
+      if (this.#needsDial) this.#connect();
     }, this.#backoff.next());
+  }
+
+  /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
+  get #needsDial(): boolean {
+    if (this.#primary === undefined) return true;
+    return this.#isAstray && (this.#responder === undefined || !isSameProcess(this.#responder, this.#primary.peer));
   }
 
   #abortDial(code: CloseCode, reason: string): void {
@@ -208,7 +194,7 @@ export class PeerLink implements PeerSessionEvents {
 
   /** Whether it has dialled us, and says that it is elsewhere than it is said to be. */
   get #isAstray(): boolean {
-    return this.#primary?.outgoing === false && this.#stated !== undefined && this.#stated !== this.#address;
+    return this.#primary?.outgoing === false && this.#addresses.statesOther;
   }
 
   #onAccepted(address: string, connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void {
@@ -233,10 +219,9 @@ export class PeerLink implements PeerSessionEvents {
       this.#refuse(address, connection, 'another process of it answers there');
       return;
     }
-    this.#place = address;
-    this.#stated = reply.address;
-    if (address === this.#address) this.#isAway = false;
-    else if (this.#isAway && address === reply.address) this.#context.onFound(this.id, address);
+    this.#addresses.responded(address, reply.address);
+    this.#responder = reply.identity;
+    if (this.#addresses.isInstead(address) && address === reply.address) this.#context.onFound(this.id, address);
     this.#establish(this.#context.session(identityOf(reply.identity), connection, true, this));
   }
 
@@ -252,9 +237,11 @@ export class PeerLink implements PeerSessionEvents {
    * @param stated where the peer says that others reach it.
    */
   accept(connection: Connection, peer: PeerIdentity, stated?: string): void {
-    this.#stated = stated;
+    this.#addresses.stated = stated;
     this.#establish(this.#context.session(peer, connection, false, this));
-    if (this.#isAstray) this.#connect();
+    if (!this.#isAstray) return;
+    this.#responder = undefined;
+    this.#connect();
   }
 
   // Which connection counts
@@ -401,7 +388,7 @@ export class PeerLink implements PeerSessionEvents {
   /** Whoever has dialled keeps the connection for as long as it needs it; the other side has no say. */
   #closeIfIdle(now: number): void {
     const session = this.#primary;
-    if (session === undefined || this.#address !== undefined || !session.outgoing) return;
+    if (session === undefined || this.#addresses.configured !== undefined || !session.outgoing) return;
     if (session.traffic !== this.#traffic) {
       this.#traffic = session.traffic;
       this.#idleSince = now;

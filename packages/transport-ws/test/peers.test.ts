@@ -1,4 +1,4 @@
-import { clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
+import { type NodeId, nodeId, clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
 import { encodePeerBatch } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
@@ -302,6 +302,35 @@ describe('peers', () => {
     await until('it was reported three times', () => a.otherClusters.length >= 3);
     expect(new Set(a.otherClusters)).to.deep.equal(new Set([`b at ${other.address}`]));
     expect(other.otherClusters).to.deep.equal([]);
+  });
+
+  it('are told from other nodes at an address, and keep their connections meanwhile', async () => {
+    const [a, b] = [await start('a', {}), await start('b', {})];
+    const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
+    nodes.push(other);
+    a.setPeers([b.id, b.address]);
+    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    const isAt = (id?: NodeId) => Promise.all([a, b, other].map(({ address }) => a.transport.isOpen(address, id)));
+    expect(await isAt(a.id)).to.deep.equal([true, false, false]);
+    expect(await isAt(b.id)).to.deep.equal([false, true, false]);
+    expect(await isAt(nodeId('c'))).to.deep.equal([false, false, false]);
+    expect(await isAt()).to.deep.equal([true, true, true]);
+    await other.close();
+    expect(await isAt()).to.deep.equal([true, true, false]);
+    expect([...a.downs, ...b.downs]).to.deep.equal([]);
+  });
+
+  it('that have moved are found although the first dial to their new address fails', async () => {
+    const a = await start('a', { timings: { reconnect: { first: 5, cap: 20 } } });
+    const [former, free, own] = [await start('x'), await start('y'), await start('z')];
+    const [from, to, port, listen] = [former.address, free.address, free.port, own.port];
+    await Promise.all([former.close(), free.close(), own.close()]);
+    a.setPeers(['b', from]);
+    const b = await start('b', { listen, advertise: to });
+    b.setPeers([a.id, a.address]);
+    await until('both addresses have failed', () => a.refused.some((reason) => reason.includes(`:${String(port)}`)));
+    others.push(await Proxy.start(listen, port));
+    await until('it is found', () => a.found.includes(`b at ${to}`), 30_000);
   });
 
   it('have dialled within the redial time, if they can know the address', () => {

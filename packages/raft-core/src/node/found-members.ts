@@ -91,14 +91,16 @@ export class FoundMembers {
   }
 
   /**
-   * A node that is being started may miss a dial at its address, and answer the next one elsewhere: it has not moved. Where another
-   * member is now, nobody needs to look.
+   * A node that is being started may miss a dial at its address, and respond to the next one elsewhere: it has not moved.
+   * Any other process at its address proves nothing. An address at which another member was found needs no check.
    */
   async #forgetReachable(id: GroupId): Promise<void> {
     const found = this.#found.get(id) ?? new Map<NodeId, Found>();
     const taken = new Set([...found.values()].map(({ address }) => address));
-    const looked = [...found].map(async ([node, { former }]) => {
-      if (!taken.has(former) && (await this.#transport.isOpen?.(former)) === true) found.delete(node);
+    const looked = [...found].map(async ([node, entry]) => {
+      const isThere = !taken.has(entry.former) && (await this.#transport.isOpen?.(entry.former, node)) === true;
+      // The node may have been found again during the check.
+      if (isThere && found.get(node) === entry) found.delete(node);
     });
     await Promise.all(looked);
   }

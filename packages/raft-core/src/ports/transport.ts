@@ -188,9 +188,10 @@ export interface Transport {
   setPeers(peers: ReadonlyMap<NodeId, string>, others?: ReadonlyMap<NodeId, string>): void;
 
   /**
-   * Optional: whether anybody takes connections at an address now. Asked before the configuration says that a member has left it.
+   * Optional: whether `node` of this cluster takes connections at an address now; without `node`, whether any process
+   * does. True if the transport cannot tell which node it is. Called before a member is moved away from the address.
    */
-  isOpen?(address: string): Promise<boolean>;
+  isOpen?(address: string, node?: NodeId): Promise<boolean>;
 
   /**
    * Queues messages to a peer. Synchronous, never throws for a peer's sake; returns false where they were dropped.

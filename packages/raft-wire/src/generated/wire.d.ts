@@ -897,6 +897,9 @@ export namespace lol {
             /** For people, at most 1,024 bytes of UTF-8. */
             message: string;
 
+            /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+            nodeId: string;
+
             /**
              * Encodes the specified Refused message. Does not implicitly {@link lol.v1.Refused.verify|verify} messages.
              * @param message Refused message or plain object to encode
@@ -926,6 +929,9 @@ export namespace lol {
 
                 /** For people, at most 1,024 bytes of UTF-8. */
                 message?: (string|null);
+
+                /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+                nodeId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -414,6 +414,7 @@ class lol_v1_Refused {
   constructor(properties) {
     this.reason = 0;
     this.message = "";
+    this.nodeId = "";
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -421,6 +422,7 @@ class lol_v1_Refused {
     let v;
     if ((v = m.reason) != null && v !== 0) w.uint32(8).int32(v);
     if ((v = m.message) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.nodeId) != null && v !== "") w.uint32(26).string(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -431,6 +433,7 @@ class lol_v1_Refused {
       switch (tag) {
         case 8: m.reason = r.int32(); break;
         case 18: m.message = r.stringVerify(); break;
+        case 26: m.nodeId = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -1,5 +1,5 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
-import { ProtocolError } from '@lolraft/raft-core';
+import { nodeId, ProtocolError } from '@lolraft/raft-core';
 import { wholeNumber } from '../arguments.js';
 import { bounded, inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
@@ -51,7 +51,13 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
         },
       };
     case 'refused':
-      return { refused: { reason: REASONS.valueOf(reply.reason), message: cutText(reply.message, MAX_MESSAGE_BYTES) } };
+      return {
+        refused: {
+          reason: REASONS.valueOf(reply.reason),
+          message: cutText(reply.message, MAX_MESSAGE_BYTES),
+          nodeId: reply.node ?? null,
+        },
+      };
   }
 }
 
@@ -78,9 +84,14 @@ export function decodeHelloReply(bytes: Uint8Array): HelloReply {
       };
     }
     if (m.refused) {
-      const { reason, message } = scalars(m.refused);
+      const { reason, message, nodeId: node } = scalars(m.refused);
       bounded('the message', message, MAX_MESSAGE_BYTES);
-      return { type: 'refused', reason: REASONS.nameOf(reason) ?? 'unspecified', message };
+      return {
+        type: 'refused',
+        reason: REASONS.nameOf(reason) ?? 'unspecified',
+        message,
+        ...(node === '' ? undefined : { node: nodeId(node) }),
+      };
     }
     throw new ProtocolError('it neither accepts nor refuses');
   });

@@ -54,6 +54,8 @@ export interface HelloRefused {
   readonly reason: RefusalReason;
   /** For people. Cut to 1,024 bytes of UTF-8 when encoded. */
   readonly message: string;
+  /** With `wrong_node`: the node that refuses. Older builds leave it out. */
+  readonly node?: NodeId;
 }
 
 /**

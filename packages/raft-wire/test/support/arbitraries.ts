@@ -284,14 +284,25 @@ export const helloReply: fc.Arbitrary<HelloReply> = fc.oneof(
     { type: fc.constant('client' as const), protocol: positiveInt32, duplex: fc.constant(true as const) },
     { requiredKeys: ['type', 'protocol'] },
   ),
-  fc.record({
-    type: fc.constant('refused' as const),
-    reason: fc.constantFrom(
-      ...(['unspecified', 'protocol_version', 'cluster_version', 'wrong_cluster', 'wrong_node', 'same_node'] as const),
-      ...(['store_refused', 'unauthenticated', 'duplicate', 'overloaded', 'closing'] as const),
-    ),
-    message: text,
-  }),
+  fc.record(
+    {
+      type: fc.constant('refused' as const),
+      reason: fc.constantFrom(
+        ...([
+          'unspecified',
+          'protocol_version',
+          'cluster_version',
+          'wrong_cluster',
+          'wrong_node',
+          'same_node',
+        ] as const),
+        ...(['store_refused', 'unauthenticated', 'duplicate', 'overloaded', 'closing'] as const),
+      ),
+      message: text,
+      node,
+    },
+    { requiredKeys: ['type', 'reason', 'message'] },
+  ),
 );
 
 const priority = fc.integer({ min: 0, max: MAX_PRIORITY });

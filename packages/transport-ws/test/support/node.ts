@@ -60,6 +60,7 @@ export class Node implements TransportHandlers {
   readonly ups: PeerIdentity[] = [];
   readonly downs: string[] = [];
   readonly refused: string[] = [];
+  readonly found: string[] = [];
   readonly otherClusters: string[] = [];
   readonly rounds: number[] = [];
   /** Offsets of the chunks that came. */
@@ -126,6 +127,9 @@ export class Node implements TransportHandlers {
   }
   knows(peer: PeerIdentity): boolean {
     return peer.store === identity(peer.node).store;
+  }
+  onFound(node: NodeId, address: string): void {
+    this.found.push(`${node} at ${address}`);
   }
   onOtherCluster(node: NodeId, address: string): void {
     this.otherClusters.push(`${node} at ${address}`);

@@ -26,9 +26,9 @@ export class Proxy {
     });
   }
 
-  static async start(target: number): Promise<Proxy> {
+  static async start(target: number, port = 0): Promise<Proxy> {
     const proxy = new Proxy(target);
-    await new Promise<void>((resolve) => proxy.#server.listen(0, '127.0.0.1', resolve));
+    await new Promise<void>((resolve) => proxy.#server.listen(port, '127.0.0.1', resolve));
     return proxy;
   }
 

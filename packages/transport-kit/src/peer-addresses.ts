@@ -1,0 +1,62 @@
+/** The addresses at which a peer may respond, and which one to dial next. */
+export class PeerAddresses {
+  /** The address that the node was started with for this peer. */
+  other: string | undefined;
+  /** The address that the peer states as its own. */
+  stated: string | undefined;
+  #configured: string | undefined;
+  /** The address at which the peer responded last, or that is to be tried next. */
+  #current: string | undefined;
+  /** Whether the last dial to the configured address failed. */
+  #isAway = false;
+
+  /** The address in the configuration; undefined if no connection needs to be kept. */
+  get configured(): string | undefined {
+    return this.#configured;
+  }
+
+  /** The address to dial; undefined if no connection needs to be kept. */
+  get current(): string | undefined {
+    return this.#all.find((address) => address === this.#current) ?? this.#configured;
+  }
+
+  /** Whether the peer states another address than the configured one. */
+  get statesOther(): boolean {
+    return this.stated !== undefined && this.stated !== this.#configured;
+  }
+
+  get #all(): string[] {
+    const all = [this.#configured, this.stated, this.other].filter((address) => address !== undefined);
+    return this.#configured === undefined ? [] : [...new Set(all)];
+  }
+
+  configure(address: string | undefined): void {
+    this.#configured = address;
+    this.#isAway = false;
+    this.rewind();
+  }
+
+  /** The next dial goes to the configured address. */
+  rewind(): void {
+    this.#current = this.#configured;
+  }
+
+  /** Whether a response at `address` shows that the peer has left its configured address. */
+  isInstead(address: string): boolean {
+    return this.#isAway && address !== this.#configured;
+  }
+
+  /** @returns whether another address is left to try in this round. */
+  failed(address: string): boolean {
+    if (address === this.#configured) this.#isAway = true;
+    const all = this.#all;
+    this.#current = all[all.indexOf(address) + 1];
+    return this.#current !== undefined;
+  }
+
+  responded(address: string, stated: string | undefined): void {
+    this.#current = address;
+    this.stated = stated;
+    if (address === this.#configured) this.#isAway = false;
+  }
+}
