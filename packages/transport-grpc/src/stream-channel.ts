@@ -36,6 +36,9 @@ export class StreamChannel implements Channel {
   #unsent = 0;
   #taken = 0;
   #received = 0;
+  #pings = 0;
+  #pongs = 0;
+  #isPongUnsent = false;
   /** What the other side's goodbye said. */
   #farewell: { readonly code: number; readonly reason: string } | undefined;
 
@@ -82,19 +85,29 @@ export class StreamChannel implements Channel {
     this.#write(this.#language.frame(frame));
   }
 
-  #write(message: Uint8Array): void {
+  #write(message: Uint8Array, onSent?: () => void): void {
     const { length } = message;
     this.#unsent += length;
     // Called when the bytes have left for the socket: the windows of HTTP/2 are in it.
     this.#stream.write(message, () => {
       this.#unsent -= length;
       this.#taken += length;
+      onSent?.();
       if (this.isOpen) this.#events?.onDrain();
     });
   }
 
   ping(): void {
-    if (this.isOpen) this.#write(this.#language.ping);
+    if (!this.isOpen) return;
+    this.#pings++;
+    this.#write(this.#language.ping);
+  }
+
+  /** Pings have no payload here. But each gets at most one pong, so one pong more than earlier pings is a new one. */
+  challenge(): () => boolean {
+    const earlier = this.#pings;
+    this.ping();
+    return () => this.#pongs > earlier;
   }
 
   pause(paused: boolean): void {
@@ -109,7 +122,8 @@ export class StreamChannel implements Channel {
       const message = this.#language.read(bytes);
       if (message.type === 'frame') this.#events?.onFrame(message.frame);
       else if (message.type === 'ping') this.#answer();
-      else if (message.type === 'goodbye') {
+      else if (message.type === 'pong') this.#pongs++;
+      else {
         this.#farewell = message;
         this.#side.leave();
       }
@@ -120,7 +134,9 @@ export class StreamChannel implements Channel {
 
   /** One pong on its way answers any number of pings. */
   #answer(): void {
-    if (this.isOpen && this.#unsent === 0) this.#write(this.#language.pong);
+    if (!this.isOpen || this.#isPongUnsent) return;
+    this.#isPongUnsent = true;
+    this.#write(this.#language.pong, () => (this.#isPongUnsent = false));
   }
 
   #onEnd(): void {

@@ -7,6 +7,7 @@ const groups = transportConformance({
   create: createTransport,
   createClient: () => new GrpcClientTransport(),
   duplex: true,
+  refusesCopies: true,
   resources: () => process.getActiveResourcesInfo(),
 });
 

@@ -50,6 +50,11 @@ export interface Channel {
   write(frame: Uint8Array): void;
   /** Asks for a sign of life. */
   ping(): void;
+  /**
+   * Pings, and returns a function that says whether the other process has responded. What it sent before it got this
+   * ping never counts. Without this method, each new process of a peer is taken for a restart.
+   */
+  challenge?(): () => boolean;
   /** Stops or resumes reading: what is not read stays with the other side. */
   pause(paused: boolean): void;
   /** Writes what is unsent, says why, and closes once the other side agrees. What arrives until then is still delivered. */

@@ -14,6 +14,8 @@ export const CloseCode = {
   Refused: 4003,
   /** Nothing was heard for too long. */
   Silent: 4004,
+  /** Another process of the same store has responded since this one's hello: this store is a copy. */
+  Copy: 4005,
 } as const;
 export type CloseCode = (typeof CloseCode)[keyof typeof CloseCode];
 

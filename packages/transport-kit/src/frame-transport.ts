@@ -297,6 +297,7 @@ export class FrameTransport implements Transport {
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address) => handlers.onOtherCluster?.(peer, address),
+      onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
     };
   }
 
@@ -329,7 +330,7 @@ export class FrameTransport implements Transport {
         const { dialledAddress } = hello;
         if (dialledAddress !== undefined && dialledAddress === this.#advertised)
           handlers.onFound?.(local.node, dialledAddress);
-        this.#peers?.accept(from, peer, hello.address);
+        this.#peers?.accept(from, peer, hello);
       },
       onClient: (from) => void this.#serve(from, guarded(handlers, visitor, channel.remote)),
       onRefused: (reason) => handlers.onRefused(reason, channel.remote),

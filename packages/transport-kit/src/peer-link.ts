@@ -3,6 +3,7 @@ import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type Refus
 import { Backoff } from './backoff.js';
 import { CloseCode } from './close-codes.js';
 import type { Connection } from './connection.js';
+import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from './dial.js';
 import { identityOf, judgeReply } from './handshake.js';
 import type { TransportTimings } from './limits.js';
@@ -33,6 +34,8 @@ export interface LinkContext {
   onFound(peer: NodeId, address: string): void;
   /** See `TransportHandlers.onOtherCluster`. */
   onOtherCluster?(peer: NodeId, address: string): void;
+  /** See `TransportHandlers.onOriginalRunning`. */
+  onOriginalRunning?(peer: NodeId): void;
 }
 
 /** Refusals that are no lasting "no": whoever says another will say it again, and is asked rarely. */
@@ -40,8 +43,8 @@ const MAY_WORK_SOON: ReadonlySet<RefusalReason> = new Set(['closing', 'overloade
 
 const REPLACED = 'another connection of yours has replaced this one';
 
-function isSameProcess(a: PeerIdentity, b: PeerIdentity): boolean {
-  return a.incarnation === b.incarnation && a.store === b.store;
+function isSameProcess(a: PeerIdentity, b: PeerIdentity | undefined): boolean {
+  return a.incarnation === b?.incarnation && a.store === b.store;
 }
 
 /**
@@ -54,7 +57,7 @@ function isSameProcess(a: PeerIdentity, b: PeerIdentity): boolean {
  * stays so. Only what the smaller id sends at the very moment of the change can be dropped, and is counted.
  *
  * A dial while we hold an older connection of the same process means that the other side has lost that one: the new
- * connection replaces it. So does one of another process (a restart), at once.
+ * connection replaces it. So does one of another process (a restart), once it has passed its `CopyCheck`.
  *
  * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and states
  * another address is dialled too, until it has responded once: only that shows whether it has moved.
@@ -74,6 +77,10 @@ export class PeerLink implements PeerSessionEvents {
   #standby: PeerSession | undefined;
   /** Who is up, as the handlers know it. */
   #up: PeerIdentity | undefined;
+  /** The process that was up last, and the one before it. */
+  #last: PeerIdentity | undefined;
+  #former: PeerIdentity | undefined;
+  #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
   #traffic = 0;
   #idleSince = 0;
@@ -91,7 +98,8 @@ export class PeerLink implements PeerSessionEvents {
       this.#addresses.configured === undefined &&
       this.#primary === undefined &&
       this.#standby === undefined &&
-      this.#dial === undefined
+      this.#dial === undefined &&
+      this.#checks.length === 0
     );
   }
 
@@ -145,6 +153,7 @@ export class PeerLink implements PeerSessionEvents {
       identity: local,
       target: this.id,
       token: undefined,
+      knowsCopies: true,
       ...(own === undefined ? undefined : { address: own }),
       ...(this.#addresses.isInstead(address) ? { dialledAddress: address } : undefined),
     };
@@ -169,6 +178,7 @@ export class PeerLink implements PeerSessionEvents {
     if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason);
     if (this.#addresses.failed(address) && this.#needsDial) this.#connect();
     else this.#connectLater();
+    this.#advanceChecks();
   }
 
   #connectLater(): void {
@@ -183,7 +193,7 @@ export class PeerLink implements PeerSessionEvents {
   /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
   get #needsDial(): boolean {
     if (this.#primary === undefined) return true;
-    return this.#isAstray && (this.#responder === undefined || !isSameProcess(this.#responder, this.#primary.peer));
+    return this.#isAstray && !isSameProcess(this.#primary.peer, this.#responder);
   }
 
   #abortDial(code: CloseCode, reason: string): void {
@@ -223,6 +233,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#responder = reply.identity;
     if (this.#addresses.isInstead(address) && address === reply.address) this.#context.onFound(this.id, address);
     this.#establish(this.#context.session(identityOf(reply.identity), connection, true, this));
+    this.#advanceChecks();
   }
 
   /** Somebody has answered our dial, but not the one we want. */
@@ -235,8 +246,50 @@ export class PeerLink implements PeerSessionEvents {
   /**
    * Takes in a connection that the peer has dialled, after our reply has been queued on it.
    * @param stated where the peer says that others reach it.
+   * @param knowsCopies See `PeerHello.knowsCopies`.
    */
-  accept(connection: Connection, peer: PeerIdentity, stated?: string): void {
+  accept(connection: Connection, peer: PeerIdentity, stated?: string, knowsCopies = false): void {
+    const check = new CopyCheck(connection, peer, {
+      keepAlive: this.#context.timings.keepAlive,
+      now: this.#context.now,
+      current: () => this.#primary,
+      dial: () => this.#lookForOriginal(peer),
+      isDialling: () => this.#dial !== undefined && !isSameProcess(peer, this.#last),
+      admit: () => this.#admit(connection, peer, stated),
+      refuse: (original, isProven) => {
+        const isCopy = isProven && knowsCopies && !this.#mayBeOriginal(peer, stated, original);
+        const reason = `another process runs as ${this.id} with the same data directory, or with a copy of it`;
+        connection.fail(isCopy ? CloseCode.Copy : CloseCode.Refused, reason);
+        this.#context.onRefused(reason, connection.remote);
+      },
+    });
+    this.#checks.push(check);
+    this.#advanceChecks();
+  }
+
+  #advanceChecks(): void {
+    for (const check of this.#checks) check.advance();
+    this.#checks = this.#checks.filter(({ isOver }) => !isOver);
+  }
+
+  /** A dial that has not sent its hello begins again: it may hang since before the peer started. */
+  #lookForOriginal(peer: PeerIdentity): void {
+    if (isSameProcess(peer, this.#last) || this.#dial?.greeted === true) return;
+    this.#abortDial(CloseCode.Superseded, 'you have dialled too');
+    this.#addresses.rewind();
+    this.#connect();
+  }
+
+  /**
+   * Whether a refused process may be the original, which was replaced while it did not respond. It must not mark its
+   * directory as a copy.
+   */
+  #mayBeOriginal(peer: PeerIdentity, stated: string | undefined, connected: PeerIdentity): boolean {
+    if (isSameProcess(peer, this.#former) || connected.history?.includes(peer.incarnation) === true) return true;
+    return this.#isAstray && stated === this.#addresses.configured;
+  }
+
+  #admit(connection: Connection, peer: PeerIdentity, stated: string | undefined): void {
     this.#addresses.stated = stated;
     this.#establish(this.#context.session(peer, connection, false, this));
     if (!this.#isAstray) return;
@@ -331,7 +384,8 @@ export class PeerLink implements PeerSessionEvents {
       if (isSameProcess(this.#up, session.peer)) return;
       this.#goDown('it has restarted');
     }
-    this.#up = session.peer;
+    if (!isSameProcess(session.peer, this.#last)) this.#former = this.#last;
+    this.#up = this.#last = session.peer;
     this.#context.onUp(session.peer);
   }
 
@@ -355,6 +409,12 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   onClosed(session: PeerSession, code: number, reason: string): void {
+    if (code === CloseCode.Copy) this.#context.onOriginalRunning?.(this.id);
+    this.#release(session, code, reason);
+    this.#advanceChecks();
+  }
+
+  #release(session: PeerSession, code: number, reason: string): void {
     if (session === this.#standby) {
       this.#standby = undefined;
       return;
@@ -364,7 +424,7 @@ export class PeerLink implements PeerSessionEvents {
     if (this.#useStandby()) return;
     if (code === CloseCode.Superseded && this.#dial?.greeted === true) return;
     if (this.#context.now() - session.since >= this.#context.timings.reconnect.cap) this.#backoff.reset();
-    if (code === CloseCode.Replaced || code === CloseCode.Refused) {
+    if (code === CloseCode.Replaced || code === CloseCode.Refused || code === CloseCode.Copy) {
       // Another process answers to our name, or we are not wanted: do not fight over it.
       this.#backoff.exhaust();
       this.#context.onRefused(`the connection with ${this.id} was closed: ${reason}`, session.connection.remote);
@@ -383,6 +443,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#standby = undefined;
     }
     this.#closeIfIdle(now);
+    this.#advanceChecks();
   }
 
   /** Whoever has dialled keeps the connection for as long as it needs it; the other side has no say. */
@@ -402,6 +463,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#closed = true;
     clearTimeout(this.#retry);
     this.#abortDial(CloseCode.GoingAway, 'closing');
+    for (const { connection } of this.#checks.splice(0)) connection.close(CloseCode.GoingAway, 'closing');
     for (const session of [this.#primary, this.#standby]) session?.close(CloseCode.GoingAway, 'closing');
   }
 }

@@ -1,4 +1,5 @@
 import type { NodeId, PeerEnvelope, PeerIdentity, PeerTraffic } from '@lolraft/raft-core';
+import type { PeerHello } from '@lolraft/raft-wire';
 import type { Connection } from './connection.js';
 import { PeerLink, type LinkContext } from './peer-link.js';
 import type { Flushable, Turn } from './turn.js';
@@ -43,8 +44,10 @@ export class Peers implements Flushable {
   }
 
   /** A peer has dialled us and was accepted. */
-  accept(connection: Connection, peer: PeerIdentity, stated: string | undefined): void {
-    this.#link(peer.node).accept(connection, peer, stated);
+  accept(connection: Connection, peer: PeerIdentity, hello: PeerHello): void {
+    // The link needs the peer's address to look for an original.
+    this.#applyAddresses();
+    this.#link(peer.node).accept(connection, peer, hello.address, hello.knowsCopies);
   }
 
   #link(id: NodeId): PeerLink {
@@ -67,6 +70,10 @@ export class Peers implements Flushable {
     const dropped = this.#dropped;
     this.#dropped = new Map();
     for (const [peer, messages] of dropped) this.#context.onDropped(peer, messages);
+    this.#applyAddresses();
+  }
+
+  #applyAddresses(): void {
     const wanted = this.#wanted;
     this.#wanted = undefined;
     if (wanted === undefined) return;

@@ -9,6 +9,7 @@ import {
 import { PROTOCOL_MAX } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { CloseCode } from '../src/close-codes.js';
 import type { Connection } from '../src/connection.js';
 import type { Dial, DialEvents } from '../src/dial.js';
 import { identityOf } from '../src/handshake.js';
@@ -34,16 +35,34 @@ function linkOf(local: string) {
   const seen: string[] = [];
   const sessions = new Map<string, PeerSession>();
   let dialled: DialEvents | undefined;
-  const connection = (name: string): Connection =>
-    ({
+  let now = 0;
+  /** By connection: the pongs and the bytes that have arrived. */
+  const channels = new Map<string, { pongs: number; received: number }>();
+  const connection = (name: string): Connection => {
+    const channel = {
+      pongs: 0,
+      received: 0,
+      challenge: () => {
+        const earlier = channel.pongs;
+        return () => channel.pongs > earlier;
+      },
+    };
+    channels.set(name, channel);
+    const verbs: Record<number, string> = { [CloseCode.Copy]: 'copy', [CloseCode.Refused]: 'refuse' };
+    return {
       remote: name,
-      fail: () => seen.push(`cut ${name}`),
+      channel,
+      accept: () => undefined,
+      pause: () => undefined,
+      tick: () => undefined,
+      fail: (code: number) => seen.push(`${verbs[code] ?? 'cut'} ${name}`),
       close: () => seen.push(`close ${name}`),
-    }) as unknown as Connection;
+    } as unknown as Connection;
+  };
   const link = new PeerLink(nodeId('n2'), {
     local: identity(local, 1),
     timings: resolveTimings(),
-    now: () => 0,
+    now: () => now,
     dial: (_address, _hello, events) => {
       dialled = events;
       return { greeted: false, abort: () => undefined } as unknown as Dial;
@@ -60,7 +79,7 @@ function linkOf(local: string) {
     onDown: ({ incarnation }) => seen.push(`down ${String(incarnation)}`),
     onMessages: ({ incarnation }, { length }) => seen.push(`${String(length)} from ${String(incarnation)}`),
     onDropped: () => undefined,
-    onRefused: (reason) => seen.push(reason),
+    onRefused: () => undefined,
     address: 'ws://here:1',
     onFound: (_peer, address) => seen.push(`found at ${address}`),
   });
@@ -70,8 +89,16 @@ function linkOf(local: string) {
     /** n2 has dialled us. */
     accept: (name: string, incarnation: number, store?: StoreId): void => {
       const { store: own, ...others } = identityOf(identity('n2', incarnation));
-      link.accept(connection(name), { ...others, store: store ?? own });
+      link.accept(connection(name), { ...others, store: store ?? own }, undefined, true);
     },
+    /** Time passes, in which the process at the other end of a connection may send a pong, or other bytes. */
+    wait: (ms: number, name?: string, sent: 'pongs' | 'received' = 'pongs'): void => {
+      const channel = channels.get(name ?? '');
+      if (channel !== undefined) channel[sent]++;
+      now += ms;
+      link.tick();
+    },
+    failDial: (): void => dialled?.onFailed('nobody listens', undefined, undefined),
     /** We have dialled n2. */
     dial: (name: string, incarnation: number): void => {
       link.setAddress('ws://127.0.0.1:1');
@@ -91,14 +118,50 @@ function linkOf(local: string) {
 
 describe('a link to a peer', () => {
   it('a process that has restarted goes down and comes up, and nothing of the former one is delivered', () => {
-    const { seen, link, accept, say } = linkOf('n1');
+    const { seen, link, accept, say, wait } = linkOf('n1');
     accept('first', 7);
     say('first');
     accept('second', 8);
+    wait(1000);
     say('first');
     say('second');
     expect(seen).to.deep.equal(['up 7', '1 from 7', 'down 7', 'up 8', 'cut first', '1 from 8']);
     link.close();
+  });
+
+  it('a process that was replaced while it hung is refused, but not as a copy', () => {
+    const { seen, link, accept, wait } = linkOf('n1');
+    accept('first', 7);
+    accept('second', 8);
+    wait(1000);
+    accept('first again', 7);
+    accept('third', 9);
+    wait(250, 'second');
+    expect(seen).to.deep.equal(['up 7', 'down 7', 'up 8', 'cut first', 'refuse first again', 'copy third']);
+    link.close();
+  });
+
+  it('a process that sends bytes but no pong stays, and the new one is not refused as a copy', () => {
+    const { seen, link, accept, wait } = linkOf('n1');
+    accept('first', 7);
+    accept('second', 8);
+    for (let i = 0; i < 10; i++) wait(500, 'first', 'received');
+    expect(seen).to.deep.equal(['up 7', 'refuse second']);
+    link.close();
+  });
+
+  it('a peer that only dials us is up when our dial fails, or after a second', () => {
+    for (const end of ['fails', 'hangs']) {
+      const { seen, link, accept, wait, failDial } = linkOf('n1');
+      link.setAddress('ws://127.0.0.1:1');
+      accept('first', 7);
+      wait(999);
+      expect(seen).to.deep.equal([]);
+      if (end === 'fails') failDial();
+      else wait(1);
+      expect(seen).to.deep.equal(['up 7']);
+      link.close();
+    }
   });
 
   it('a node that the cluster does not know never takes the place of the one that it knows, and makes room for it', () => {
@@ -106,13 +169,7 @@ describe('a link to a peer', () => {
     accept('stranger', 7);
     accept('known', 3, KNOWN);
     accept('stranger again', 8);
-    expect(seen.filter((line) => !line.startsWith('the cluster knows'))).to.deep.equal([
-      'up 7',
-      'down 7',
-      'up 3',
-      'cut stranger',
-      'close stranger again',
-    ]);
+    expect(seen).to.deep.equal(['up 7', 'down 7', 'up 3', 'cut stranger', 'close stranger again']);
     link.close();
   });
 

@@ -13,6 +13,9 @@ export class WsChannel implements Channel {
   readonly #ws: WebSocket;
   #events: ChannelEvents | undefined;
   #error: string | undefined;
+  /** The number of the last challenge, and the highest one that a pong has echoed. */
+  #challenges = 0;
+  #echoed = 0;
 
   constructor(ws: WebSocket, socket: Socket, remote: string) {
     this.#ws = ws;
@@ -23,6 +26,10 @@ export class WsChannel implements Channel {
     ws.on('message', (data, isBinary) => {
       if (isBinary) this.#events?.onFrame(data as Buffer);
       else this.#events?.onViolation('a text message');
+    });
+    ws.on('pong', (data) => {
+      const echoed = Number(data.toString());
+      if (echoed > this.#echoed && echoed <= this.#challenges) this.#echoed = echoed;
     });
     // `close` follows, and reports it.
     ws.on('error', (error) => (this.#error ??= error.message));
@@ -75,7 +82,14 @@ export class WsChannel implements Channel {
   }
 
   ping(): void {
-    this.#ws.ping();
+    this.#ws.ping(this.#challenges === 0 ? undefined : String(this.#challenges));
+  }
+
+  /** A pong repeats the payload of its ping (RFC 6455 section 5.5.3), and no earlier ping had this one. */
+  challenge(): () => boolean {
+    const challenge = ++this.#challenges;
+    this.ping();
+    return () => this.#echoed >= challenge;
   }
 
   pause(paused: boolean): void {

@@ -270,16 +270,37 @@ describe('peers', () => {
     }
   });
 
-  it('under one id with two incarnations do not fight: the newer one has it, the other asks rarely', async () => {
-    const a = await start('a');
-    const timings: TimingOptions = { ...QUICK, reconnect: { first: 1, cap: 60_000 } };
-    const [b1, b2] = [await start('b', { timings }, 1), await start('b', { timings }, 2)];
-    b1.setPeers([a.id, a.address]);
-    await until('the first is up', () => a.up.size === 1);
-    b2.setPeers([a.id, a.address]);
-    await until('the second has replaced it', () => a.ups.at(-1)?.incarnation === 2 && b1.up.size === 0);
-    expect(b1.refused.some((reason) => reason.includes('replaced'))).to.equal(true);
-    expect(a.ups.map(({ incarnation }) => incarnation)).to.deep.equal([1, 2]);
+  it('that are stopped are replaced by a new process, and neither is taken for a copy', async () => {
+    const a = await start('a', { timings: { reconnect: { first: 5, cap: 20 } } });
+    const stopped = await child('b');
+    a.setPeers(['b', stopped.address]);
+    await until('it is up', () => a.up.size === 1);
+    stopped.process.kill('SIGSTOP');
+    const restarted = await start('b', {}, 2);
+    restarted.setPeers([a.id, a.address]);
+    await until('the new process is up', () => a.ups.length === 2);
+    expect(a.downs).to.deep.equal(['it has restarted']);
+    expect([restarted.refusedAsCopy, restarted.downs]).to.deep.equal([[], []]);
+  });
+
+  it('do not prove with an old pong that they run', async () => {
+    const a = await start('a', {});
+    const former = await Raw.peer(a.address, 'b', { autoPong: false });
+    await until('it is up', () => a.up.size === 1);
+    former.ws.once('ping', () => former.ws.pong());
+    const restarted = await start('b', {}, 2);
+    restarted.setPeers([a.id, a.address]);
+    await until('it is decided', () => a.ups.length + restarted.downs.length > 1);
+    expect([a.downs, restarted.refusedAsCopy]).to.deep.equal([['it has restarted'], []]);
+  });
+
+  it('of an older build get an ordinary refusal if they are a copy', async () => {
+    const [a, b] = [await start('a', {}), await start('b', {})];
+    b.setPeers([a.id, a.address]);
+    await until('it is up', () => a.up.size === 1);
+    const copy = await Raw.peer(a.address, 'b', {}, 2);
+    expect((await copy.closed).code).to.equal(4003);
+    expect([a.ups.length, a.downs.length]).to.deep.equal([1, 0]);
   });
 
   it('that the cluster knows keep their connection if another store dials under their id', async () => {

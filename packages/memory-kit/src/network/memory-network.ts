@@ -102,7 +102,26 @@ export class MemoryNetwork implements Exchange {
     return this.#cuts.has(pair(a.address, b.address));
   }
 
-  #dial(dialler: Endpoint, peer: NodeId, address: string): void {
+  /** Refuses `dialler` if another process of its store is connected to `node`, or responds at its address. */
+  #refusesCopy(node: Endpoint, dialler: Endpoint, mayDial: boolean): boolean {
+    const { node: id, store, incarnation } = dialler.identity;
+    const address = node.peers.get(id);
+    const isRival = (other: Endpoint | undefined): other is Endpoint =>
+      other !== dialler && other?.identity.node === id && other.identity.store === store;
+    if (mayDial && address !== undefined && !node.connections.has(id) && isRival(this.#nodes.get(address)))
+      this.#dial(node, id, address, true);
+    const original = node.connections.get(id)?.other(node);
+    if (!isRival(original)) return false;
+    const reason = `another process runs as ${id} with the same data directory, or with a copy of it`;
+    dialler.refused(node.identity.node, reason);
+    node.refused(id, reason);
+    const mayBeOriginal = original.identity.history?.includes(incarnation) === true || dialler.address === address;
+    if (!mayBeOriginal) dialler.report((handlers) => handlers.onOriginalRunning?.(node.identity.node));
+    return true;
+  }
+
+  /** @param isCheck Whether it looks for an original. It causes no further dial, which could go on in a circle. */
+  #dial(dialler: Endpoint, peer: NodeId, address: string, isCheck = false): void {
     const found = this.#nodes.get(address);
     if (found === undefined || this.#isCut(dialler, found)) {
       dialler.refused(peer, `nobody answers at ${address}, where ${peer} ought to be`);
@@ -116,7 +135,8 @@ export class MemoryNetwork implements Exchange {
       found.refused(dialler.identity.node, `a dial from ${dialler.address} was refused: ${mismatch}`);
       return;
     }
-    // A restarted node replaces its former self, which may not have noticed its death; never the other way round.
+    if (this.#refusesCopy(found, dialler, !isCheck)) return;
+    // At a peer's address, a later start replaces an earlier one; never the other way round.
     for (const [near, far] of [
       [found, dialler],
       [dialler, found],

@@ -102,8 +102,9 @@ export interface TransportHandlers {
   /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
   onOtherCluster?(node: NodeId, address: string): void;
   /**
-   * Optional to call: `peer` has refused this process, because another process with this node's store has responded to it
-   * since this one connected. So this store is a copy of one that runs.
+   * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
+   * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation
+   * is in the other one's `history`. May be called again at each dial.
    */
   onOriginalRunning?(peer: NodeId): void;
   /** Messages that were dropped because a bounded queue was full, or no connection was there. */

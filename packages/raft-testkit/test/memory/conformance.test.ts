@@ -7,6 +7,7 @@ const factory: TransportFactory = {
   create: ({ address, ...limits } = {}) => network.transport(address, limits),
   createClient: () => network.client(),
   duplex: true,
+  refusesCopies: true,
   resources: () => process.getActiveResourcesInfo(),
 };
 

@@ -560,6 +560,9 @@ export namespace lol {
             /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
             dialledAddress: string;
 
+            /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+            knowsCopies: boolean;
+
             /**
              * Encodes the specified PeerHello message. Does not implicitly {@link lol.v1.PeerHello.verify|verify} messages.
              * @param message PeerHello message or plain object to encode
@@ -598,6 +601,9 @@ export namespace lol {
 
                 /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
                 dialledAddress?: (string|null);
+
+                /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+                knowsCopies?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -2965,7 +2971,7 @@ export namespace lol {
             /** A frame: at most 256 KiB. */
             frame?: (Uint8Array|null);
 
-            /** Answered by a pong at once. */
+            /** Answered by one pong at once. No pong is sent without a ping. */
             ping?: (lol.v1.Ping.$Properties|null);
 
             /** LinkMessage pong. */
@@ -3004,7 +3010,7 @@ export namespace lol {
                 /** A frame: at most 256 KiB. */
                 frame?: (Uint8Array|null);
 
-                /** Answered by a pong at once. */
+                /** Answered by one pong at once. No pong is sent without a ping. */
                 ping?: (lol.v1.Ping.$Properties|null);
 
                 /** LinkMessage pong */

@@ -261,6 +261,7 @@ class lol_v1_PeerHello {
     this.token = $noBytes;
     this.address = "";
     this.dialledAddress = "";
+    this.knowsCopies = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -271,6 +272,7 @@ class lol_v1_PeerHello {
     if ((v = m.token) != null && v.length) w.uint32(26).bytes(v);
     if ((v = m.address) != null && v !== "") w.uint32(34).string(v);
     if ((v = m.dialledAddress) != null && v !== "") w.uint32(42).string(v);
+    if ((v = m.knowsCopies) != null && v !== false) w.uint32(48).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -284,6 +286,7 @@ class lol_v1_PeerHello {
         case 26: m.token = r.bytes(); break;
         case 34: m.address = r.stringVerify(); break;
         case 42: m.dialledAddress = r.stringVerify(); break;
+        case 48: m.knowsCopies = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -32,6 +32,7 @@ export function encodeHello(hello: Hello): Uint8Array {
     token: token ?? null,
     address: addressToProto(hello.address),
     dialledAddress: addressToProto(hello.dialledAddress),
+    knowsCopies: hello.knowsCopies ?? null,
   };
   proto.Hello.encode({ protocolMin, protocolMax, peer }, writer);
   return writer.take();
@@ -61,6 +62,7 @@ export function decodeHello(bytes: Uint8Array): Hello {
       token: token.length === 0 ? undefined : new Uint8Array(token),
       ...(address === undefined ? undefined : { address }),
       ...(dialledAddress === undefined ? undefined : { dialledAddress }),
+      ...(given.knowsCopies ? { knowsCopies: true } : undefined),
     };
   });
 }

@@ -21,6 +21,8 @@ export interface PeerHello {
   readonly address?: string;
   /** Where it has dialled the receiver, if that did not answer at the address of the configuration. */
   readonly dialledAddress?: string;
+  /** The sender knows the close code that says that its store is a copy. Older builds leave it out. */
+  readonly knowsCopies?: true;
 }
 
 /** From a client. Credentials come with its calls. */

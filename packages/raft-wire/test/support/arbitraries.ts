@@ -254,7 +254,10 @@ export const identity: fc.Arbitrary<LocalIdentity> = fc
 
 const memberAddress = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });
 /** What older builds do not send. */
-const addresses = fc.record({ address: memberAddress, dialledAddress: memberAddress }, { requiredKeys: [] });
+const addresses = fc.record(
+  { address: memberAddress, dialledAddress: memberAddress, knowsCopies: fc.constant(true as const) },
+  { requiredKeys: [] },
+);
 
 export const hello: fc.Arbitrary<Hello> = fc.oneof(
   fc

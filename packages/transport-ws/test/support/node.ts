@@ -61,6 +61,7 @@ export class Node implements TransportHandlers {
   readonly downs: string[] = [];
   readonly refused: string[] = [];
   readonly found: string[] = [];
+  readonly refusedAsCopy: NodeId[] = [];
   readonly otherClusters: string[] = [];
   readonly rounds: number[] = [];
   /** Offsets of the chunks that came. */
@@ -130,6 +131,9 @@ export class Node implements TransportHandlers {
   }
   onFound(node: NodeId, address: string): void {
     this.found.push(`${node} at ${address}`);
+  }
+  onOriginalRunning(peer: NodeId): void {
+    this.refusedAsCopy.push(peer);
   }
   onOtherCluster(node: NodeId, address: string): void {
     this.otherClusters.push(`${node} at ${address}`);

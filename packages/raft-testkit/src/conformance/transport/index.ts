@@ -1,5 +1,6 @@
 import { callCases } from './cases/calls.js';
 import { connectionCases } from './cases/connections.js';
+import { copyCases } from './cases/copies.js';
 import { duplexCases } from './cases/duplex.js';
 import { lifecycleCases } from './cases/lifecycle.js';
 import { messageCases } from './cases/messages.js';
@@ -30,6 +31,7 @@ export function transportConformance(factory: TransportFactory): readonly Confor
     callCases(factory),
     streamCases(factory),
     serviceCases(factory),
+    ...(factory.refusesCopies === true ? [copyCases(factory)] : []),
     ...(factory.duplex === true ? [duplexCases(factory)] : []),
   ];
 }

@@ -17,6 +17,8 @@ export interface TransportFactory {
   createClient(): ClientTransport;
   /** Whether there are calls that stream both ways, so that they are tested. Default: false. */
   readonly duplex?: boolean;
+  /** Whether it refuses a copy of a store that runs (`onOriginalRunning`), so that this is tested. Default: false. */
+  readonly refusesCopies?: boolean;
   /**
    * What keeps the process alive now, one name for each (`process.getActiveResourcesInfo` on Node). Without it, that
    * `close` leaves nothing behind is not tested.

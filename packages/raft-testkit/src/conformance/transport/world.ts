@@ -49,6 +49,8 @@ export class TestNode implements TransportHandlers {
   readonly ups: PeerIdentity[] = [];
   readonly downs: { readonly peer: PeerIdentity; readonly reason: string }[] = [];
   readonly refused: string[] = [];
+  /** The peers that have refused this node as a copy. */
+  readonly refusedAsCopy: NodeId[] = [];
   readonly #up = new Map<NodeId, PeerIdentity>();
   readonly #dropped = new Map<NodeId, number>();
   readonly #settings: NodeSettings;
@@ -159,6 +161,11 @@ export class TestNode implements TransportHandlers {
   onDropped(peer: NodeId, messages: number): void {
     this.#note('onDropped');
     this.#dropped.set(peer, this.dropped(peer) + messages);
+  }
+
+  onOriginalRunning(peer: NodeId): void {
+    this.#note('onOriginalRunning');
+    this.refusedAsCopy.push(peer);
   }
 
   onRefused(reason: string): void {

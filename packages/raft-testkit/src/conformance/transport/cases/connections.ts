@@ -7,7 +7,7 @@ import type { TransportFactory } from '../suite.js';
 import { inWorld, type TestNode, type World } from '../world.js';
 
 /** Both can send to each other. */
-async function talk(world: World, a: TestNode, b: TestNode): Promise<void> {
+export async function talk(world: World, a: TestNode, b: TestNode): Promise<void> {
   const before = [a.arrived.length, b.arrived.length] as const;
   check(a.send(b, heartbeat(1)), `${a.id} has no connection to ${b.id}`);
   check(b.send(a, heartbeat(2)), `${b.id} has no connection to ${a.id}`);
@@ -110,23 +110,21 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('of a restarted peer replace those of its former self, which may not have noticed its death', () =>
+      testCase('come up with a peer that has restarted at another address, and dials us', () =>
         inWorld(factory, async (world) => {
-          const a = await world.node('a');
-          const frozen = await world.node('b');
-          a.setPeers(frozen);
-          await world.connected(a, frozen);
+          const [a, former] = await world.pair();
+          await former.close();
           const restarted = await world.node('b', { incarnation: 2 });
           restarted.setPeers(a);
-          await world.until('a has the new one', () => a.isUp(restarted) && a.ups.at(-1)?.incarnation === 2);
+          await world.until('a has the new one', () => restarted.isUp(a) && a.ups.at(-1)?.incarnation === 2);
           equal(
             a.downs.map(({ peer }) => peer.incarnation),
             [1],
             'what went down',
           );
-          await world.until('the former one is cut off', () => !frozen.isUp(a));
           check(a.send(restarted, heartbeat(9)), 'a has no connection');
           await world.until('the new one hears a', () => restarted.arrived.length === 1);
+          equal(restarted.refusedAsCopy, [], 'peers that took it for a copy');
         }),
       ),
 
