@@ -31,7 +31,7 @@ import { restoreSource } from './backup/restore-source.js';
 import type { Settings } from './settings.js';
 import { openSnapshots } from './snapshots.js';
 import { tellInStatus } from './status-note.js';
-import { openTransport } from './transport.js';
+import { abortStartOn, openTransport } from './transport.js';
 import { FileProblems, type Follower, followSecrets, readSecrets, type Reloads, type Secrets } from './security.js';
 
 async function storageOf({ storage: name, dataDir }: Settings, log: Logger): Promise<RaftStorage> {
@@ -83,7 +83,7 @@ export async function serve<Own extends object>(
   const operations = await Operations.open(settings, secrets.tls, problems, log);
   try {
     const opened = await openTransport(settings, secrets, (warning) => log.warn(warning));
-    const transport = tellInStatus(opened, problems);
+    const transport = tellInStatus(abortStartOn(signal, opened), problems);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();

@@ -1,5 +1,5 @@
 import { isGrpcAddress } from '@lolraft/cli-kit';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { AbortedError, InvalidArgumentError, type Transport } from '@lolraft/raft-core';
 import { WsTransport } from '@lolraft/transport-ws';
 import { connectionLimits } from './descriptors.js';
 import type { ReloadableTransport, Secrets } from './security.js';
@@ -32,4 +32,24 @@ export async function openTransport(
     );
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
   return new GrpcTransport(options);
+}
+
+/** Has `signal` end the transport's start, which may wait long for a host name. The start then throws `AbortedError`. */
+export function abortStartOn<T extends Transport>(signal: AbortSignal, transport: T): T {
+  const start = transport.start.bind(transport);
+  // The host closes the transport too, and reports a failure of that.
+  const close = (): void => void transport.close().catch(() => undefined);
+  return Object.assign(transport, {
+    start: async (...what: Parameters<Transport['start']>): Promise<void> => {
+      if (signal.aborted) close();
+      signal.addEventListener('abort', close);
+      try {
+        await start(...what);
+      } catch (error) {
+        throw signal.aborted ? new AbortedError('not_applied', signal.reason) : error;
+      } finally {
+        signal.removeEventListener('abort', close);
+      }
+    },
+  });
 }

@@ -51,8 +51,9 @@ export interface ListenerContext {
 /** The listening side of a carrier. */
 export interface CarrierListener {
   /**
+   * Called again if the host name did not resolve.
    * @returns the port.
-   * @throws {UnavailableError} where the address cannot be had.
+   * @throws {UnavailableError} if the address cannot be had, with the system's error as its cause.
    */
   listen(): Promise<number>;
   /**

@@ -36,6 +36,7 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from './limits.js';
+import { listenWhenResolved } from './listen.js';
 import type { LinkContext } from './peer-link.js';
 import { PeerSession } from './peer-session.js';
 import { Peers } from './peers.js';
@@ -58,7 +59,9 @@ export interface FrameTransportOptions {
   readonly tls?: TlsOptions;
   /** Who may call this node. Without it, everybody may do everything. */
   readonly access?: AccessPolicy;
-  /** Told at the start of what leaves the node open to others. Default: `process.emitWarning`. */
+  /**
+   * Called at the start if the node is open to others, or waits for its host name. Default: `process.emitWarning`.
+   */
   readonly onWarning?: (warning: string) => void;
   readonly limits?: Partial<TransportLimits>;
   /** Milliseconds. */
@@ -104,6 +107,7 @@ export class FrameTransport implements Transport {
   readonly #clients = new Set<ServedClient>();
   /** Resolves when it has ended: one for each connection or dial that exists. */
   readonly #ends = new Set<Promise<void>>();
+  readonly #closed = new AbortController();
   #state: State = 'new';
   #starting: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -195,7 +199,12 @@ export class FrameTransport implements Transport {
     this.#listener = listener;
     this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#turn);
     try {
-      const port = await listener.listen();
+      const port = await listenWhenResolved(listener, {
+        host: this.#listen.host,
+        timings: this.#timings,
+        signal: this.#closed.signal,
+        warn: (text) => this.#warn(text, 'LOL_UNRESOLVED'),
+      });
       this.#address = formatAddress(
         tls === undefined ? this.#carrier.plain : this.#carrier.secure,
         this.#listen.host,
@@ -207,17 +216,22 @@ export class FrameTransport implements Transport {
     }
     if (this.#isClosing()) throw new ClosedError('the transport');
     this.#state = 'started';
-    this.#warn();
+    this.#warnIfExposed();
     this.#peers.set(this.#wanted, this.#others);
   }
 
-  #warn(): void {
-    const warn = this.#options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'LOL_EXPOSED' }));
+  #warn(text: string, code: string): void {
+    const { onWarning = () => process.emitWarning(text, { code }) } = this.#options;
+    loudly(() => onWarning(text));
+  }
+
+  #warnIfExposed(): void {
     const tls = this.#tls;
     const { host } = this.#listen;
     const verifies = tls !== undefined && tls.require !== 'nobody';
     const policy = this.#gate.authenticator !== undefined;
-    for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy })) loudly(() => warn(problem));
+    for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy }))
+      this.#warn(problem, 'LOL_EXPOSED');
   }
 
   /**
@@ -419,6 +433,7 @@ export class FrameTransport implements Transport {
 
   async #close(): Promise<void> {
     this.#state = 'closing';
+    this.#closed.abort();
     // Its own caller is told; here it only has to be over.
     await this.#starting?.catch(() => undefined);
     this.#clock?.stop();

@@ -51,6 +51,8 @@ export interface TransportTimings {
   readonly idleTimeout: number;
   /** What a connection has for its closing handshake, before it is cut. */
   readonly closeTimeout: number;
+  /** How long `start` waits until the host name to listen on resolves to an address of this machine. */
+  readonly resolveTimeout: number;
 }
 
 const MIB = 1024 * 1024;
@@ -78,6 +80,7 @@ export const DEFAULT_TIMINGS: TransportTimings = {
   reconnect: { first: 50, cap: 1000 },
   idleTimeout: 10_000,
   closeTimeout: 500,
+  resolveTimeout: 60_000,
 };
 
 /** Options as they are given: any part of them. */
@@ -88,6 +91,7 @@ export interface TimingOptions {
   readonly reconnect?: Partial<BackoffOptions>;
   readonly idleTimeout?: number;
   readonly closeTimeout?: number;
+  readonly resolveTimeout?: number;
 }
 
 function checkNumbers(what: string, values: object, min: number, max: number): void {
@@ -128,6 +132,7 @@ export function resolveTimings(given: TimingOptions = {}): TransportTimings {
     reconnect: { ...DEFAULT_TIMINGS.reconnect, ...given.reconnect },
     idleTimeout: given.idleTimeout ?? DEFAULT_TIMINGS.idleTimeout,
     closeTimeout: given.closeTimeout ?? DEFAULT_TIMINGS.closeTimeout,
+    resolveTimeout: given.resolveTimeout ?? DEFAULT_TIMINGS.resolveTimeout,
   };
   checkNumbers('timings', all, 1, MAX_TIMER);
   return all;

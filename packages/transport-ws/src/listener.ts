@@ -10,6 +10,7 @@ import {
   type ListenerContext,
   type TlsOptions,
 } from '@lolraft/transport-kit';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
@@ -66,22 +67,14 @@ export class Listener implements CarrierListener {
    */
   async listen(): Promise<number> {
     const { host, port } = this.#context.listen;
-    await new Promise<void>((resolve, reject) => {
-      const onError = (error: Error): void => {
-        reject(
-          new UnavailableError(`cannot listen on ${host}:${String(port)}: ${error.message}`, 'not_applied', error),
-        );
-      };
-      this.#server.once('error', onError);
-      this.#server.listen(port, host, () => {
-        this.#server.off('error', onError);
-        // Such as EMFILE at accept: the connection is lost, the listener is not.
-        this.#server.on('error', (error) =>
-          this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'),
-        );
-        resolve();
-      });
-    });
+    try {
+      await once(this.#server.listen(port, host), 'listening');
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${why}`, 'not_applied', error);
+    }
+    // Such as EMFILE at accept: the connection is lost, the listener is not.
+    this.#server.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
     return (this.#server.address() as AddressInfo).port;
   }
 

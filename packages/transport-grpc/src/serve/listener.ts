@@ -22,6 +22,7 @@ import {
   type TlsOptions,
   type Visitor,
 } from '@lolraft/transport-kit';
+import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
 import { LINK, SERVER, type Language } from '../language.js';
@@ -64,6 +65,7 @@ export class GrpcListener implements CarrierListener {
   /** Streams that have not said who they are, and when their time is over. */
   readonly #strangers = new Map<Channel, number>();
   #closing = false;
+  #prepared: Promise<void> | undefined;
 
   constructor(context: ListenerContext, settings: GrpcSettings) {
     const { limits, timings, tls } = context;
@@ -97,26 +99,22 @@ export class GrpcListener implements CarrierListener {
     }
   }
 
-  async listen(): Promise<number> {
+  async #prepare(): Promise<void> {
     this.#addServices();
     if (this.#settings.reflection) await addReflection(this.#server, this.#context.handlers.services);
+  }
+
+  async listen(): Promise<number> {
+    await (this.#prepared ??= this.#prepare());
     const { host, port } = this.#context.listen;
-    await new Promise<void>((resolve, reject) => {
-      const onError = (error: Error): void => {
-        reject(
-          new UnavailableError(`cannot listen on ${host}:${String(port)}: ${error.message}`, 'not_applied', error),
-        );
-      };
-      this.#listener.once('error', onError);
-      this.#listener.listen(port, host, () => {
-        this.#listener.off('error', onError);
-        // Such as EMFILE at accept: the connection is lost, the listener is not.
-        this.#listener.on('error', (error) =>
-          this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'),
-        );
-        resolve();
-      });
-    });
+    try {
+      await once(this.#listener.listen(port, host), 'listening');
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${why}`, 'not_applied', error);
+    }
+    // Such as EMFILE at accept: the connection is lost, the listener is not.
+    this.#listener.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
     return (this.#listener.address() as AddressInfo).port;
   }
 
