@@ -120,8 +120,8 @@ export const GRPC: readonly Mutant[] = [
     'pings-over-grpc-are-not-answered',
     'the end of a peer is noticed, and only that',
     'stream-channel',
-    'if (this.isOpen && this.#unsent === 0) this.#write(this.#language.pong);',
-    '',
+    'if (!this.isOpen || this.#isPongUnsent) return;',
+    'if (this.isOpen || this.#isPongUnsent) return;',
   ),
   grpc(
     'a-stream-over-grpc-may-be-a-stranger-for-ever',

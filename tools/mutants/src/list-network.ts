@@ -280,6 +280,13 @@ export const WS: readonly Mutant[] = [
     'const echoed = Number(data.toString()) || this.#challenges;',
   ),
   kit(
+    'the-transport-knows-no-store',
+    'rule 22',
+    'frame-transport',
+    'tell(() => (isKnown = handlers.knows?.(peer) ?? false));',
+    'tell(() => (isKnown = handlers.knows?.(peer) === undefined));',
+  ),
+  kit(
     'both-sides-close-their-dial',
     'port: one connection for each pair',
     'peer-link',
