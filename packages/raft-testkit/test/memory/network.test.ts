@@ -98,22 +98,21 @@ describe('MemoryNetwork', () => {
     expect(b.events).to.deep.equal(['up a.1', 'down a.1: the link was cut', 'up a.1']);
   });
 
-  it('lets a later start take the place of its former self, and never the other way round', async () => {
+  it('lets a later start take the place of an earlier one only when that is cut off, and keeps it then', async () => {
     const a = await new Node(network, 'a').start();
     const former = await new Node(network, 'b', 7, 'mem:b1').start(['a', 'mem:a']);
     await turns();
     const later = await new Node(network, 'b', 3, 'mem:b2').start(['a', 'mem:a']);
     await turns();
-    former.transport.setPeers(new Map([[nodeId('a'), 'mem:a']]));
+    network.cut(['mem:a'], ['mem:b1']);
+    network.redial();
     await turns();
-    const reason = 'a later start of the node has taken its place';
-    expect(a.events).to.deep.equal(['up b.7', `down b.7: ${reason}`, 'up b.3']);
-    expect(later.events).to.deep.equal(['up a.1']);
-    expect(former.events).to.deep.equal([
-      'up a.1',
-      `down a.1: ${reason}`,
-      'refused: a is connected to a later start of b',
-    ]);
+    network.heal();
+    await turns();
+    const refused = 'refused: another process runs as b with the same data directory, or with a copy of it';
+    expect(a.events).to.deep.equal(['up b.7', refused, 'down b.7: the link was cut', 'up b.3', refused]);
+    expect(later.events).to.deep.equal([refused, 'up a.1']);
+    expect(former.events.at(-1)).to.equal(refused);
   });
 
   it('fires the signal of a stream where its reader leaves, and not where it has ended', async () => {
