@@ -15,13 +15,14 @@ import {
   type TransportCapabilities,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, OpeningEvents } from './carrier.js';
 import type { Channel } from './channel.js';
 import { ClientShare } from './client-share.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, NOBODY, type ConnectionOptions } from './connection.js';
-import { Dial } from './dial.js';
+import { Dial, type DialEvents } from './dial.js';
 import { Entrance } from './entrance.js';
 import { loudly } from './fail-loudly.js';
 import { piecewise, whole } from './framing.js';
@@ -35,6 +36,7 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from './limits.js';
+import { listenWhenResolved } from './listen.js';
 import type { LinkContext } from './peer-link.js';
 import { PeerSession } from './peer-session.js';
 import { Peers } from './peers.js';
@@ -57,7 +59,9 @@ export interface FrameTransportOptions {
   readonly tls?: TlsOptions;
   /** Who may call this node. Without it, everybody may do everything. */
   readonly access?: AccessPolicy;
-  /** Told at the start of what leaves the node open to others. Default: `process.emitWarning`. */
+  /**
+   * Called at the start if the node is open to others, or waits for its host name. Default: `process.emitWarning`.
+   */
   readonly onWarning?: (warning: string) => void;
   readonly limits?: Partial<TransportLimits>;
   /** Milliseconds. */
@@ -103,9 +107,11 @@ export class FrameTransport implements Transport {
   readonly #clients = new Set<ServedClient>();
   /** Resolves when it has ended: one for each connection or dial that exists. */
   readonly #ends = new Set<Promise<void>>();
+  readonly #closed = new AbortController();
   #state: State = 'new';
   #starting: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
+  #local: LocalIdentity | undefined;
   #clock: AwakeClock | undefined;
   #listener: CarrierListener | undefined;
   #peers: Peers | undefined;
@@ -162,6 +168,7 @@ export class FrameTransport implements Transport {
     if (this.#state === 'closing') throw new ClosedError('the transport');
     if (this.#state !== 'new') throw new InvalidArgumentError('the transport has been started already');
     this.#state = 'starting';
+    this.#local = identity;
     this.#starting = this.#start(identity, this.#guard(handlers));
     await this.#starting;
   }
@@ -192,7 +199,12 @@ export class FrameTransport implements Transport {
     this.#listener = listener;
     this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#turn);
     try {
-      const port = await listener.listen();
+      const port = await listenWhenResolved(listener, {
+        host: this.#listen.host,
+        timings: this.#timings,
+        signal: this.#closed.signal,
+        warn: (text) => this.#warn(text, 'LOL_UNRESOLVED'),
+      });
       this.#address = formatAddress(
         tls === undefined ? this.#carrier.plain : this.#carrier.secure,
         this.#listen.host,
@@ -204,17 +216,22 @@ export class FrameTransport implements Transport {
     }
     if (this.#isClosing()) throw new ClosedError('the transport');
     this.#state = 'started';
-    this.#warn();
+    this.#warnIfExposed();
     this.#peers.set(this.#wanted, this.#others);
   }
 
-  #warn(): void {
-    const warn = this.#options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'LOL_EXPOSED' }));
+  #warn(text: string, code: string): void {
+    const { onWarning = () => process.emitWarning(text, { code }) } = this.#options;
+    loudly(() => onWarning(text));
+  }
+
+  #warnIfExposed(): void {
     const tls = this.#tls;
     const { host } = this.#listen;
     const verifies = tls !== undefined && tls.require !== 'nobody';
     const policy = this.#gate.authenticator !== undefined;
-    for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy })) loudly(() => warn(problem));
+    for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy }))
+      this.#warn(problem, 'LOL_EXPOSED');
   }
 
   /**
@@ -282,16 +299,7 @@ export class FrameTransport implements Transport {
       },
       timings: this.#timings,
       now,
-      dial: (address, hello, events) => {
-        const options = {
-          ...this.#connectionOptions,
-          handshakeTimeout: this.#timings.handshakeTimeout,
-          open: (opening: OpeningEvents) => this.#carrier.open(address, `lol (node ${local.node})`, opening),
-        };
-        const dial = new Dial(hello, this.#turn, options, events);
-        this.#track(dial.ended);
-        return dial;
-      },
+      dial: (address, hello, events) => this.#dial(address, hello, events),
       session: (peer, connection, outgoing, events) =>
         new PeerSession(peer, connection, outgoing, now(), this.#limits, events),
       certificateProblem: (peer, { channel }) => peerProblem(this.#tls, this.#nodes, channel.security, peer),
@@ -303,7 +311,20 @@ export class FrameTransport implements Transport {
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address) => handlers.onOtherCluster?.(peer, address),
+      onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
     };
+  }
+
+  #dial(address: string, hello: Hello, events: DialEvents): Dial {
+    const dialler = hello.type === 'peer' ? `lol (node ${hello.identity.node})` : 'lol (is anybody there?)';
+    const options = {
+      ...this.#connectionOptions,
+      handshakeTimeout: this.#timings.handshakeTimeout,
+      open: (opening: OpeningEvents) => this.#carrier.open(address, dialler, opening),
+    };
+    const dial = new Dial(hello, this.#turn, options, events);
+    this.#track(dial.ended);
+    return dial;
   }
 
   #track(ended: Promise<void>): void {
@@ -323,7 +344,7 @@ export class FrameTransport implements Transport {
         const { dialledAddress } = hello;
         if (dialledAddress !== undefined && dialledAddress === this.#advertised)
           handlers.onFound?.(local.node, dialledAddress);
-        this.#peers?.accept(from, peer, hello.address);
+        this.#peers?.accept(from, peer, hello);
       },
       onClient: (from) => void this.#serve(from, guarded(handlers, visitor, channel.remote)),
       onRefused: (reason) => handlers.onRefused(reason, channel.remote),
@@ -364,7 +385,7 @@ export class FrameTransport implements Transport {
     if (this.#state === 'started') this.#peers?.set(this.#wanted, this.#others);
   }
 
-  async isOpen(address: string): Promise<boolean> {
+  async isOpen(address: string, node?: NodeId): Promise<boolean> {
     try {
       this.#carrier.checkAddress(address);
     } catch (error) {
@@ -372,23 +393,26 @@ export class FrameTransport implements Transport {
       if (error instanceof InvalidArgumentError) return false;
       throw error;
     }
+    const identity = node === undefined ? undefined : this.#local;
+    const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
+    // Every node refuses a hello that is addressed to its own sender, so no connection of a peer is replaced.
+    const hello: Hello =
+      identity === undefined
+        ? { type: 'client', ...versions }
+        : { type: 'peer', ...versions, identity, target: identity.node, token: undefined };
     return await new Promise((resolve) => {
-      const settle = (open: boolean): void => {
-        clearTimeout(timer);
-        resolve(open);
-      };
-      const opening = this.#carrier.open(address, 'lol (is anybody there?)', {
-        onOpen: (channel) => {
-          channel.terminate();
-          settle(true);
+      const dial = this.#dial(address, hello, {
+        onAccepted: (connection) => {
+          connection.close(CloseCode.GoingAway, 'no longer needed');
+          resolve(true);
         },
-        onFailed: () => settle(false),
+        onFailed: (_reason, refused, _cause, refuser) => {
+          if (identity === undefined) resolve(dial.greeted);
+          else if (refused === 'same_node') resolve(node === identity.node);
+          // An older build does not name itself, and may be any other node.
+          else resolve(refused === 'wrong_node' && (refuser === undefined ? node !== identity.node : refuser === node));
+        },
       });
-      const timer = setTimeout(() => {
-        opening.terminate();
-        settle(false);
-      }, this.#timings.handshakeTimeout);
-      this.#track(opening.ended);
     });
   }
 
@@ -409,6 +433,7 @@ export class FrameTransport implements Transport {
 
   async #close(): Promise<void> {
     this.#state = 'closing';
+    this.#closed.abort();
     // Its own caller is told; here it only has to be over.
     await this.#starting?.catch(() => undefined);
     this.#clock?.stop();

@@ -3,9 +3,11 @@ import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type Refus
 import { Backoff } from './backoff.js';
 import { CloseCode } from './close-codes.js';
 import type { Connection } from './connection.js';
+import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from './dial.js';
 import { identityOf, judgeReply } from './handshake.js';
 import type { TransportTimings } from './limits.js';
+import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
 
 /** What a link needs of the transport that it is part of. */
@@ -32,6 +34,8 @@ export interface LinkContext {
   onFound(peer: NodeId, address: string): void;
   /** See `TransportHandlers.onOtherCluster`. */
   onOtherCluster?(peer: NodeId, address: string): void;
+  /** See `TransportHandlers.onOriginalRunning`. */
+  onOriginalRunning?(peer: NodeId): void;
 }
 
 /** Refusals that are no lasting "no": whoever says another will say it again, and is asked rarely. */
@@ -39,8 +43,8 @@ const MAY_WORK_SOON: ReadonlySet<RefusalReason> = new Set(['closing', 'overloade
 
 const REPLACED = 'another connection of yours has replaced this one';
 
-function isSameProcess(a: PeerIdentity, b: PeerIdentity): boolean {
-  return a.incarnation === b.incarnation && a.store === b.store;
+function isSameProcess(a: PeerIdentity, b: PeerIdentity | undefined): boolean {
+  return a.incarnation === b?.incarnation && a.store === b.store;
 }
 
 /**
@@ -53,24 +57,18 @@ function isSameProcess(a: PeerIdentity, b: PeerIdentity): boolean {
  * stays so. Only what the smaller id sends at the very moment of the change can be dropped, and is counted.
  *
  * A dial while we hold an older connection of the same process means that the other side has lost that one: the new
- * connection replaces it. So does one of another process (a restart), at once.
+ * connection replaces it. So does one of another process (a restart), once it has passed its `CopyCheck`.
  *
- * Where the peer does not answer at its address, it is looked for where else it may be. A peer that has dialled us and says that it
- * is elsewhere is dialled too: whether others reach it at its address is to be known.
+ * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and states
+ * another address is dialled too, until it has responded once: only that shows whether it has moved.
  */
 export class PeerLink implements PeerSessionEvents {
   readonly id: NodeId;
   readonly #context: LinkContext;
   readonly #backoff: Backoff;
-  #address: string | undefined;
-  /** Where it may be, by what this node was started with. */
-  #other: string | undefined;
-  /** Where it says that it is. */
-  #stated: string | undefined;
-  /** Where it has answered last, or is to be looked for next. */
-  #place: string | undefined;
-  /** Whether nobody has answered for it at its address the last time. */
-  #isAway = false;
+  readonly #addresses = new PeerAddresses();
+  /** The process that responded last to a dial of ours. */
+  #responder: PeerIdentity | undefined;
   #dial: Dial | undefined;
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
@@ -79,6 +77,10 @@ export class PeerLink implements PeerSessionEvents {
   #standby: PeerSession | undefined;
   /** Who is up, as the handlers know it. */
   #up: PeerIdentity | undefined;
+  /** The process that was up last, and the one before it. */
+  #last: PeerIdentity | undefined;
+  #former: PeerIdentity | undefined;
+  #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
   #traffic = 0;
   #idleSince = 0;
@@ -93,10 +95,11 @@ export class PeerLink implements PeerSessionEvents {
   /** Whether there is any reason to remember this peer. */
   get isIdle(): boolean {
     return (
-      this.#address === undefined &&
+      this.#addresses.configured === undefined &&
       this.#primary === undefined &&
       this.#standby === undefined &&
-      this.#dial === undefined
+      this.#dial === undefined &&
+      this.#checks.length === 0
     );
   }
 
@@ -105,16 +108,17 @@ export class PeerLink implements PeerSessionEvents {
    * @param other where it may be if it does not answer there.
    */
   setAddress(address: string | undefined, other?: string): void {
-    this.#other = other;
-    if (address === this.#address) return;
-    const hasMoved = this.#address !== undefined;
-    this.#address = address;
-    this.#isAway = false;
-    // It was found there before it was said to be there.
-    if (hasMoved && address !== undefined && address === this.#reached) return;
-    this.#place = address;
-    // Said by its former self.
-    this.#stated = undefined;
+    const addresses = this.#addresses;
+    addresses.other = other;
+    if (address === addresses.configured) return;
+    const hasMoved = addresses.configured !== undefined;
+    const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.stated;
+    addresses.configure(address);
+    // The peer was found at this address before the configuration named it.
+    if (hasMoved && address !== undefined && address === reached) return;
+    // An earlier process may have stated it.
+    addresses.stated = undefined;
+    this.#responder = undefined;
     clearTimeout(this.#retry);
     this.#retry = undefined;
     this.#backoff.reset();
@@ -124,18 +128,6 @@ export class PeerLink implements PeerSessionEvents {
     if (address === undefined) return;
     if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.GoingAway, 'the address has changed');
     else if (this.#primary === undefined || hasMoved) this.#connect();
-  }
-
-  /** Where the peer at the other end of the connection is. */
-  get #reached(): string | undefined {
-    if (this.#primary === undefined) return undefined;
-    return this.#primary.outgoing ? this.#place : this.#stated;
-  }
-
-  /** Where it is looked for, one after the other. */
-  get #places(): string[] {
-    const places = [this.#address, this.#stated, this.#other].filter((place) => place !== undefined);
-    return this.#address === undefined ? [] : [...new Set(places)];
   }
 
   /** @returns how many were dropped; where that is because there is no connection, nobody else reports it. */
@@ -149,12 +141,11 @@ export class PeerLink implements PeerSessionEvents {
 
   /** Also where the peer has dialled us, if it has moved: who did so may be its former self. */
   #connect(): void {
-    if (this.#closed || this.#address === undefined || this.#dial !== undefined) return;
+    const address = this.#addresses.current;
+    if (this.#closed || address === undefined || this.#dial !== undefined) return;
     clearTimeout(this.#retry);
     this.#retry = undefined;
     const { local, address: own } = this.#context;
-    const places = this.#places;
-    const address = places.find((place) => place === this.#place) ?? this.#address;
     const hello: PeerHello = {
       type: 'peer',
       protocolMin: PROTOCOL_MIN,
@@ -162,8 +153,9 @@ export class PeerLink implements PeerSessionEvents {
       identity: local,
       target: this.id,
       token: undefined,
+      knowsCopies: true,
       ...(own === undefined ? undefined : { address: own }),
-      ...(this.#isAway && address !== this.#address ? { dialledAddress: address } : undefined),
+      ...(this.#addresses.isInstead(address) ? { dialledAddress: address } : undefined),
     };
     try {
       this.#dial = this.#context.dial(address, hello, {
@@ -184,20 +176,24 @@ export class PeerLink implements PeerSessionEvents {
   #onDialFailed(reason: string, address: string): void {
     this.#context.onRefused(reason, address);
     if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason);
-    if (address === this.#address) this.#isAway = true;
-    const places = this.#places;
-    const next = places[places.indexOf(address) + 1];
-    this.#place = next ?? this.#address;
-    if (next !== undefined && (this.#primary === undefined || this.#isAstray)) this.#connect();
+    if (this.#addresses.failed(address) && this.#needsDial) this.#connect();
     else this.#connectLater();
+    this.#advanceChecks();
   }
 
   #connectLater(): void {
-    if (this.#closed || this.#address === undefined || this.#retry !== undefined || this.#primary !== undefined) return;
+    if (this.#closed || this.#addresses.configured === undefined || this.#retry !== undefined || !this.#needsDial)
+      return;
     this.#retry = setTimeout(() => {
       this.#retry = undefined;
-      if (this.#primary === undefined) this.#connect();
+      if (this.#needsDial) this.#connect();
     }, this.#backoff.next());
+  }
+
+  /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
+  get #needsDial(): boolean {
+    if (this.#primary === undefined) return true;
+    return this.#isAstray && !isSameProcess(this.#primary.peer, this.#responder);
   }
 
   #abortDial(code: CloseCode, reason: string): void {
@@ -208,7 +204,7 @@ export class PeerLink implements PeerSessionEvents {
 
   /** Whether it has dialled us, and says that it is elsewhere than it is said to be. */
   get #isAstray(): boolean {
-    return this.#primary?.outgoing === false && this.#stated !== undefined && this.#stated !== this.#address;
+    return this.#primary?.outgoing === false && this.#addresses.statesOther;
   }
 
   #onAccepted(address: string, connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void {
@@ -233,11 +229,11 @@ export class PeerLink implements PeerSessionEvents {
       this.#refuse(address, connection, 'another process of it answers there');
       return;
     }
-    this.#place = address;
-    this.#stated = reply.address;
-    if (address === this.#address) this.#isAway = false;
-    else if (this.#isAway && address === reply.address) this.#context.onFound(this.id, address);
+    this.#addresses.responded(address, reply.address);
+    this.#responder = reply.identity;
+    if (this.#addresses.isInstead(address) && address === reply.address) this.#context.onFound(this.id, address);
     this.#establish(this.#context.session(identityOf(reply.identity), connection, true, this));
+    this.#advanceChecks();
   }
 
   /** Somebody has answered our dial, but not the one we want. */
@@ -250,11 +246,55 @@ export class PeerLink implements PeerSessionEvents {
   /**
    * Takes in a connection that the peer has dialled, after our reply has been queued on it.
    * @param stated where the peer says that others reach it.
+   * @param knowsCopies See `PeerHello.knowsCopies`.
    */
-  accept(connection: Connection, peer: PeerIdentity, stated?: string): void {
-    this.#stated = stated;
+  accept(connection: Connection, peer: PeerIdentity, stated?: string, knowsCopies = false): void {
+    const check = new CopyCheck(connection, peer, {
+      keepAlive: this.#context.timings.keepAlive,
+      now: this.#context.now,
+      current: () => this.#primary,
+      dial: () => this.#lookForOriginal(peer),
+      isDialling: () => this.#dial !== undefined && !isSameProcess(peer, this.#last),
+      admit: () => this.#admit(connection, peer, stated),
+      refuse: (original, isProven) => {
+        const isCopy = isProven && knowsCopies && !this.#mayBeOriginal(peer, stated, original);
+        const reason = `another process runs as ${this.id} with the same data directory, or with a copy of it`;
+        connection.fail(isCopy ? CloseCode.Copy : CloseCode.Refused, reason);
+        this.#context.onRefused(reason, connection.remote);
+      },
+    });
+    this.#checks.push(check);
+    this.#advanceChecks();
+  }
+
+  #advanceChecks(): void {
+    for (const check of this.#checks) check.advance();
+    this.#checks = this.#checks.filter(({ isOver }) => !isOver);
+  }
+
+  /** A dial that has not sent its hello begins again: it may hang since before the peer started. */
+  #lookForOriginal(peer: PeerIdentity): void {
+    if (isSameProcess(peer, this.#last) || this.#dial?.greeted === true) return;
+    this.#abortDial(CloseCode.Superseded, 'you have dialled too');
+    this.#addresses.rewind();
+    this.#connect();
+  }
+
+  /**
+   * Whether a refused process may be the original, which was replaced while it did not respond. It must not mark its
+   * directory as a copy.
+   */
+  #mayBeOriginal(peer: PeerIdentity, stated: string | undefined, connected: PeerIdentity): boolean {
+    if (isSameProcess(peer, this.#former) || connected.history?.includes(peer.incarnation) === true) return true;
+    return this.#isAstray && stated === this.#addresses.configured;
+  }
+
+  #admit(connection: Connection, peer: PeerIdentity, stated: string | undefined): void {
+    this.#addresses.stated = stated;
     this.#establish(this.#context.session(peer, connection, false, this));
-    if (this.#isAstray) this.#connect();
+    if (!this.#isAstray) return;
+    this.#responder = undefined;
+    this.#connect();
   }
 
   // Which connection counts
@@ -344,7 +384,8 @@ export class PeerLink implements PeerSessionEvents {
       if (isSameProcess(this.#up, session.peer)) return;
       this.#goDown('it has restarted');
     }
-    this.#up = session.peer;
+    if (!isSameProcess(session.peer, this.#last)) this.#former = this.#last;
+    this.#up = this.#last = session.peer;
     this.#context.onUp(session.peer);
   }
 
@@ -368,6 +409,12 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   onClosed(session: PeerSession, code: number, reason: string): void {
+    if (code === CloseCode.Copy) this.#context.onOriginalRunning?.(this.id);
+    this.#release(session, code, reason);
+    this.#advanceChecks();
+  }
+
+  #release(session: PeerSession, code: number, reason: string): void {
     if (session === this.#standby) {
       this.#standby = undefined;
       return;
@@ -377,7 +424,7 @@ export class PeerLink implements PeerSessionEvents {
     if (this.#useStandby()) return;
     if (code === CloseCode.Superseded && this.#dial?.greeted === true) return;
     if (this.#context.now() - session.since >= this.#context.timings.reconnect.cap) this.#backoff.reset();
-    if (code === CloseCode.Replaced || code === CloseCode.Refused) {
+    if (code === CloseCode.Replaced || code === CloseCode.Refused || code === CloseCode.Copy) {
       // Another process answers to our name, or we are not wanted: do not fight over it.
       this.#backoff.exhaust();
       this.#context.onRefused(`the connection with ${this.id} was closed: ${reason}`, session.connection.remote);
@@ -396,12 +443,13 @@ export class PeerLink implements PeerSessionEvents {
       this.#standby = undefined;
     }
     this.#closeIfIdle(now);
+    this.#advanceChecks();
   }
 
   /** Whoever has dialled keeps the connection for as long as it needs it; the other side has no say. */
   #closeIfIdle(now: number): void {
     const session = this.#primary;
-    if (session === undefined || this.#address !== undefined || !session.outgoing) return;
+    if (session === undefined || this.#addresses.configured !== undefined || !session.outgoing) return;
     if (session.traffic !== this.#traffic) {
       this.#traffic = session.traffic;
       this.#idleSince = now;
@@ -415,6 +463,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#closed = true;
     clearTimeout(this.#retry);
     this.#abortDial(CloseCode.GoingAway, 'closing');
+    for (const { connection } of this.#checks.splice(0)) connection.close(CloseCode.GoingAway, 'closing');
     for (const session of [this.#primary, this.#standby]) session?.close(CloseCode.GoingAway, 'closing');
   }
 }

@@ -1,4 +1,4 @@
-import { clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
+import { type NodeId, nodeId, clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
 import { encodePeerBatch } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
@@ -270,16 +270,37 @@ describe('peers', () => {
     }
   });
 
-  it('under one id with two incarnations do not fight: the newer one has it, the other asks rarely', async () => {
-    const a = await start('a');
-    const timings: TimingOptions = { ...QUICK, reconnect: { first: 1, cap: 60_000 } };
-    const [b1, b2] = [await start('b', { timings }, 1), await start('b', { timings }, 2)];
-    b1.setPeers([a.id, a.address]);
-    await until('the first is up', () => a.up.size === 1);
-    b2.setPeers([a.id, a.address]);
-    await until('the second has replaced it', () => a.ups.at(-1)?.incarnation === 2 && b1.up.size === 0);
-    expect(b1.refused.some((reason) => reason.includes('replaced'))).to.equal(true);
-    expect(a.ups.map(({ incarnation }) => incarnation)).to.deep.equal([1, 2]);
+  it('that are stopped are replaced by a new process, and neither is taken for a copy', async () => {
+    const a = await start('a', { timings: { reconnect: { first: 5, cap: 20 } } });
+    const stopped = await child('b');
+    a.setPeers(['b', stopped.address]);
+    await until('it is up', () => a.up.size === 1);
+    stopped.process.kill('SIGSTOP');
+    const restarted = await start('b', {}, 2);
+    restarted.setPeers([a.id, a.address]);
+    await until('the new process is up', () => a.ups.length === 2);
+    expect(a.downs).to.deep.equal(['it has restarted']);
+    expect([restarted.refusedAsCopy, restarted.downs]).to.deep.equal([[], []]);
+  });
+
+  it('do not prove with an old pong that they run', async () => {
+    const a = await start('a', {});
+    const former = await Raw.peer(a.address, 'b', { autoPong: false });
+    await until('it is up', () => a.up.size === 1);
+    former.ws.once('ping', () => former.ws.pong());
+    const restarted = await start('b', {}, 2);
+    restarted.setPeers([a.id, a.address]);
+    await until('it is decided', () => a.ups.length + restarted.downs.length > 1);
+    expect([a.downs, restarted.refusedAsCopy]).to.deep.equal([['it has restarted'], []]);
+  });
+
+  it('of an older build get an ordinary refusal if they are a copy', async () => {
+    const [a, b] = [await start('a', {}), await start('b', {})];
+    b.setPeers([a.id, a.address]);
+    await until('it is up', () => a.up.size === 1);
+    const copy = await Raw.peer(a.address, 'b', {}, 2);
+    expect((await copy.closed).code).to.equal(4003);
+    expect([a.ups.length, a.downs.length]).to.deep.equal([1, 0]);
   });
 
   it('that the cluster knows keep their connection if another store dials under their id', async () => {
@@ -302,6 +323,35 @@ describe('peers', () => {
     await until('it was reported three times', () => a.otherClusters.length >= 3);
     expect(new Set(a.otherClusters)).to.deep.equal(new Set([`b at ${other.address}`]));
     expect(other.otherClusters).to.deep.equal([]);
+  });
+
+  it('are told from other nodes at an address, and keep their connections meanwhile', async () => {
+    const [a, b] = [await start('a', {}), await start('b', {})];
+    const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
+    nodes.push(other);
+    a.setPeers([b.id, b.address]);
+    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    const isAt = (id?: NodeId) => Promise.all([a, b, other].map(({ address }) => a.transport.isOpen(address, id)));
+    expect(await isAt(a.id)).to.deep.equal([true, false, false]);
+    expect(await isAt(b.id)).to.deep.equal([false, true, false]);
+    expect(await isAt(nodeId('c'))).to.deep.equal([false, false, false]);
+    expect(await isAt()).to.deep.equal([true, true, true]);
+    await other.close();
+    expect(await isAt()).to.deep.equal([true, true, false]);
+    expect([...a.downs, ...b.downs]).to.deep.equal([]);
+  });
+
+  it('that have moved are found although the first dial to their new address fails', async () => {
+    const a = await start('a', { timings: { reconnect: { first: 5, cap: 20 } } });
+    const [former, free, own] = [await start('x'), await start('y'), await start('z')];
+    const [from, to, port, listen] = [former.address, free.address, free.port, own.port];
+    await Promise.all([former.close(), free.close(), own.close()]);
+    a.setPeers(['b', from]);
+    const b = await start('b', { listen, advertise: to });
+    b.setPeers([a.id, a.address]);
+    await until('both addresses have failed', () => a.refused.some((reason) => reason.includes(`:${String(port)}`)));
+    others.push(await Proxy.start(listen, port));
+    await until('it is found', () => a.found.includes(`b at ${to}`), 30_000);
   });
 
   it('have dialled within the redial time, if they can know the address', () => {

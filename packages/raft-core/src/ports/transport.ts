@@ -102,8 +102,9 @@ export interface TransportHandlers {
   /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
   onOtherCluster?(node: NodeId, address: string): void;
   /**
-   * Optional to call: `peer` has refused this process, because another process with this node's store has responded to it
-   * since this one connected. So this store is a copy of one that runs.
+   * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
+   * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation
+   * is in the other one's `history`. May be called again at each dial.
    */
   onOriginalRunning?(peer: NodeId): void;
   /** Messages that were dropped because a bounded queue was full, or no connection was there. */
@@ -188,9 +189,10 @@ export interface Transport {
   setPeers(peers: ReadonlyMap<NodeId, string>, others?: ReadonlyMap<NodeId, string>): void;
 
   /**
-   * Optional: whether anybody takes connections at an address now. Asked before the configuration says that a member has left it.
+   * Optional: whether `node` of this cluster takes connections at an address now; without `node`, whether any process
+   * does. True if the transport cannot tell which node it is. Called before a member is moved away from the address.
    */
-  isOpen?(address: string): Promise<boolean>;
+  isOpen?(address: string, node?: NodeId): Promise<boolean>;
 
   /**
    * Queues messages to a peer. Synchronous, never throws for a peer's sake; returns false where they were dropped.

@@ -560,6 +560,9 @@ export namespace lol {
             /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
             dialledAddress: string;
 
+            /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+            knowsCopies: boolean;
+
             /**
              * Encodes the specified PeerHello message. Does not implicitly {@link lol.v1.PeerHello.verify|verify} messages.
              * @param message PeerHello message or plain object to encode
@@ -598,6 +601,9 @@ export namespace lol {
 
                 /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
                 dialledAddress?: (string|null);
+
+                /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+                knowsCopies?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -897,6 +903,9 @@ export namespace lol {
             /** For people, at most 1,024 bytes of UTF-8. */
             message: string;
 
+            /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+            nodeId: string;
+
             /**
              * Encodes the specified Refused message. Does not implicitly {@link lol.v1.Refused.verify|verify} messages.
              * @param message Refused message or plain object to encode
@@ -926,6 +935,9 @@ export namespace lol {
 
                 /** For people, at most 1,024 bytes of UTF-8. */
                 message?: (string|null);
+
+                /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+                nodeId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -2959,7 +2971,7 @@ export namespace lol {
             /** A frame: at most 256 KiB. */
             frame?: (Uint8Array|null);
 
-            /** Answered by a pong at once. */
+            /** Answered by one pong at once. No pong is sent without a ping. */
             ping?: (lol.v1.Ping.$Properties|null);
 
             /** LinkMessage pong. */
@@ -2998,7 +3010,7 @@ export namespace lol {
                 /** A frame: at most 256 KiB. */
                 frame?: (Uint8Array|null);
 
-                /** Answered by a pong at once. */
+                /** Answered by one pong at once. No pong is sent without a ping. */
                 ping?: (lol.v1.Ping.$Properties|null);
 
                 /** LinkMessage pong */

@@ -261,6 +261,7 @@ class lol_v1_PeerHello {
     this.token = $noBytes;
     this.address = "";
     this.dialledAddress = "";
+    this.knowsCopies = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -271,6 +272,7 @@ class lol_v1_PeerHello {
     if ((v = m.token) != null && v.length) w.uint32(26).bytes(v);
     if ((v = m.address) != null && v !== "") w.uint32(34).string(v);
     if ((v = m.dialledAddress) != null && v !== "") w.uint32(42).string(v);
+    if ((v = m.knowsCopies) != null && v !== false) w.uint32(48).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -284,6 +286,7 @@ class lol_v1_PeerHello {
         case 26: m.token = r.bytes(); break;
         case 34: m.address = r.stringVerify(); break;
         case 42: m.dialledAddress = r.stringVerify(); break;
+        case 48: m.knowsCopies = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -414,6 +417,7 @@ class lol_v1_Refused {
   constructor(properties) {
     this.reason = 0;
     this.message = "";
+    this.nodeId = "";
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -421,6 +425,7 @@ class lol_v1_Refused {
     let v;
     if ((v = m.reason) != null && v !== 0) w.uint32(8).int32(v);
     if ((v = m.message) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.nodeId) != null && v !== "") w.uint32(26).string(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -431,6 +436,7 @@ class lol_v1_Refused {
       switch (tag) {
         case 8: m.reason = r.int32(); break;
         case 18: m.message = r.stringVerify(); break;
+        case 26: m.nodeId = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -21,6 +21,8 @@ export interface PeerHello {
   readonly address?: string;
   /** Where it has dialled the receiver, if that did not answer at the address of the configuration. */
   readonly dialledAddress?: string;
+  /** The sender knows the close code that says that its store is a copy. Older builds leave it out. */
+  readonly knowsCopies?: true;
 }
 
 /** From a client. Credentials come with its calls. */
@@ -54,6 +56,8 @@ export interface HelloRefused {
   readonly reason: RefusalReason;
   /** For people. Cut to 1,024 bytes of UTF-8 when encoded. */
   readonly message: string;
+  /** With `wrong_node`: the node that refuses. Older builds leave it out. */
+  readonly node?: NodeId;
 }
 
 /**

@@ -254,7 +254,10 @@ export const identity: fc.Arbitrary<LocalIdentity> = fc
 
 const memberAddress = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });
 /** What older builds do not send. */
-const addresses = fc.record({ address: memberAddress, dialledAddress: memberAddress }, { requiredKeys: [] });
+const addresses = fc.record(
+  { address: memberAddress, dialledAddress: memberAddress, knowsCopies: fc.constant(true as const) },
+  { requiredKeys: [] },
+);
 
 export const hello: fc.Arbitrary<Hello> = fc.oneof(
   fc
@@ -284,14 +287,25 @@ export const helloReply: fc.Arbitrary<HelloReply> = fc.oneof(
     { type: fc.constant('client' as const), protocol: positiveInt32, duplex: fc.constant(true as const) },
     { requiredKeys: ['type', 'protocol'] },
   ),
-  fc.record({
-    type: fc.constant('refused' as const),
-    reason: fc.constantFrom(
-      ...(['unspecified', 'protocol_version', 'cluster_version', 'wrong_cluster', 'wrong_node', 'same_node'] as const),
-      ...(['store_refused', 'unauthenticated', 'duplicate', 'overloaded', 'closing'] as const),
-    ),
-    message: text,
-  }),
+  fc.record(
+    {
+      type: fc.constant('refused' as const),
+      reason: fc.constantFrom(
+        ...([
+          'unspecified',
+          'protocol_version',
+          'cluster_version',
+          'wrong_cluster',
+          'wrong_node',
+          'same_node',
+        ] as const),
+        ...(['store_refused', 'unauthenticated', 'duplicate', 'overloaded', 'closing'] as const),
+      ),
+      message: text,
+      node,
+    },
+    { requiredKeys: ['type', 'reason', 'message'] },
+  ),
 );
 
 const priority = fc.integer({ min: 0, max: MAX_PRIORITY });

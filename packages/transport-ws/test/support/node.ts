@@ -60,6 +60,8 @@ export class Node implements TransportHandlers {
   readonly ups: PeerIdentity[] = [];
   readonly downs: string[] = [];
   readonly refused: string[] = [];
+  readonly found: string[] = [];
+  readonly refusedAsCopy: NodeId[] = [];
   readonly otherClusters: string[] = [];
   readonly rounds: number[] = [];
   /** Offsets of the chunks that came. */
@@ -126,6 +128,12 @@ export class Node implements TransportHandlers {
   }
   knows(peer: PeerIdentity): boolean {
     return peer.store === identity(peer.node).store;
+  }
+  onFound(node: NodeId, address: string): void {
+    this.found.push(`${node} at ${address}`);
+  }
+  onOriginalRunning(peer: NodeId): void {
+    this.refusedAsCopy.push(peer);
   }
   onOtherCluster(node: NodeId, address: string): void {
     this.otherClusters.push(`${node} at ${address}`);
