@@ -103,10 +103,12 @@ class Waiting {
     const { signal, members, onWaiting } = this.#options;
     const abort = (): void => this.#end.abort();
     const transport = await this.#options.transport();
+    const ended = new Promise((resolve) => this.#end.signal.addEventListener('abort', resolve));
     signal?.addEventListener('abort', abort);
     try {
       checkAddresses(this.#own.id, members, transport);
-      if (signal?.aborted !== true) await this.#listen(transport, store);
+      // The start may wait long for a host name. Closing the transport ends it.
+      if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
         if (searches === 1) onWaiting?.();
