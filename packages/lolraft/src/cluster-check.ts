@@ -4,6 +4,7 @@ import {
   InvalidArgumentError,
   ProtocolError,
   RaftError,
+  UnavailableError,
   type CallOptions,
   type ClientConnection,
   type ClientTransport,
@@ -63,6 +64,32 @@ export function onlyClusterWithId(id: string, transport: ClientTransport, creden
   );
 }
 
+/** The cluster of the node at an address. */
+export interface PeerCluster {
+  readonly address: string;
+  readonly clusterId: string;
+  readonly clusterName: string | undefined;
+}
+
+/** A transport that connects only to nodes that have no cluster yet, and to those without a problem. */
+export function onlyWaitingOr(
+  transport: ClientTransport,
+  credential: string | undefined,
+  problemOf: (peer: PeerCluster) => string | undefined,
+): ClientTransport {
+  return checked(transport, credential, async (connection, options, address) => {
+    let status: NodeStatus;
+    try {
+      status = await askStatus(connection, options);
+    } catch (error) {
+      // A waiting node closes its connections when it gets a cluster.
+      if (error instanceof UnavailableError) return undefined;
+      throw error;
+    }
+    return problemOf({ address, clusterId: status.clusterId, clusterName: await askClusterName(connection, options) });
+  });
+}
+
 /**
  * Checks each connection before its first call. A connection ends with its node, so a cluster that takes an address
  * over later is checked too.
@@ -70,14 +97,18 @@ export function onlyClusterWithId(id: string, transport: ClientTransport, creden
 function checked(
   transport: ClientTransport,
   credential: string | undefined,
-  problemOf: (connection: ClientConnection, options: CallOptions) => Promise<string | undefined>,
+  problemOf: (connection: ClientConnection, options: CallOptions, address: string) => Promise<string | undefined>,
 ): ClientTransport {
   return {
     checkAddress: (address) => transport.checkAddress?.(address),
     connect: async (address, options) => {
       const connection = await transport.connect(address, options);
       try {
-        const problem = await problemOf(connection, { ...options, ...(credential !== undefined && { credential }) });
+        const problem = await problemOf(
+          connection,
+          { ...options, ...(credential !== undefined && { credential }) },
+          address,
+        );
         if (problem !== undefined) throw new IdentityMismatchError(`${address} ${problem}`);
         return connection;
       } catch (error) {

@@ -7,7 +7,7 @@ import { checkStartOptions } from './node/options.js';
 
 /**
  * Starts a node of a replicated app. By default it talks over WebSockets, and keeps its log and its snapshots in a
- * folder. Once this resolves, the node runs.
+ * folder. Once this resolves, the node runs. With the manual bootstrap and a new folder, it waits for the cluster.
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
 export function start<A extends DeclaredApp>(options: DeclaredStartOptions<A>): Promise<DeclaredNode<A>>;

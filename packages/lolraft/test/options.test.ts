@@ -155,6 +155,11 @@ describe('a list of members that has grown', function () {
   it('is refused in the words of start if it is another list', async () => {
     const members = await afterOneNode();
     expect((await failure(nodes.start(new Counter(), { members, cluster: 'other' }))).message).to.include(
+      'was made with another cluster name',
+    );
+    // A folder of an older build has no name.
+    rmSync(path.join(nodes.folder, 'n1', 'cluster-name'));
+    expect((await failure(nodes.start(new Counter(), { members, cluster: 'other' }))).message).to.include(
       'was made with another cluster name or other members',
     );
   });
@@ -184,6 +189,8 @@ describe('the option restore', function () {
     expect(m1.raft.status().term).to.be.above(2 ** 32);
     expect(m1.raft.status().commitIndex).to.be.above(2 ** 40);
     await m1.close();
+    const renamed = await failure(nodes.start(new Counter(), { id: 'm1', members, cluster: 'other' }));
+    expect(renamed.message).to.include('was made with another cluster name');
     expect(await (await nodes.start(new Counter(), { id: 'm1', members })).write(1)).to.equal(7);
     const m3 = await nodes.start(new Counter(), { id: 'm3', members, address: all['m3'] ?? '', join: true });
     expect(m3.raft.clusterId).to.equal(m1.raft.clusterId);
@@ -225,6 +232,8 @@ describe('the option restore', function () {
     await nodes.logged(`${common.members['m3']} runs another cluster, which did not begin with the backup`);
     expect((await failure(m1.write(0, { timeout: 1_500 }))).code).to.equal('DEADLINE_EXCEEDED');
     await m3.close();
+    rmSync(path.join(nodes.folder, 'm3'), { recursive: true });
+    await nodes.start(new Counter(), { ...common, id: 'm3', restore });
     expect(await m1.write(1)).to.equal(6);
   });
 

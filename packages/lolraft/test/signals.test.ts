@@ -1,6 +1,6 @@
-import { execFile, spawn } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -51,6 +51,39 @@ describe('a program that is asked to end', function () {
           rmSync(folder, { recursive: true, force: true });
         }
       });
+
+  for (const hasHandler of [false, true])
+    it(`ends its wait for "raftctl init", ${hasHandler ? 'by a rejection' : 'by the signal'}`, async () => {
+      const source = `
+        import { start } from ${JSON.stringify(PACKAGE)};
+        ${hasHandler ? "process.on('SIGTERM', () => undefined);" : ''}
+        const members = ${JSON.stringify(await freeMembers(['n1']))};
+        const log = () => process.kill(process.pid, 'SIGTERM');
+        const app = { state: 0, apply: () => 0 };
+        await start({ id: 'n1', cluster: 'c', members, storage: 'memory', bootstrap: 'manual', http: 0, app, log })
+          .catch((error) => console.log(error.code));
+      `;
+      const temporary = mkdtempSync(path.join(tmpdir(), 'lolraft-'));
+      try {
+        const { status, signal, stdout, stderr } = spawnSync(
+          process.execPath,
+          ['--input-type=module', '--eval', source],
+          {
+            env: { ...process.env, TMPDIR: temporary },
+            encoding: 'utf8',
+            timeout: 120_000,
+            killSignal: 'SIGKILL',
+          },
+        );
+        expect([status, signal, stdout, stderr]).to.deep.equal(
+          hasHandler ? [0, null, 'ABORTED\n', ''] : [null, 'SIGTERM', '', ''],
+        );
+        // The node has closed its stores.
+        expect(readdirSync(temporary)).to.deep.equal([]);
+      } finally {
+        rmSync(temporary, { recursive: true, force: true });
+      }
+    });
 
   for (const [when, method] of [
     ['before', 'once'],

@@ -30,6 +30,7 @@ import { RESTORE } from './list-restore.js';
 import { SECURITY } from './list-security.js';
 import { SERVICES } from './list-services.js';
 import { SESSIONS } from './list-sessions.js';
+import { START } from './list-start.js';
 import { SNAPSHOTS } from './list-snapshots.js';
 import { SHARDING } from './list-sharding.js';
 import { SIZE } from './list-size.js';
@@ -88,4 +89,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...DIRECTORIES,
   ...WATCH,
   ...DECLARED,
+  ...START,
 ];

@@ -97,6 +97,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/app' },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
+  'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/health-kit': [{ project: 'packages/health-kit', only: /^http\b/ }],
   'packages/node-kit': [

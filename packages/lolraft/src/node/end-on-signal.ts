@@ -42,6 +42,34 @@ function listen(wanted: boolean): void {
   if (wanted) process.on('removeListener', onRemoveListener);
 }
 
+/**
+ * Runs a wait that SIGINT and SIGTERM abort. If the signal ends the process, `release` runs first, and the result never
+ * settles: a rejection would crash the program before the signal ends it.
+ */
+export async function abortOnSignal<T>(
+  wait: (signal: AbortSignal) => Promise<T>,
+  release: () => Promise<void>,
+): Promise<T> {
+  const controller = new AbortController();
+  const waiting = wait(controller.signal);
+  return await new Promise((resolve) => {
+    let endsProcess = false;
+    const unregister = endOnSignal({
+      stop: async () => {
+        endsProcess = true;
+        controller.abort();
+        await Promise.allSettled([waiting]);
+        await Promise.allSettled([release()]);
+      },
+      drain: async () => controller.abort(),
+    });
+    void Promise.allSettled([waiting]).then(() => {
+      unregister();
+      if (!endsProcess) resolve(waiting);
+    });
+  });
+}
+
 /** Notifies `target` of the first SIGINT or SIGTERM. Returns the function that ends this. */
 export function endOnSignal(target: SignalTarget): () => void {
   targets.add(target);

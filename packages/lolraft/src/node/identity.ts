@@ -8,42 +8,42 @@ import {
   type MemberOption,
   type StoredState,
 } from '@lolraft/raft-core';
-import { askClusterName, askStatus } from '../cluster-check.js';
+import { initialMembersOf } from '@lolraft/raft-core/internal';
+import { askClusterName, askStatus, type PeerCluster } from '../cluster-check.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 import { wasRestored } from './restore.js';
 
 /** Milliseconds that a peer has to say which cluster it is in. */
 const ASK_TIMEOUT = 1_000;
-/** Of longer lists of members, not every subset is tried. */
-const MAX_SUBSET_MEMBERS = 12;
 
 /** The cluster that a node starts in. */
 export interface Membership {
   readonly cluster: ClusterOption;
   readonly initial: 'new' | 'existing';
-  /** The backup to begin with. */
-  readonly restore?: string;
+  readonly members: readonly MemberOption[];
 }
 
-interface Peer {
-  readonly address: string;
-  readonly clusterId: string;
-  readonly clusterName: string | undefined;
+interface Peer extends PeerCluster {
   readonly hasBootstrapped: boolean;
 }
 
 /** Whether no leader has written to this storage. It may have the state of a backup, which binds no member to a store. */
-export function isEmpty({ groups }: StoredState): boolean {
+function isEmpty({ groups }: StoredState): boolean {
   return groups.every(
     ({ lastIndex, snapshot }) =>
       lastIndex === snapshot.index && snapshot.configuration.voters.every(({ store }) => store === undefined),
   );
 }
 
+function hasBootstrapped(peers: readonly Peer[], id: string): boolean {
+  return peers.some((peer) => peer.clusterId === id && peer.hasBootstrapped);
+}
+
 /**
- * Finds out which cluster a node belongs to. The id of a cluster follows from its name and its first members. So if
- * `members` has grown since, the options describe a second, empty cluster, which must never be bootstrapped.
+ * Finds out which cluster a node belongs to. With the automatic bootstrap, the id of a cluster follows from its name
+ * and its first members. So if `members` has grown since, the options describe a second, empty cluster. The core does
+ * not bootstrap that one; this class joins the first one instead, or says what to do.
  */
 export class ClusterIdentity {
   readonly #options: NodeOptions;
@@ -59,9 +59,12 @@ export class ClusterIdentity {
     this.#ownId = this.#idOf(network.members);
   }
 
-  /** @throws {IdentityMismatchError | InvalidArgumentError} that says which option to change. */
-  async resolve(stored: StoredState): Promise<Membership> {
-    const { join = false, restore, clusterId } = this.#options;
+  /**
+   * @returns Undefined if the node must wait for its cluster: the bootstrap is manual, and the storage is new.
+   * @throws {IdentityMismatchError | InvalidArgumentError} that says which option to change.
+   */
+  async resolve(stored: StoredState): Promise<Membership | undefined> {
+    const { join = false, bootstrap, restore, clusterId } = this.#options;
     const { identity, groups } = stored;
     if (identity !== undefined && identity.node !== this.#network.id)
       throw new IdentityMismatchError(
@@ -75,14 +78,28 @@ export class ClusterIdentity {
       );
     }
     if (restore !== undefined && !join) {
-      if (groups.length === 0) return { cluster: this.#named(this.#network.members), initial: 'new', restore };
-      if (!wasRestored(stored))
-        throw new InvalidArgumentError(`restore needs a new folder, but ${this.#storageName} is in use by a cluster`);
-      logOf(this.#options)(
-        `${restore} is not read: ${this.#storageName} was restored before. Remove the option restore`,
-      );
+      if (groups.length > 0) this.#checkRestoredBefore(restore, stored);
+      else if (bootstrap !== 'manual') return this.#asConfigured();
     }
+    if (bootstrap === 'manual')
+      return identity === undefined || groups.length === 0 ? undefined : this.#existing(identity.cluster);
     return identity === undefined ? await this.#forNewStorage() : await this.#forUsedStorage(identity.cluster, stored);
+  }
+
+  /** Whether the cluster `id` was bootstrapped automatically with this name, and with all or some of `members`. */
+  followsFromOptions(id: string): boolean {
+    return id === this.#ownId || this.#firstMembersOf(id) !== undefined;
+  }
+
+  #checkRestoredBefore(file: string, stored: StoredState): void {
+    // After `raftctl init`, a follower has no members until the leader has sent it the state.
+    const waitsForState =
+      this.#options.bootstrap === 'manual' &&
+      stored.groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length === 0);
+    if (waitsForState) return;
+    if (!wasRestored(stored))
+      throw new InvalidArgumentError(`restore needs a new folder, but ${this.#storageName} is in use by a cluster`);
+    logOf(this.#options)(`${file} is not read: ${this.#storageName} was restored before. Remove the option restore`);
   }
 
   async #forNewStorage(): Promise<Membership> {
@@ -111,13 +128,24 @@ export class ClusterIdentity {
     throw new IdentityMismatchError(
       `${this.#storageName} was made with another cluster name or other members. Use the cluster and members with ` +
         'which the cluster began, and change members with raftctl. If this node has moved, set the option address. ' +
-        'After "raftctl recover", set the option clusterId',
+        `After "raftctl init", keep bootstrap: 'manual'. After "raftctl recover", set the option clusterId`,
     );
   }
 
-  /** Why a node of the cluster `id` must not bootstrap now, and what to do; undefined if it may. */
-  async findConflict(id: string, signal: AbortSignal): Promise<string | undefined> {
-    return this.#conflictWith(await this.#askPeers(signal), id);
+  /**
+   * Asks the members why the core does not bootstrap the cluster `id` without `peer`.
+   * @returns Undefined if that cluster exists by now, so that the node only joins it.
+   */
+  async explainBlock(id: string, peer: string): Promise<{ advice: string; mustStop: boolean } | undefined> {
+    const peers = await this.#askPeers();
+    if (hasBootstrapped(peers, id)) return undefined;
+    const conflict = this.#conflictWith(peers, id);
+    // A restored node stays up: otherwise the members without the backup would miss it, and bootstrap an empty cluster.
+    if (conflict !== undefined) return { advice: conflict, mustStop: id === this.#ownId };
+    const advice =
+      `another cluster has responded at the address of ${peer}, so this node does not bootstrap without ${peer}. ` +
+      'Give all nodes the same cluster, members, bootstrap and restore';
+    return { advice, mustStop: false };
   }
 
   #refuseConflict(peers: readonly Peer[]): void {
@@ -127,7 +155,7 @@ export class ClusterIdentity {
 
   #conflictWith(peers: readonly Peer[], id: string): string | undefined {
     // Then this node only joins its cluster.
-    if (peers.some((peer) => peer.clusterId === id && peer.hasBootstrapped)) return undefined;
+    if (hasBootstrapped(peers, id)) return undefined;
     const others = peers.filter((peer) => peer.clusterId !== id);
     const [other] = others;
     if (other === undefined) return undefined;
@@ -135,7 +163,7 @@ export class ClusterIdentity {
     if (id !== this.#ownId)
       return (
         `${other.address} runs another cluster, which did not begin with the backup of this node. This node does not ` +
-        'bootstrap while that one runs. Stop it, and start it with a new folder, and with the same cluster, members ' +
+        'bootstrap without that member. Stop it, and start it with a new folder, and with the same cluster, members ' +
         'and restore as this node'
       );
     const older = others.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
@@ -157,12 +185,13 @@ export class ClusterIdentity {
   }
 
   #asConfigured(): Membership {
-    return { cluster: this.#named(this.#network.members), initial: this.#options.join === true ? 'existing' : 'new' };
+    const { members } = this.#network;
+    return { cluster: this.#named(members), initial: this.#options.join === true ? 'existing' : 'new', members };
   }
 
   #existing(id: string): Membership {
     const cluster = { id, name: this.#options.cluster };
-    return { cluster, initial: 'existing' };
+    return { cluster, initial: 'existing', members: this.#network.members };
   }
 
   #inSmallerCluster(id: string): Membership {
@@ -177,13 +206,7 @@ export class ClusterIdentity {
 
   /** The members with which the cluster `id` began, if they are some but not all of `members`. */
   #firstMembersOf(id: string): readonly MemberOption[] | undefined {
-    const { members } = this.#network;
-    if (id === this.#ownId || members.length > MAX_SUBSET_MEMBERS) return undefined;
-    for (let bits = 1; bits < 2 ** members.length - 1; bits++) {
-      const subset = members.filter((_, i) => (bits & (1 << i)) !== 0);
-      if (this.#idOf(subset) === id) return subset;
-    }
-    return undefined;
+    return initialMembersOf(id, this.#network.members, (subset) => this.#idOf(subset));
   }
 
   /** The addresses tell apart two clusters with one name, such as a test's and the real one. */
@@ -196,12 +219,11 @@ export class ClusterIdentity {
   }
 
   /** Leaves out peers that do not respond: at a first start, that is normal. */
-  async #askPeers(stop?: AbortSignal): Promise<Peer[]> {
+  async #askPeers(): Promise<Peer[]> {
     const { credential } = this.#options;
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), ASK_TIMEOUT);
-    const signal = stop === undefined ? timeout.signal : AbortSignal.any([timeout.signal, stop]);
-    const options = { signal, ...(credential !== undefined && { credential }) };
+    const options = { signal: timeout.signal, ...(credential !== undefined && { credential }) };
     const peers = await Promise.all(this.#network.peers.map((address) => this.#ask(address, options)));
     clearTimeout(timer);
     return peers.filter((peer) => peer !== undefined);
@@ -212,8 +234,8 @@ export class ClusterIdentity {
       const connection = await this.#network.clientTransport.connect(address, options);
       try {
         const { clusterId, leader, lastIndex, snapshotIndex } = await askStatus(connection, options);
-        const hasBootstrapped = leader !== undefined || lastIndex > snapshotIndex;
-        return { address, clusterId, hasBootstrapped, clusterName: await askClusterName(connection, options) };
+        const clusterName = await askClusterName(connection, options);
+        return { address, clusterId, clusterName, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
       } finally {
         await connection.close();
       }

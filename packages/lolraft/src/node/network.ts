@@ -12,16 +12,19 @@ import type { NodeOptions } from './options.js';
 /** The ids, addresses and transports of a node. Nothing listens yet. */
 export interface Network {
   readonly id: string;
+  readonly address: string;
   readonly members: readonly MemberOption[];
   /** Addresses of the first members other than this node. */
   readonly peers: readonly string[];
   readonly transport: Transport;
+  /** Makes the transport of the wait for `raftctl init`: a transport starts only once. */
+  readonly newTransport: () => Transport;
   readonly clientTransport: ClientTransport;
 }
 
 /** @throws {InvalidArgumentError} on an id or address that can never work. */
 export function networkOf(options: NodeOptions): Network {
-  const { tls, access } = options;
+  const { tls, access, transport: own } = options;
   const id = idOf(options.id);
   const members = Object.entries(options.members).map(([name, address]) => ({ id: idOf(name), address }));
   const address = options.address ?? members.find((member) => member.id === id)?.address;
@@ -33,15 +36,17 @@ export function networkOf(options: NodeOptions): Network {
   const unreachable = peers.length === 0 ? undefined : [address, ...peers].find(hasPortZero);
   if (unreachable !== undefined)
     throw new InvalidArgumentError(`no other node can reach ${unreachable}: port 0 is only for a cluster of one node`);
-  const transport =
-    options.transport ??
+  if (options.bootstrap === 'manual' && hasPortZero(address))
+    throw new InvalidArgumentError(`"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`);
+  const newTransport = (): Transport =>
+    (typeof own === 'function' ? own() : own) ??
     new WsTransport({
       listen: options.listen ?? listenOf(address),
       ...(!hasPortZero(address) && { advertise: address }),
       ...(tls !== undefined && { tls }),
       ...(access !== undefined && { access }),
     });
-  return { id, members, peers, transport, clientTransport };
+  return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport };
 }
 
 /** Host names such as `web-0.web` make good ids, but the wire protocol allows no dot in an id. */

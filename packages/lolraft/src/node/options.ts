@@ -23,10 +23,18 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** Name of the cluster: 1 to 63 letters, digits, `-` or `_`. */
   readonly cluster: string;
   /**
-   * The first members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Give the same to each node, and
-   * never change it: with the name, it identifies the cluster. To add, remove or move members later, use `raftctl`.
+   * The first members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Give the same to each node. With the
+   * automatic bootstrap, never change it: with the name, it identifies the cluster. To add, remove or move members
+   * later, use `raftctl`.
    */
   readonly members: Readonly<Record<string, string>>;
+  /**
+   * How a new cluster begins. `auto`, the default: when its members have met. `manual`, for production: only by
+   * `raftctl init`. With a new folder, `start` then waits for that command, or until one of `members` has the cluster.
+   */
+  readonly bootstrap?: 'auto' | 'manual';
+  /** Ends the wait of the manual bootstrap: `start` rejects with `ABORTED`. It has no effect on a node that runs. */
+  readonly signal?: AbortSignal;
   /** Folder for the data of this node. Default: `data/CLUSTER/ID`. */
   readonly folder?: string;
   /**
@@ -37,8 +45,11 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly storage?: StorageName | 'memory' | RaftStorage;
   /** The snapshot store, such as `S3Snapshots`. The node closes it. Default: `snapshots` in the folder. */
   readonly snapshots?: SnapshotStore;
-  /** Replaces WebSockets, together with `clientTransport`. The node starts and closes it. */
-  readonly transport?: Transport;
+  /**
+   * Replaces WebSockets, together with `clientTransport`. The node starts and closes it. The manual bootstrap needs a
+   * function that makes a new one at each call.
+   */
+  readonly transport?: Transport | (() => Transport);
   /** How this node calls nodes that listen on `transport`. */
   readonly clientTransport?: ClientTransport;
   /** Services of your own, which clients call with `RaftClient.call`. */
@@ -86,7 +97,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
 
 const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   ...{ id: REQUIRED, cluster: REQUIRED, members: REQUIRED, app: REQUIRED },
-  ...{ folder: true, clusterId: true, storage: true, address: true, listen: true },
+  ...{ bootstrap: true, signal: true, folder: true, clusterId: true, storage: true, address: true, listen: true },
   ...{ join: true, tls: true, access: true, credential: true, endOnSignals: true, log: true },
   ...{ snapshots: true, transport: true, clientTransport: true, services: true, restore: true, http: true },
   ...{ timeout: true, consensus: true, compaction: true, limits: true, settings: true },
@@ -98,10 +109,14 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
  */
 export function checkStartOptions(options: NodeOptions & { readonly app: unknown }): void {
   checkOptionNames('start', options, NAMES, { only: true });
-  const { cluster, members, restore, timeout, transport, clientTransport } = options;
+  const { cluster, members, bootstrap = 'auto', signal, restore, timeout, transport, clientTransport } = options;
   checkClusterName(cluster);
   if (!isAddressMap(members))
     throw new InvalidArgumentError("members must map ids to addresses, such as { n1: 'ws://10.0.0.1:7001' }");
+  if (!['auto', 'manual'].includes(bootstrap))
+    throw new InvalidArgumentError(`bootstrap must be 'auto' or 'manual', not ${JSON.stringify(bootstrap)}`);
+  if (signal !== undefined && !(signal instanceof AbortSignal))
+    throw new InvalidArgumentError('signal must be an AbortSignal');
   if (options.clusterId !== undefined) {
     clusterId(options.clusterId);
     if (restore !== undefined) throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
@@ -112,6 +127,10 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
     throw new InvalidArgumentError(`timeout must be a number of milliseconds above 0, not ${timeout}`);
   if ((transport === undefined) !== (clientTransport === undefined))
     throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
+  if (bootstrap === 'manual' && typeof transport === 'object')
+    throw new InvalidArgumentError(
+      'the manual bootstrap listens twice, so transport must be a function, such as () => new GrpcTransport(options)',
+    );
   const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
   if (transport !== undefined && ignored !== undefined)
     throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);

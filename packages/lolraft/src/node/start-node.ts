@@ -1,15 +1,23 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { RaftNode, type CodedApp, type MaybePromise, type StoredSnapshot } from '@lolraft/raft-core';
+import {
+  RaftNode,
+  type CodedApp,
+  type MaybePromise,
+  type RestoreSource,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
 import { errorMessage } from '../error-message.js';
-import { BootstrapGuard } from './bootstrap-guard.js';
-import { ClusterIdentity, isEmpty } from './identity.js';
+import { abortOnSignal } from './end-on-signal.js';
+import { checkFolderName, recordFolderName } from './folder-name.js';
+import { ClusterIdentity, type Membership } from './identity.js';
+import { waitForCluster } from './manual-bootstrap.js';
 import { Monitoring, type NodeHealth } from './monitoring.js';
 import { hasPortZero, networkOf, type Network } from './network.js';
 import { NodeClient } from './node-client.js';
 import { logOf, type NodeOptions } from './options.js';
-import { openBackup, wasRestored } from './restore.js';
+import { openBackup } from './restore.js';
 import { Shutdown } from './shutdown.js';
 import { openStores, type Stores } from './stores.js';
 import { logTroubles } from './troubles.js';
@@ -54,11 +62,7 @@ export async function startNode<C, R, Q, A>(
   const stores = await openStores(options, network.id);
   const monitoring = new Monitoring(lifecycle.metrics === undefined ? [] : [lifecycle.metrics]);
   const identity = new ClusterIdentity(options, network, stores.name);
-  let started: Started<C, R, Q, A>;
-  try {
-    if (options.http !== undefined) await monitoring.listen(options.http, log);
-    started = await startRaft(app, options, { network, stores, monitoring, identity, lifecycle });
-  } catch (error) {
+  const release = async (): Promise<void> => {
     await Promise.all([
       network.transport.close(),
       stores.storage.close(),
@@ -66,9 +70,15 @@ export async function startNode<C, R, Q, A>(
       monitoring.close(),
     ]);
     await stores.removeTemporary();
+  };
+  let raft: RaftNode<C, R, Q, A>;
+  try {
+    if (options.http !== undefined) await monitoring.listen(options.http, log);
+    raft = await startRaft(app, options, { network, stores, monitoring, identity, lifecycle, release });
+  } catch (error) {
+    await release();
     throw error;
   }
-  const { raft, guard } = started;
   monitoring.watchHealth(raft.host);
   const client = clientOf(raft, network, options);
   // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
@@ -81,19 +91,21 @@ export async function startNode<C, R, Q, A>(
   shutdown.after(logTroubles(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
   if (options.endOnSignals ?? true) shutdown.onSignals();
 
-  const starting = new AbortController();
   const onState = ({ leader }: { readonly leader: string | undefined }): void => {
-    if (leader === undefined) return;
-    client.leaderSeen();
-    starting.abort();
+    if (leader !== undefined) client.leaderSeen();
   };
   onState(raft.status());
   raft.events.on('state', onState);
-  shutdown.after(() => starting.abort());
-  guard
-    ?.watch(raft.clusterId, starting.signal)
-    .then((mustStop) => (mustStop ? shutdown.close() : undefined))
-    .catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
+  const onBlocked = async (peer: string): Promise<void> => {
+    const block = await identity.explainBlock(raft.clusterId, peer);
+    const { leader, failure } = raft.status();
+    if (block === undefined || leader !== undefined || failure !== undefined) return;
+    log(block.advice);
+    if (block.mustStop) await shutdown.close();
+  };
+  raft.events.on('bootstrapBlocked', ({ peer }) => {
+    onBlocked(peer).catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
+  });
 
   return {
     raft,
@@ -112,43 +124,53 @@ interface Parts {
   readonly monitoring: Monitoring;
   readonly identity: ClusterIdentity;
   readonly lifecycle: AppLifecycle;
-}
-
-interface Started<C, R, Q, A> {
-  readonly raft: RaftNode<C, R, Q, A>;
-  /** Only for a first member with an empty log, among several. */
-  readonly guard: BootstrapGuard | undefined;
+  /** Closes all parts. */
+  readonly release: () => Promise<void>;
 }
 
 async function startRaft<C, R, Q, A>(
   app: CodedApp<C, R, Q, A>,
   options: NodeOptions,
-  { network, stores: { storage, snapshots }, monitoring, identity, lifecycle }: Parts,
-): Promise<Started<C, R, Q, A>> {
-  const { id, members, peers, transport, clientTransport } = network;
-  const { consensus, compaction, limits, settings, services = [] } = options;
+  parts: Parts,
+): Promise<RaftNode<C, R, Q, A>> {
+  const { network, stores, monitoring, identity, lifecycle } = parts;
+  const { id, transport, clientTransport } = network;
+  const { storage, snapshots } = stores;
+  const { restore: file, join = false, consensus, compaction, limits, settings, services = [] } = options;
   const stored = await storage.load();
-  const { cluster, initial, restore } = await identity.resolve(stored);
+  const isNew = stored.groups.length === 0;
+  if (!isNew) await checkFolderName(stores, options.cluster);
+  const known = await identity.resolve(stored);
   const checkBackup = lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app);
-  const isRestored = restore !== undefined || wasRestored(stored);
-  const mayBootstrap = (initial === 'new' || isRestored) && isEmpty(stored) && peers.length > 0;
-  const guard = mayBootstrap ? new BootstrapGuard(identity, options, isRestored) : undefined;
-  const raft = await RaftNode.start({
-    ...{ id, cluster, initial, members, app, storage, snapshots },
-    transport: guard?.guarded(transport) ?? transport,
+  const restore = file !== undefined && isNew && !join ? await openBackup(file, checkBackup) : undefined;
+  const { cluster, initial, members } = known ?? (await waitUntilSignal(options, parts, restore));
+  if (isNew) await recordFolderName(stores, options.cluster);
+  return await RaftNode.start({
+    ...{ id, cluster, initial, members, app, storage, snapshots, transport },
     forward: { transport: clientTransport },
     services: (node) => [
       clusterNameService(options.cluster),
       monitoring.countMetrics(node.host),
       ...(typeof services === 'function' ? services(node) : services),
     ],
-    ...(restore !== undefined && { restore: await openBackup(restore, checkBackup) }),
+    ...(restore !== undefined && initial === 'new' && { restore }),
     ...(consensus !== undefined && { consensus }),
     ...(compaction !== undefined && { compaction }),
     ...(limits !== undefined && { limits }),
     ...(settings !== undefined && { settings }),
   });
-  return { raft, guard };
+}
+
+/** The wait of the manual bootstrap. The option `signal` ends it, and so do SIGINT and SIGTERM. */
+function waitUntilSignal(
+  options: NodeOptions,
+  { network, identity, stores: { storage }, release }: Parts,
+  restore: RestoreSource | undefined,
+): Promise<Membership> {
+  const own = options.signal === undefined ? [] : [options.signal];
+  const wait = (...signals: AbortSignal[]): Promise<Membership> =>
+    waitForCluster(options, { network, identity, storage, restore }, AbortSignal.any([...own, ...signals]));
+  return (options.endOnSignals ?? true) ? abortOnSignal(wait, release) : wait();
 }
 
 function clientOf(

@@ -12,6 +12,8 @@ import type { NodeOptions } from './options.js';
 export interface Stores {
   readonly storage: RaftStorage;
   readonly snapshots: SnapshotStore;
+  /** The folder of the storage; undefined if that is in memory, or the program's own. */
+  readonly folder: string | undefined;
   /** Names the storage in messages. */
   readonly name: string;
   /** Deletes the temporary snapshots of a storage in memory. Call it after both stores are closed. */
@@ -24,10 +26,12 @@ export async function openStores(options: NodeOptions, id: string): Promise<Stor
   const storage = await storageOf(given, folder);
   const isTemporary = given === 'memory' && options.snapshots === undefined;
   const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');
+  const hasFolder = given !== 'memory' && typeof given !== 'object';
   return {
     storage,
     snapshots: options.snapshots ?? new FsSnapshots(snapshotFolder),
-    name: given === 'memory' || typeof given === 'object' ? 'the storage' : `the folder ${folder}`,
+    folder: hasFolder ? folder : undefined,
+    name: hasFolder ? `the folder ${folder}` : 'the storage',
     removeTemporary: async () => {
       if (isTemporary) await rm(snapshotFolder, { recursive: true, force: true });
     },

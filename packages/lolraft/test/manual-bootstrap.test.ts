@@ -1,0 +1,142 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { requestInit } from '@lolraft/raft-core/internal';
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { type AppNode, defineApp, type NodeOptions, start, WsClientTransport, WsTransport } from '../src/index.js';
+import { failure, freeMembers, testNodes, until } from './support/cluster.js';
+
+class Counter {
+  state = { count: 0 };
+  apply(add: number): number {
+    return (this.state.count += add);
+  }
+}
+
+type Members = Record<string, string>;
+
+/** What `raftctl init` sends. */
+async function init(address = ''): Promise<string> {
+  const connection = await new WsClientTransport().connect(address, {});
+  try {
+    return await requestInit(connection, {});
+  } finally {
+    await connection.close();
+  }
+}
+
+describe('the manual bootstrap', function () {
+  this.timeout(300_000);
+  let stop = new AbortController();
+  let starts: Promise<unknown>[] = [];
+  beforeEach(() => {
+    stop = new AbortController();
+    starts = [];
+  });
+  afterEach(async () => {
+    stop.abort();
+    await Promise.allSettled(starts);
+  });
+  const nodes = testNodes();
+
+  const manual = (id: string, members: Members, options: Partial<NodeOptions> = {}): Promise<AppNode<Counter>> => {
+    const node = nodes.start(new Counter(), { id, members, bootstrap: 'manual', signal: stop.signal, ...options });
+    starts.push(node.catch(() => undefined));
+    return node;
+  };
+  const waits = (address = ''): Promise<void> => nodes.logged(`raftctl init --endpoints ${address}`);
+  const create = async (members: Members, first: Partial<NodeOptions> = {}): Promise<AppNode<Counter>[]> => {
+    const started = Object.keys(members).map((id, i) => manual(id, members, i === 0 ? first : {}));
+    await Promise.all(Object.values(members).map(waits));
+    await init(Object.values(members)[0]);
+    return await Promise.all(started);
+  };
+
+  it('waits for init, alive and not ready, also as the only member of a declared app', async () => {
+    const { n1 = '', http = '' } = await freeMembers(['n1', 'http']);
+    const app = defineApp({ name: 'c', state: () => ({ n: 0 }), commands: { add: (state) => ++state.n }, queries: {} });
+    const starting = start({
+      ...{ id: 'n1', members: { n1 }, app, folder: nodes.folder, http: new URL(http).host, endOnSignals: false },
+      ...{ bootstrap: 'manual', signal: stop.signal, log: (line: string) => void nodes.lines.push(line) },
+    });
+    await waits(n1);
+    const status = async (route: string): Promise<number> => (await fetch(http.replace('ws', 'http') + route)).status;
+    expect([await status('/livez'), await status('/readyz')]).to.deep.equal([200, 503]);
+    const cluster = await init(n1);
+    await using node = await starting;
+    expect([await node.commands.add(), node.raft.clusterId]).to.deep.equal([1, cluster]);
+    await until('ready', () => node.health().ready);
+  });
+
+  it('lets an added node and a wiped one find the cluster by members that were edited', async () => {
+    const { n3 = '', ...first } = await freeMembers(['n1', 'n2', 'n3']);
+    const [n1, n2] = (await create(first)) as [AppNode<Counter>, AppNode<Counter>];
+    await n1.write(1);
+    const added = await manual('n3', { n2: first['n2'] ?? '', n3 });
+    expect(nodes.lines.filter((line) => line.includes('raftctl add')))
+      .to.have.length(1)
+      .and.to.match(new RegExp(`raftctl add n3 ${n3}`));
+    await n1.raft.changeMembership([{ type: 'add', id: added.raft.id, address: n3, role: 'voter' }]);
+    expect(await added.write(1)).to.equal(2);
+
+    await n1.close();
+    rmSync(path.join(nodes.folder, 'n1'), { recursive: true });
+    const wiped = await manual('n1', { n1: first['n1'] ?? '', n3 });
+    await until('the empty folder is refused', () => wiped.raft.status().failure !== undefined);
+    expect(wiped.raft.clusterId).to.equal(n2.raft.clusterId);
+    expect(await n2.write(1)).to.equal(3);
+  });
+
+  it('opens the folder of an automatic bootstrap, and of its own, but not under another name', async () => {
+    const members = await freeMembers(['n1', 'n2']);
+    const old = await nodes.start(new Counter());
+    await old.write(5);
+    await old.close();
+    const upgraded = await manual('n1', members);
+    expect(await upgraded.write(1)).to.equal(6);
+    await upgraded.close();
+    expect((await failure(manual('n1', members, { cluster: 'other' }))).message).to.include('another cluster name');
+  });
+
+  it('does not join the cluster of another app at the address of a member', async () => {
+    const members = await freeMembers(['n1', 'n2']);
+    const shop = await nodes.start(new Counter(), { id: 'n2', cluster: 'shop', members: { n2: members['n2'] ?? '' } });
+    const joined = manual('n1', members).then((node) => node.raft.clusterId);
+    expect(await Promise.race([joined, waits(members['n1'])])).to.not.equal(shop.raft.clusterId);
+    expect(nodes.hasLogged('runs the cluster "shop", not "test"')).to.equal(true);
+    expect((await failure(init(members['n1']))).message).to.include('runs the cluster "shop"');
+    stop.abort();
+    expect((await failure(joined)).code).to.equal('ABORTED');
+  });
+
+  it('restores a backup that only one member has', async () => {
+    const old = await nodes.start(new Counter());
+    await old.write(5);
+    await old.raft.takeSnapshot();
+    const pieces: Uint8Array[] = [];
+    for await (const { bytes } of old.raft.readSnapshot(stop.signal)) pieces.push(Buffer.from(bytes));
+    const restore = path.join(nodes.folder, 'backup');
+    writeFileSync(restore, Buffer.concat(pieces));
+    const members = await freeMembers(['m1', 'm2']);
+    expect((await failure(manual('m1', members, { restore: `${restore}.missing` }))).message).to.include('no complete');
+    const [m1, m2] = (await create(members, { restore })) as [AppNode<Counter>, AppNode<Counter>];
+    expect(await m2.write(1)).to.equal(6);
+    await m1.close();
+    expect(await (await manual('m1', members, { restore })).write(1)).to.equal(7);
+  });
+
+  it('takes a function for a transport of your own', async () => {
+    const members = await freeMembers(['n1']);
+    const transport = (): WsTransport => new WsTransport({ listen: new URL(members['n1'] ?? '').host });
+    const clientTransport = new WsClientTransport();
+    for (const [options, message] of [
+      [{ transport: transport(), clientTransport }, 'transport must be a function'],
+      [{ members: { n1: 'ws://127.0.0.1:0' } }, 'needs a fixed port'],
+      [{ bootstrap: 'by hand' }, 'bootstrap must be'],
+      [{ signal: true }, 'signal must be'],
+    ] as [object, string][])
+      expect((await failure(manual('n1', members, options))).message).to.include(message);
+    const [node] = await create(members, { transport, clientTransport });
+    expect(await node?.write(1)).to.equal(1);
+  });
+});
