@@ -5,14 +5,16 @@
 FROM --platform=linux/amd64 node:22-bookworm-slim AS build
 WORKDIR /src
 COPY . .
-RUN npm ci --no-audit --no-fund && npx tsc -b apps/kvs && node tools/packaging/bundle.mjs /app kvs
+RUN npm ci --no-audit --no-fund && npx tsc -b apps/kvs apps/raftctl \
+    && node tools/packaging/bundle.mjs /app kvs raftctl
 
 FROM --platform=linux/amd64 node:22-bookworm-slim
 ENV NODE_ENV=production \
     KVS_DATA_DIR=/data \
     KVS_HTTP_LISTEN=0.0.0.0:9464
 COPY --from=build /app /app
-RUN ln -s /app/node_modules/.bin/kvs /usr/local/bin/kvs && install -d -o node -g node -m 0700 /data
+RUN ln -s /app/node_modules/.bin/kvs /app/node_modules/.bin/raftctl /usr/local/bin/ \
+    && install -d -o node -g node -m 0700 /data
 USER node
 WORKDIR /data
 VOLUME /data

@@ -1,5 +1,8 @@
 # Three nodes on one machine, snapshots in a bucket:
-#   docker compose -f apps/kvs/deploy/compose.yaml up --build
+#   docker compose -f apps/kvs/deploy/compose.yaml up --build --detach
+# Only for a new cluster, once. Until then the nodes wait, and are not healthy:
+#   docker compose -f apps/kvs/deploy/compose.yaml exec n1 raftctl init
+# Then:
 #   docker compose -f apps/kvs/deploy/compose.yaml exec n1 kvs put greeting hello
 # Their names are for the network of this file, so clients belong into it too. Health and metrics are at 127.0.0.1:9461 to :9463.
 # For anything but a trial, give the bucket a password of its own (S3_USER, S3_PASSWORD).
@@ -38,8 +41,11 @@ x-node: &node
 
 x-settings: &settings
   <<: *bucket
+  # An empty volume never creates a cluster.
+  KVS_BOOTSTRAP: manual
   KVS_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   KVS_LISTEN: 0.0.0.0:7001
+  # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.
   KVS_CLUSTER_TOKEN: ${KVS_CLUSTER_TOKEN:-compose}
   KVS_SNAPSHOTS: s3://kvs-snapshots/compose
   KVS_S3_ENDPOINT: http://s3:9000

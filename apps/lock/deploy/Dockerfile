@@ -5,14 +5,16 @@
 FROM --platform=linux/amd64 node:22-bookworm-slim AS build
 WORKDIR /src
 COPY . .
-RUN npm ci --no-audit --no-fund && npx tsc -b apps/lock && node tools/packaging/bundle.mjs /app lock
+RUN npm ci --no-audit --no-fund && npx tsc -b apps/lock apps/raftctl \
+    && node tools/packaging/bundle.mjs /app lock raftctl
 
 FROM --platform=linux/amd64 node:22-bookworm-slim
 ENV NODE_ENV=production \
     LOCK_DATA_DIR=/data \
     LOCK_HTTP_LISTEN=0.0.0.0:9464
 COPY --from=build /app /app
-RUN ln -s /app/node_modules/.bin/lock /usr/local/bin/lock && install -d -o node -g node -m 0700 /data
+RUN ln -s /app/node_modules/.bin/lock /app/node_modules/.bin/raftctl /usr/local/bin/ \
+    && install -d -o node -g node -m 0700 /data
 USER node
 WORKDIR /data
 VOLUME /data

@@ -1,5 +1,8 @@
 # Three nodes on one machine:
-#   docker compose -f apps/lock/deploy/compose.yaml up --build
+#   docker compose -f apps/lock/deploy/compose.yaml up --build --detach
+# Only for a new cluster, once. Until then the nodes wait, and are not healthy:
+#   docker compose -f apps/lock/deploy/compose.yaml exec n1 raftctl init
+# Then:
 #   docker compose -f apps/lock/deploy/compose.yaml exec n1 lock run greeting -- echo hello
 # Their names are for the network of this file, so clients belong into it too. Health, metrics and requests over HTTP are at
 # 127.0.0.1:9461 to :9463.
@@ -30,9 +33,12 @@ x-node: &node
     start_period: 60s
 
 x-settings: &settings
+  # An empty volume never creates a cluster.
+  LOCK_BOOTSTRAP: manual
   LOCK_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   LOCK_HTTP_MEMBERS: n1=http://n1:9464,n2=http://n2:9464,n3=http://n3:9464
   LOCK_LISTEN: 0.0.0.0:7001
+  # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.
   LOCK_CLUSTER_TOKEN: ${LOCK_CLUSTER_TOKEN:-compose}
   # Of the client commands.
   LOCK_ENDPOINTS: ws://n1:7001,ws://n2:7001,ws://n3:7001

@@ -1,4 +1,4 @@
-# Settings of all nodes; the members are in statefulset.yaml.
+# Settings of all nodes; the members and the bootstrap are in statefulset.yaml.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -6,6 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvs
 data:
+  # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.
   KVS_CLUSTER_TOKEN: kubernetes
   # In a cluster that has IPv6 alone: "[::]:7001" and "[::]:9464".
   KVS_LISTEN: 0.0.0.0:7001

@@ -1,4 +1,4 @@
-# For the nodes among themselves: a name for each pod, ready or not. None is ready before a majority has met.
+# For the nodes among themselves: a name for each pod, ready or not. None is ready before `raftctl init`.
 apiVersion: v1
 kind: Service
 metadata:

@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: kvs-peers
   replicas: 3
-  # One after the other would wait for ever: the first is not ready before a majority has met.
+  # One after the other would wait for ever: `raftctl init` needs all pods, and none is ready before it.
   podManagementPolicy: Parallel
   # An update is one pod at a time all the same, each ready before the next.
   updateStrategy:
@@ -62,7 +62,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # Those that found the cluster: it does not grow by `replicas`, but by raftctl.
+            # An empty volume never creates a cluster. It is set here so that it changes together with the image.
+            - name: KVS_BOOTSTRAP
+              value: manual
+            # An empty pod asks these for the cluster. That grows by `raftctl add`, not by this list or `replicas`.
             - name: KVS_MEMBERS
               value: kvs-0=ws://kvs-0.kvs-peers.$(NAMESPACE).svc:7001,kvs-1=ws://kvs-1.kvs-peers.$(NAMESPACE).svc:7001,kvs-2=ws://kvs-2.kvs-peers.$(NAMESPACE).svc:7001
             # Three quarters of the memory below. Node takes half of it at most on its own.

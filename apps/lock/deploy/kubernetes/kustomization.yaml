@@ -1,4 +1,7 @@
 # kubectl apply -k apps/lock/deploy/kubernetes
+# Only for a new cluster, once, after the pods run. Until then they wait, and are not ready:
+#   kubectl exec lock-0 -- raftctl init
+# Never make that a Job or a hook: after a loss of all volumes it would create an empty cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: lock-peers
   replicas: 3
-  # One after the other would wait for ever: the first is not ready before a majority has met.
+  # One after the other would wait for ever: `raftctl init` needs all pods, and none is ready before it.
   podManagementPolicy: Parallel
   # An update is one pod at a time all the same, each ready before the next.
   updateStrategy:
@@ -62,7 +62,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # Those that found the cluster: it does not grow by `replicas`, but by raftctl.
+            # An empty volume never creates a cluster. It is set here so that it changes together with the image.
+            - name: LOCK_BOOTSTRAP
+              value: manual
+            # An empty pod asks these for the cluster. That grows by `raftctl add`, not by this list or `replicas`.
             - name: LOCK_MEMBERS
               value: lock-0=ws://lock-0.lock-peers.$(NAMESPACE).svc:7001,lock-1=ws://lock-1.lock-peers.$(NAMESPACE).svc:7001,lock-2=ws://lock-2.lock-peers.$(NAMESPACE).svc:7001
             # Where a node that does not lead passes requests over HTTP on to.

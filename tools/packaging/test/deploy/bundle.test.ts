@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { freePorts } from '@lolraft/tool-process-kit';
@@ -17,7 +17,7 @@ describe('what goes into an image, and to a machine', function () {
     spawnSync(process.execPath, ['tools/packaging/bundle.mjs', ...args], { cwd: root, encoding: 'utf8' });
   before(() => {
     // All apps at once, as that takes no longer than one.
-    const made = bundle(into, ...APPS.map(({ name }) => name));
+    const made = bundle(into, 'raftctl', ...APPS.map(({ name }) => name));
     expect(made.status, made.stderr).to.equal(0);
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
@@ -35,11 +35,24 @@ describe('what goes into an image, and to a machine', function () {
       }
   });
 
+  it('is never told to run "raftctl init" by a deploy file', () => {
+    for (const { folder: deploy } of APPS)
+      for (const entry of readdirSync(deploy, { recursive: true, withFileTypes: true }).filter((each) =>
+        each.isFile(),
+      )) {
+        const lines = readFileSync(path.join(entry.parentPath, entry.name), 'utf8').split('\n');
+        const code = lines.filter((line) => !/^\s*#/.test(line)).join('\n');
+        expect(code, entry.name).to.not.match(/raftctl\W+init/);
+      }
+  });
+
   for (const app of APPS)
-    it(`is a ${app.name} that starts, and is well, without anything of the repository`, async () => {
+    it(`is a ${app.name} that starts as its deploy files say, without anything of the repository`, async () => {
       const [port, http] = await freePorts(2);
       const env = {
         ...process.env,
+        RAFTCTL_ENDPOINTS: `ws://127.0.0.1:${port}`,
+        [app.variable('BOOTSTRAP')]: 'manual',
         [app.variable('ID')]: 'n1',
         [app.variable('MEMBERS')]: `n1=ws://127.0.0.1:${port}`,
         [app.variable('LISTEN')]: `0.0.0.0:${port}`,
@@ -50,6 +63,18 @@ describe('what goes into an image, and to a machine', function () {
       const node = spawn(program, ['serve'], { cwd: folder, env, stdio: 'ignore' });
       const ended = new Promise((resolve) => node.once('exit', resolve));
       try {
+        // The second command finds the cluster of the first.
+        for (const [file, result] of [
+          ['compose.yaml', 'is created'],
+          ['kubernetes/kustomization.yaml', 'exists already'],
+        ] as const) {
+          const [, words = ''] = / exec (?:n1|\S+-0 --) raftctl (.*)/.exec(app.file(file)) ?? [];
+          const init = spawnSync(path.join(into, 'node_modules/.bin/raftctl'), words.split(' '), {
+            env,
+            encoding: 'utf8',
+          });
+          expect(init.stdout, init.stderr).to.include(result);
+        }
         await isReady(`http://127.0.0.1:${http}`);
         const said = spawnSync(program, ['health', 'livez'], { env, encoding: 'utf8' });
         expect([said.status, said.stdout]).to.deep.equal([0, '[+]event-loop ok\n[+]storage ok\nlivez check passed\n']);

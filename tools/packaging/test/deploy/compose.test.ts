@@ -65,7 +65,7 @@ for (const app of APPS)
       for (const [id, { environment }] of nodes) {
         const given = Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, standard(value)]));
         const settings = app.settings({ ...given, [app.variable('HTTP_LISTEN')]: '0.0.0.0:9464' });
-        expect(settings).to.include({ id, advertise: `ws://${id}:7001` });
+        expect(settings).to.include({ id, bootstrap: 'manual', advertise: `ws://${id}:7001` });
         expect(settings.members.map((member) => member.id)).to.deep.equal(nodes.map(([node]) => node));
         // Of the lock service: where a node sends those who ask it over HTTP.
         for (const [member, url] of settings.httpMembers ?? []) expect(url).to.equal(`http://${member}:9464`);

@@ -45,8 +45,10 @@ for (const app of APPS)
       ]);
       for (const [, script = ''] of text.matchAll(/node (\S+\.mjs)/g))
         expect(existsSync(path.join(root, script))).to.equal(true);
-      expect(text).to.contain(`npx tsc -b apps/${name} && node tools/packaging/bundle.mjs /app ${name}\n`);
-      expect(text).to.contain(`ln -s /app/node_modules/.bin/${name} /usr/local/bin/${name} `);
+      expect(text).to.contain(
+        `npx tsc -b apps/${name} apps/raftctl \\\n    && node tools/packaging/bundle.mjs /app ${name} raftctl\n`,
+      );
+      expect(text).to.contain(`ln -s /app/node_modules/.bin/${name} /app/node_modules/.bin/raftctl /usr/local/bin/ `);
     });
 
     it('makes an image of two stages that runs as no root, and says whether it is healthy', () => {

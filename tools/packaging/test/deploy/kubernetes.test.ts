@@ -80,6 +80,7 @@ for (const app of APPS)
       const { data } = find('ConfigMap', ours) as unknown as { readonly data: Readonly<Record<string, string>> };
       expect(container.env.map(({ name }) => name)).to.deep.equal([
         'NAMESPACE',
+        app.variable('BOOTSTRAP'),
         app.variable('MEMBERS'),
         ...(ours === 'lock' ? [app.variable('HTTP_MEMBERS')] : []),
         'NODE_OPTIONS',
@@ -91,12 +92,13 @@ for (const app of APPS)
       );
       const pods = Array.from({ length: spec.replicas }, (_, i) => `${ours}-${i}`);
       for (const pod of pods) {
-        const { members, drainDelay, shutdownTimeout, advertise, httpMembers } = app.settings({
+        const { bootstrap, members, drainDelay, shutdownTimeout, advertise, httpMembers } = app.settings({
           ...data,
           ...(Object.fromEntries(own) as Record<string, string>),
           [app.variable('ID')]: pod,
           [app.variable('DATA_DIR')]: '/data',
         });
+        expect(bootstrap).to.equal('manual');
         expect(members.map(({ id }) => id)).to.deep.equal(pods);
         expect(members.map(({ address }) => address)).to.deep.equal(
           pods.map((id) => `ws://${id}.${spec.serviceName}.prod.svc:7001`),

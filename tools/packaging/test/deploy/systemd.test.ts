@@ -88,11 +88,12 @@ for (const app of APPS)
       const environment = Object.fromEntries(
         values('Environment').flatMap((line) => line.split(' ').map((pair) => pair.split('=', 2) as [string, string])),
       );
-      const { dataDir, shutdownTimeout, httpListen } = app.settings({
+      const { bootstrap, dataDir, shutdownTimeout, httpListen } = app.settings({
         ...environment,
         [app.variable('ID')]: 'n1',
         [app.variable('MEMBERS')]: 'n1=ws://127.0.0.1:7001',
       });
+      expect(bootstrap).to.equal('manual');
       expect([dataDir, httpListen]).to.deep.equal([`/var/lib/${systemName}`, '127.0.0.1:9464']);
       expect(Number(values('TimeoutStopSec')[0]) * 1000).to.be.above(shutdownTimeout);
       expect(values('RestartPreventExitStatus')).to.deep.equal(['2 3']);
@@ -103,7 +104,7 @@ for (const app of APPS)
       expect(values('ExecStart')).to.deep.equal([
         `/usr/bin/node ${place}/node_modules/@lolraft/${name}/bin/${name}.mjs serve`,
       ]);
-      expect(text).to.contain(`node tools/packaging/bundle.mjs ${place} ${name}\``);
+      expect(text).to.contain(`node tools/packaging/bundle.mjs ${place} ${name} raftctl\``);
       expect(existsSync(path.join(root, `apps/${name}/bin/${name}.mjs`))).to.equal(true);
       for (const key of ['User', 'Group', 'StateDirectory']) expect(values(key), key).to.deep.equal([systemName]);
     });
