@@ -9,9 +9,12 @@ import { ROOT, runShell } from './support/shell.js';
 
 const PAGE = readFileSync(fileURLToPath(new URL('docs/first-cluster.md', ROOT)), 'utf8');
 
+const UNIT = readFileSync(fileURLToPath(new URL('apps/kvs/deploy/systemd/kvs.service', ROOT)), 'utf8');
+const [BOOTSTRAP = ''] = /KVS_BOOTSTRAP=\w+/.exec(UNIT) ?? [];
+
 /** Starts a node in place of systemd on its machine; what is left running ends with the shell. */
 const START = `
-start() { ( set -a; . "$PWD/$1/kvs.env"; KVS_DATA_DIR=$PWD/$1/data exec kvs serve > "$1.log" 2>&1 ) & echo $! > "$1.pid"; }
+start() { ( set -a; . "$PWD/$1/kvs.env"; KVS_DATA_DIR=$PWD/$1/data ${BOOTSTRAP} exec kvs serve > "$1.log" 2>&1 ) & echo $! > "$1.pid"; }
 `;
 
 /** The commands under a heading. Those of \`sh install\` and \`sh machine\` would change other machines, or this one. */
@@ -39,9 +42,9 @@ describe('docs/first-cluster.md', function () {
       commandsOf('3. Make certificates and tokens'),
       commandsOf('4. Write the settings'),
       'for n in n1 n2 n3; do start $n; done',
-      'until curl -fsS -o /dev/null http://10.0.0.1:9464/readyz 2>/dev/null; do sleep 0.2; done',
-      commandsOf('6. Check'),
+      commandsOf('6. Create the cluster'),
       commandsOf('7. Back up'),
+      'until curl -fsS -o /dev/null http://10.0.0.1:9464/readyz 2>/dev/null; do sleep 0.2; done',
       commandsOf('8. Monitor'),
       'kill -KILL "$(cat n3.pid)"',
       before,
@@ -58,7 +61,8 @@ describe('docs/first-cluster.md', function () {
     const { code, out, err } = await runShell(script, folder, 270_000);
     expect(code, `${out}\n${err}`).to.equal(0);
     expect(out)
-      .to.match(/^hello$/m)
+      .to.match(/^cluster \w+ is created/m)
+      .and.to.match(/^hello$/m)
       .and.to.match(/^keys +1$/m)
       .and.to.match(/^lol_raft_role\{/m)
       .and.to.match(/^n4 .*voter/m)

@@ -57,6 +57,7 @@ describe('the runbooks', function () {
     expect(code, `${out}\n${err}`).to.equal(0);
     const said = new Map(pages().map((name) => [name, out.split(mark(name))[1]?.split('\n== ')[0] ?? '']));
     for (const name of pages().slice(1)) expect(said.get(name), name).to.match(/^hello$/m);
+    expect(out.match(/^cluster \w+ is created/gm)).to.have.length(4);
     expect(said.get('rolling-upgrade.md')).to.match(/\bleader\b/);
     expect(said.get('backup-and-restore.md'))
       .to.match(/^keys +1$/m)
@@ -68,9 +69,12 @@ describe('the runbooks', function () {
     expect(said.get('damaged-directory.md'))
       .to.match(/remove nothing/)
       .and.to.match(/as expected, it is damaged/)
-      .and.to.match(/^MISSING: entries \d+ to \d+ of group main/m);
+      .and.to.match(/^MISSING: entries \d+ to \d+ of group main/m)
+      .and.to.match(/is an old copy, or was run twice[\s\S]*is trusted/)
+      .and.to.match(/has bootstrapped a second cluster[\s\S]*^written to the second cluster$/m);
     expect(said.get('losing-a-majority.md'))
       .to.match(/all of it is sound/)
+      .and.to.match(/^the count is 3$/m)
       .and.to.match(/voters n1, n5, n6/);
     expect(err).to.match(/!! UNSAFE/);
   });
@@ -81,6 +85,7 @@ describe('the runbooks', function () {
       PORT: String((await freePortRange(PORTS)) - 1),
     });
     expect(code, `${out}\n${err}`).to.equal(0);
+    expect(out.match(/^cluster \w+ is created/gm)).to.have.length(2);
     expect(out.match(/^hello$/gm)).to.have.length(2);
     expect(out)
       .to.match(/^lol_raft_has_leader\{.*\} 1$/m)
