@@ -59,7 +59,7 @@ describe('the manual bootstrap', function () {
       ...{ id: 'n1', members: { n1 }, app, folder: nodes.folder, http: new URL(http).host, endOnSignals: false },
       ...{ bootstrap: 'manual', signal: stop.signal, log: (line: string) => void nodes.lines.push(line) },
     });
-    await waits(n1);
+    expect(await Promise.race([starting.then(() => 'started'), waits(n1)])).to.equal(undefined);
     const status = async (route: string): Promise<number> => (await fetch(http.replace('ws', 'http') + route)).status;
     expect([await status('/livez'), await status('/readyz')]).to.deep.equal([200, 503]);
     const cluster = await init(n1);
