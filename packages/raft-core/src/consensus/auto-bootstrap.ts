@@ -79,9 +79,13 @@ function provesCluster(m: ConsensusMessage): boolean {
   return m.type === 'storeRefused' ? m.outdated !== true : 'standing' in m && m.standing === 'taken';
 }
 
-/** A node that has met a bootstrapped cluster never bootstraps one, not even after a restart. */
 export function watchForCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): void {
-  if (!isPending(s) || !provesCluster(m)) return;
+  if (provesCluster(m)) onOlderCluster(s, from);
+}
+
+/** A node that has met a bootstrapped cluster never bootstraps one, not even after a restart. */
+export function onOlderCluster(s: ConsensusState, from: NodeId): void {
+  if (!isPending(s)) return;
   s.late = true;
   s.writeNotes();
   s.emit({ type: 'latecomer', peer: from });

@@ -4,7 +4,14 @@ import { EntryDraft } from '../model/entry-draft.js';
 import { invariant, UnknownEntryError } from '../model/errors.js';
 import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
-import { isListening, isPending, isSecondCluster, onOtherCluster, watchForCluster } from './auto-bootstrap.js';
+import {
+  isListening,
+  isPending,
+  isSecondCluster,
+  onOlderCluster,
+  onOtherCluster,
+  watchForCluster,
+} from './auto-bootstrap.js';
 import { advanceCommit } from './commit.js';
 import { leaveCompanion } from './companions.js';
 import { onCopyConfirmed, onDiverged, onRepair } from './divergence.js';
@@ -292,6 +299,9 @@ export class Consensus {
         return;
       case 'otherCluster':
         onOtherCluster(s, input.peer);
+        return;
+      case 'olderCluster':
+        onOlderCluster(s, input.peer);
         return;
       case 'originalRunning':
         stopForGood(s, 'copy');

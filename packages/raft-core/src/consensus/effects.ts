@@ -85,6 +85,8 @@ export type Input =
   | { readonly type: 'listening'; readonly now: number; readonly until: number }
   /** A node of another cluster runs at the address of `peer`. */
   | { readonly type: 'otherCluster'; readonly now: number; readonly peer: NodeId }
+  /** The host has learnt from `peer`, outside this group, that the group has been bootstrapped. */
+  | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
   /** A peer has found another process that runs with this node's store. */
   | { readonly type: 'originalRunning'; readonly now: number }
   | { readonly type: 'peerDown'; readonly now: number; readonly peer: NodeId }

@@ -265,6 +265,11 @@ export class RaftGroup {
     });
   }
 
+  /** @internal Ends the automatic bootstrap of this replica for good, because `peer` shows that the group exists. */
+  cancelBootstrap(peer: NodeId): void {
+    this.#driver.step({ type: 'olderCluster', now: this.#driver.host.now(), peer });
+  }
+
   /** The core's state as it stands, for tests and tools: to be looked at, never kept or changed. */
   get consensusState(): Readonly<ConsensusState> {
     return this.#driver.consensus.state;

@@ -66,6 +66,8 @@ export interface MountingHostOptions extends HostOptions {
 export class RaftHost {
   readonly id: NodeId;
   readonly clusterId: ClusterId;
+  /** @internal The id of the data directory, also if the host has no group. */
+  readonly storeId: string;
   readonly events = new Events<HostEvents>();
   readonly #clock: Clock;
   readonly #transport: Transport;
@@ -108,6 +110,7 @@ export class RaftHost {
     this.#limits = options.limits;
     this.#maxMessageBytes = options.transport.capabilities.maxMessageBytes;
     this.clusterId = clusterId;
+    this.storeId = stored.store;
     this.#clock = options.clock;
     this.#transport = options.transport;
     this.#storage = options.storage;
