@@ -196,7 +196,6 @@ describe('a sharded service', function () {
     await using service = await new MapService().start();
     const check = appending(service);
     await service.until('it is founded', settled);
-    // A group that loses a founder before it has begun takes its time.
     await change(service, { type: 'move', range: { from: 'k' }, to: ['h1', 'h2', 'h3'] });
     await service.until('it is split', settled);
     await change(service, { type: 'move', range: { from: 'p' }, to: 'main' });

@@ -6,6 +6,56 @@ const client = mutantsOf('packages/raft-client/src');
 /** Faults of services that are split over groups: of the fences that keep each key in one place, and of who follows the keys. */
 export const SHARDING: readonly Mutant[] = [
   sharding(
+    'a-shard-is-bootstrapped-after-its-move',
+    'rule 21',
+    'host/steward',
+    'map.moves.find((each) => groupOfEpoch(each.id) === id)',
+    'map.moves.find((each) => groupOfEpoch(each.id) === id || each.target === id)',
+  ),
+  sharding(
+    'a-shard-with-a-leader-is-bootstrapped-again',
+    'rule 21',
+    'host/steward',
+    '.last < move.id ? founders',
+    '.last <= move.id ? founders',
+  ),
+  sharding(
+    'a-host-forgets-that-the-directory-has-left',
+    'rule 21',
+    'host/steward',
+    'return [first, directory].filter((id) => this.#isGone(id, map));',
+    'return [first, directory].slice(2);',
+  ),
+  sharding(
+    'an-empty-first-host-ignores-its-peers',
+    'rule 21',
+    'host/initial-groups',
+    'for (const group of groups) group.cancelBootstrap(peer);',
+    '',
+  ),
+  sharding(
+    'the-directory-comes-before-the-backup',
+    'a restored group never begins empty',
+    'host/initial-groups',
+    'await this.#create(first, members, restore);',
+    'await this.#create(DIRECTORY, members);\n        await this.#create(first, members, restore);',
+  ),
+  sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
+  sharding(
+    'stores-enter-the-map-of-older-builds',
+    'rule 20',
+    'directory/directory-app',
+    'requireClusterVersion(STORES_SINCE, clusterVersion,',
+    'requireClusterVersion(1, clusterVersion,',
+  ),
+  sharding(
+    'an-upgraded-directory-raises-its-version',
+    'an upgrade can be taken back',
+    'host/steward',
+    '#isNewService = false;',
+    '#isNewService = true;',
+  ),
+  sharding(
     'whoever-writes-may-move-keys',
     'only administrators move keys',
     'group/shard-app',

@@ -1,4 +1,4 @@
-import { AppError, groupId, InvalidArgumentError, nodeId, UnknownEntryError } from '@lolraft/raft-core';
+import { AppError, groupId, InvalidArgumentError, nodeId, storeId, UnknownEntryError } from '@lolraft/raft-core';
 import { describeRange, isEmptyRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
 import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js';
 import { MAX_BOUNDARY, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
@@ -38,7 +38,8 @@ export interface ChangedMap {
 export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   if ('expected' in change && change.expected !== undefined && change.expected !== map.epoch)
     throw new AppError(STALE, `the map is of epoch ${map.epoch}, not of ${change.expected}: look again`);
-  if (map.epoch === 0 && change.type !== 'found') throw new AppError(BUSY, 'the map of shards is not founded yet');
+  const { type } = change.type === 'withStores' ? change.change : change;
+  if (map.epoch === 0 && type !== 'found') throw new AppError(BUSY, 'the map of shards is not founded yet');
   const made = make(map, change);
   const next = made === map ? map : { ...made, epoch: map.epoch + 1 };
   const move = change.type === 'move' ? next.moves.find(({ range }) => sameRange(range, change.range)) : undefined;
@@ -51,6 +52,8 @@ function make(map: ShardMap, change: MapChange): ShardMap {
       return found(map, change);
     case 'host':
       return withHost(map, change);
+    case 'withStores':
+      return Object.entries(change.stores).reduce(withStore, make(map, change.change));
     case 'drain':
       return drain(map, change);
     case 'forget':
@@ -116,6 +119,13 @@ function withHost(map: ShardMap, { id, address, zone }: HostPlace): ShardMap {
   return { ...map, hosts: { ...map.hosts, [id]: host } };
 }
 
+function withStore(map: ShardMap, [id, store]: readonly [string, string]): ShardMap {
+  const host = Object.hasOwn(map.hosts, id) ? map.hosts[id] : undefined;
+  if (host === undefined) return refuse(`there is no host ${id}`);
+  checked(() => storeId(store));
+  return host.store === store ? map : { ...map, hosts: { ...map.hosts, [id]: { ...host, store } } };
+}
+
 function drain(map: ShardMap, { id, isLeaving }: Extract<MapChange, { type: 'drain' }>): ShardMap {
   const host = Object.hasOwn(map.hosts, id) ? map.hosts[id] : undefined;
   if (host === undefined) return refuse(`there is no host ${id}`);
@@ -136,8 +146,15 @@ function checkPlaces({ hosts }: ShardMap, places: readonly string[], left: reado
 
 // ---- groups ----
 
+/** A bootstrap record binds all initial members. So the group gets none if the store of one host is not known. */
 function newGroup({ hosts }: ShardMap, ids: readonly string[]): ShardGroup {
-  return { founders: ids.map((id) => ({ id, address: hosts[id]?.address ?? '' })), hosts: ids, left: [] };
+  const hasRecord = ids.every((id) => hosts[id]?.store !== undefined);
+  const founders = ids.map((id) => ({
+    id,
+    address: hosts[id]?.address ?? '',
+    ...(hasRecord && { store: hosts[id]?.store }),
+  }));
+  return { founders, hosts: ids, left: [] };
 }
 
 function groupIn({ groups }: ShardMap, id: string): ShardGroup {

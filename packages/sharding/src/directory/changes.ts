@@ -3,6 +3,24 @@ import type { MovePhase } from './shard-map.js';
 
 /** A wish about the map. One that is fulfilled already changes nothing, so a wish can be told again. */
 export type MapChange =
+  | HostsChange
+  /**
+   * Makes `change`, and records the stores of hosts, by their ids. It needs cluster version 4. It is a type of its own,
+   * because older builds refuse a type that they do not know, but would ignore a field.
+   */
+  | { readonly type: 'withStores'; readonly change: HostsChange; readonly stores: Readonly<Record<string, string>> }
+  /** Everything is to leave the host, or may come to it again. */
+  | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
+  /** The host is gone for good. No group is on it. */
+  | { readonly type: 'forget'; readonly id: string }
+  /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
+  | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & Expecting)
+  /** A group is to have these members. */
+  | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & Expecting)
+  | StepChange;
+
+/** Changes that bring hosts into the map. */
+export type HostsChange =
   /** Begins the map: one group on these hosts has all keys, and the directory is on them too. */
   | {
       readonly type: 'found';
@@ -14,16 +32,7 @@ export type MapChange =
       readonly cuts?: readonly Key[] | undefined;
     }
   /** A host has come, or has another address or zone. */
-  | ({ readonly type: 'host' } & HostPlace)
-  /** Everything is to leave the host, or may come to it again. */
-  | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
-  /** The host is gone for good. No group is on it. */
-  | { readonly type: 'forget'; readonly id: string }
-  /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
-  | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & Expecting)
-  /** A group is to have these members. */
-  | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & Expecting)
-  | StepChange;
+  | ({ readonly type: 'host' } & HostPlace);
 
 /** Steps of what the map has decided: only who carries them out says so. */
 export type StepChange =

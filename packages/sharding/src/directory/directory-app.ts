@@ -3,6 +3,7 @@ import {
   CorruptionError,
   InvalidArgumentError,
   jsonCodec,
+  requireClusterVersion,
   type StoredSnapshot,
   typedApp,
 } from '@lolraft/raft-core';
@@ -13,6 +14,9 @@ import { EMPTY_MAP, type ShardMap } from './shard-map.js';
 /** Group of the map of shards, by default. */
 export const DIRECTORY = 'directory';
 
+/** The cluster version of the directory since which the map has the stores of hosts. */
+export const STORES_SINCE = 4;
+
 /** Asks for the map. If it is of this epoch still, the answer is undefined. */
 export interface MapQuery {
   readonly unless?: number;
@@ -21,7 +25,7 @@ export interface MapQuery {
 export const directoryCodec = jsonCodec<MapChange, MapChanged, MapQuery, ShardMap | undefined>();
 
 const TYPES: ReadonlySet<unknown> = new Set<MapChange['type']>([
-  ...(['found', 'host', 'drain', 'forget', 'move', 'place', 'step', 'placed', 'remove'] as const),
+  ...(['found', 'host', 'drain', 'forget', 'move', 'place', 'step', 'placed', 'remove', 'withStores'] as const),
 ]);
 
 /**
@@ -48,13 +52,22 @@ export function directoryApp(
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };
       },
       roleOfCommand: () => 'admin',
-      validate: (change) => {
-        if (!TYPES.has(change.type))
+      validate: (change, { clusterVersion }) => {
+        if (!isKnown(change))
           throw new InvalidArgumentError(`there is no change of the map like ${JSON.stringify(change).slice(0, 100)}`);
+        if (change.type === 'withStores') requireClusterVersion(STORES_SINCE, clusterVersion, 'the store of a host');
       },
     },
     directoryCodec,
   );
+}
+
+/** A change comes as JSON from a client. One that `changeMap` cannot read would stop every replica. */
+function isKnown(change: MapChange): boolean {
+  if (change.type !== 'withStores') return TYPES.has(change.type);
+  const { change: inner, stores } = change as { change?: { type?: unknown } | null; stores?: unknown };
+  if (inner?.type !== 'found' && inner?.type !== 'host') return false;
+  return typeof stores === 'object' && stores !== null && Object.values(stores).every((id) => typeof id === 'string');
 }
 
 async function readMap(snapshot: StoredSnapshot): Promise<ShardMap> {

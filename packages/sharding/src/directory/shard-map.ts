@@ -9,11 +9,16 @@ export interface ShardHostRecord {
   readonly zone?: string | undefined;
   /** Nothing new is placed on it, and what it has moves away. */
   readonly isLeaving?: boolean | undefined;
+  /** The id of the data directory that it ran with last. Absent until the directory has cluster version 4. */
+  readonly store?: string | undefined;
 }
 
 /** A group, and the hosts that it lives on. */
 export interface ShardGroup {
-  /** Those that found it, at the addresses that they had. All others join it. */
+  /**
+   * Its initial members, at the addresses that they had. All others join it. If they have stores, they are its
+   * bootstrap record. They never change, not even if a host gets another store.
+   */
   readonly founders: readonly MemberOption[];
   /** Its members, as far as the directory knows. */
   readonly hosts: readonly string[];

@@ -6,13 +6,13 @@ import {
   type MaybePromise,
   type MemberOption,
   type MountedService,
-  RaftError,
   type RaftHost,
   type RestoreSource,
   systemClock,
 } from '@lolraft/raft-core';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
+import { GroupOrders } from '../client/group-orders.js';
 import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
 import { type Leads, mapService } from '../directory/map-service.js';
 import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
@@ -21,6 +21,7 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { Conductor, type ConductorTimes } from '../moves/conductor.js';
+import { InitialGroups } from './initial-groups.js';
 import { Steward } from './steward.js';
 
 export interface ShardDutyOptions {
@@ -28,7 +29,8 @@ export interface ShardDutyOptions {
   readonly initial: 'new' | 'existing';
   /**
    * The hosts that found the service, the same list on each: the directory is on all of them, and so is the first group. A host that joins
-   * (`initial: 'existing'`) finds the directory by them.
+   * (`initial: 'existing'`) finds the directory by them. Members with stores are the bootstrap record of both groups:
+   * a host with `initial: 'new'` writes it, and the others get it from that host.
    */
   readonly members: readonly MemberOption[];
   /** Addresses of any hosts of the service, by which this one finds the directory. Default: those of `members`. */
@@ -70,6 +72,7 @@ interface Running {
   readonly groups: GroupClients;
   readonly conductor: Conductor;
   readonly steward: Steward;
+  readonly stopListening: () => void;
 }
 
 /**
@@ -110,16 +113,15 @@ export class ShardDuties implements AsyncDisposable {
   async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, restore } = this.#options;
     const { first = 'main', replicas = 3, endpoints = members.map(({ address }) => address) } = this.#options;
+    const warn = warnings(this.#options);
     if (!host.hasSnapshotStore)
-      warnings(this.#options)(
+      warn(
         'snapshots',
         `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
           'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
       );
-    if (initial === 'new') {
-      await this.#found(host, DIRECTORY);
-      await this.#found(host, first, restore);
-    }
+    const initialGroups = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
+    const stopListening = await new InitialGroups(initialGroups).create();
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
     const groups = new GroupClients(caller);
@@ -133,28 +135,17 @@ export class ShardDuties implements AsyncDisposable {
       ...common,
       host,
       groupOptions: this.storedGroups,
+      standing: (map, group) => new GroupOrders(groups, map).standing(group),
       founding: {
-        ...{ group: first, directory: DIRECTORY, hosts: members, replicas },
+        ...{ group: first, directory: DIRECTORY, replicas },
         ...(cuts === undefined ? undefined : { cuts: () => cuts(host) }),
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    this.#running = { host, directory, groups, conductor, steward };
+    this.#running = { host, directory, groups, conductor, steward, stopListening };
     conductor.start();
     steward.start();
     return directory;
-  }
-
-  /** Begins a group on a founder, unless it is there, or has been and is elsewhere now. */
-  async #found(host: RaftHost, group: string, restore?: RestoreSource): Promise<void> {
-    const { members } = this.#options;
-    if (host.listGroups().some(({ id }) => id === group)) return;
-    const options = { ...this.storedGroups(group), ...(restore === undefined ? undefined : { restore }) };
-    try {
-      await host.createGroup(group, { ...options, initial: 'new', members });
-    } catch (error) {
-      if (!(error instanceof RaftError) || error.code !== 'GROUP_REMOVED') throw error;
-    }
   }
 
   /** Ends everything that it began, before the host closes. Idempotent. */
@@ -165,7 +156,8 @@ export class ShardDuties implements AsyncDisposable {
 
   async #close(): Promise<void> {
     if (this.#running === undefined) return;
-    const { directory, groups, conductor, steward } = this.#running;
+    const { directory, groups, conductor, steward, stopListening } = this.#running;
+    stopListening();
     // Calls that are under way end with the clients.
     const ends = [conductor.close(), steward.close()];
     await Promise.all([groups.close(), directory.close()]);

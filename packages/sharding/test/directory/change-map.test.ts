@@ -28,6 +28,23 @@ const step = (move: number, phase: 'switch' | 'clean' | 'cancel' | 'done'): MapC
 });
 
 describe('the map of shards', () => {
+  it('gives a new group a record only if the stores of all its hosts are known', () => {
+    const register = (i: number): MapChange => ({
+      type: 'withStores',
+      change: { type: 'host', ...places[i]! },
+      stores: { [places[i]!.id]: String(i).repeat(32) },
+    });
+    const storesOf = ({ groups, moves }: ShardMap) => groups[moves[0]!.target]!.founders.map(({ store }) => store);
+    expect(storesOf(made(register(0), register(1), split))).to.deep.equal([undefined, undefined, undefined]);
+    expect(storesOf(made(register(0), register(1), register(2), split))).to.deep.equal(
+      ['0', '1', '2'].map((digit) => digit.repeat(32)),
+    );
+    expect(made(register(0), register(0)).epoch).to.equal(2);
+    const change = { type: 'host', ...places[0]! } as const;
+    for (const stores of [{ h1: 'no store' }, { h9: '9'.repeat(32) }])
+      expect(codeOf(made(), { type: 'withStores', change, stores })).to.equal('SHARD_CHANGE_REFUSED');
+  });
+
   it('begins with one group that has all keys', () => {
     const map = made();
     expect(map.epoch).to.equal(1);

@@ -1,0 +1,51 @@
+import { DirectoryClient } from '@lolraft/sharding';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { Fleet } from './support/fleet.js';
+import { until } from './support/processes.js';
+import { ShardedStore } from './support/sharded-store.js';
+
+describe('a store with shards that began on one node', function () {
+  this.timeout(300_000);
+
+  it('gets no second, empty shard when that node loses its directory, however it is started', async () => {
+    const ids = ['n1', 'n2', 'n3'];
+    const fleet = await Fleet.found(['n1'], 3, ['--shards', '2']);
+    await Promise.all(['n2', 'n3'].map((id) => fleet.join(id, ['n1'])));
+    await using store = new ShardedStore(fleet, ids);
+    await store.cut(2);
+    await until(async () => Object.keys((await store.admin.map()).hosts).length === 3, 'the map has all hosts');
+    await using directory = new DirectoryClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...ids) });
+    const groups = Object.keys((await store.admin.map()).groups);
+    for (const group of groups) await directory.change({ type: 'place', group, hosts: ids });
+    await until(
+      async () => Object.values((await store.admin.map()).groups).every(({ wanted }) => wanted === undefined),
+      'each group is on all hosts',
+    );
+    const keys = ['0', 'z'];
+    for (const key of keys) await store.client.put(key, 'before');
+
+    await fleet.kill('n1');
+    fleet.wipe('n1');
+    await fleet.launch('n1');
+    await until(
+      () => fleet.node('n1').process?.exit !== undefined,
+      () => `n1 ends by its first command:\n${fleet.log('n1').slice(-2_000)}`,
+    );
+    expect(fleet.log('n1')).to.include('STORE_REFUSED');
+
+    fleet.wipe('n1');
+    const node = fleet.node('n1');
+    const args = [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()];
+    const from = fleet.log('n1').length;
+    Object.assign(node, { args });
+    await fleet.launch('n1');
+    await until(
+      () => node.process?.exit !== undefined,
+      () => `n1 ends after it has joined:\n${fleet.log('n1').slice(-2_000)}`,
+    );
+    expect(fleet.log('n1').slice(from)).to.include('STORE_REFUSED').and.not.include('"role":"leader"');
+    for (const key of keys)
+      expect(Buffer.from((await store.client.get(key))?.value ?? []).toString()).to.equal('before');
+  });
+});

@@ -1,0 +1,135 @@
+import {
+  groupId,
+  type GroupOptions,
+  type MemberOption,
+  type NodeId,
+  RaftError,
+  type RaftGroup,
+  type RaftHost,
+  type RestoreSource,
+} from '@lolraft/raft-core';
+import { DIRECTORY } from '../directory/directory-app.js';
+import { isLaterGroup } from '../directory/shard-map.js';
+import type { Warn } from '../group/warnings.js';
+
+export interface InitialGroupsOptions {
+  readonly host: RaftHost;
+  readonly initial: 'new' | 'existing';
+  readonly members: readonly MemberOption[];
+  readonly first: string;
+  readonly restore: RestoreSource | undefined;
+  readonly groupOptions: (group: string) => GroupOptions;
+  readonly warn: Warn;
+  readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
+}
+
+/**
+ * Creates the two groups that exist before the map: the first group, and the directory. Only the options of a host
+ * bootstrap them. The map never does, because it does not know whether the first group began from a backup.
+ */
+export class InitialGroups {
+  readonly #options: InitialGroupsOptions;
+
+  constructor(options: InitialGroupsOptions) {
+    this.#options = options;
+  }
+
+  /** @returns A function that removes the listeners from the host. @throws {RaftError} */
+  async create(): Promise<() => void> {
+    const { host, initial, members, first, restore } = this.#options;
+    if (initial === 'new') {
+      if (!this.#hasJoined()) {
+        // The directory comes last: it can be created after a crash, while the backup may be gone by then.
+        await this.#create(first, members, restore);
+        await this.#create(DIRECTORY, members);
+      }
+      return this.#listenForOlderService();
+    }
+    const stopListening = this.#joinOnRequest();
+    if (members.some(({ id, store }) => id === host.id && store === host.storeId)) {
+      await this.#create(DIRECTORY, undefined);
+      await this.#create(first, undefined);
+    } else {
+      const record = this.#interruptedRecord();
+      if (record !== undefined) await this.#create(DIRECTORY, record);
+    }
+    return stopListening;
+  }
+
+  /** Whether the host has a part of a sharded service. The first group with members may be a store without shards. */
+  #hasJoined(): boolean {
+    const { host, first } = this.#options;
+    if (this.#group(first)?.consensusState.configuration.voters.length === 0) return true;
+    return host.listGroups().some(({ id }) => id === DIRECTORY || isLaterGroup(id));
+  }
+
+  /** The bootstrap record of the first group, if it binds this store and a crash came before the directory. */
+  #interruptedRecord(): readonly MemberOption[] | undefined {
+    const { host, members, first } = this.#options;
+    const base = this.#group(first)?.consensusState.snapshot;
+    if (base?.configurationIndex !== 0 || this.#hasJoined() || !members.some(({ id }) => id === host.id))
+      return undefined;
+    const { voters } = base.configuration;
+    return voters.some(({ id, store }) => id === host.id && store === host.storeId) ? voters : undefined;
+  }
+
+  /** The directory may need the vote of this host before any map can tell the host to create a replica. */
+  #joinOnRequest(): () => void {
+    const { host, first, onTrouble } = this.#options;
+    return host.events.on('groupMissing', ({ group, state }) => {
+      if (state !== undefined || (group !== DIRECTORY && group !== first)) return;
+      this.#create(group, undefined).catch((error: unknown) => onTrouble?.(`group ${group} of this host`, error));
+    });
+  }
+
+  /**
+   * A peer connects to the only initial member only after the service has grown. So an empty host bootstraps neither
+   * group then, even if the peer is a member of neither and cannot refuse the host there.
+   */
+  #listenForOlderService(): () => void {
+    const { host, members, first, warn } = this.#options;
+    const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);
+    const onPeer = (peer: NodeId): void => {
+      const hasRecord = groups.some(({ consensusState }) => consensusState.configurations.current.agreed);
+      if (members.length > 1 || groups.length < 2 || hasRecord) return;
+      for (const group of groups) group.cancelBootstrap(peer);
+      warn(
+        'olderService',
+        `${host.id} has an empty data directory, but ${peer} knows it from a service that exists, so it bootstraps ` +
+          "nothing. Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).",
+      );
+    };
+    for (const peer of groups[0]?.consensusState.peerStores.keys() ?? []) onPeer(peer);
+    return host.events.on('peerUp', ({ peer }) => onPeer(peer));
+  }
+
+  #group(id: string): RaftGroup | undefined {
+    return this.#options.host.groups.get(groupId(id));
+  }
+
+  async #create(id: string, members: readonly MemberOption[] | undefined, restore?: RestoreSource): Promise<void> {
+    const { host, groupOptions } = this.#options;
+    if (host.listGroups().some((group) => group.id === id)) return;
+    await createReplica(host, id, { ...groupOptions(id), ...(restore !== undefined && { restore }) }, members);
+  }
+}
+
+/**
+ * Creates the replica of a group, unless the host has it or has removed it.
+ * @param members The initial members, if the host is to bootstrap the group. Undefined for a blank replica.
+ */
+export async function createReplica(
+  host: Pick<RaftHost, 'createGroup'>,
+  id: string,
+  options: GroupOptions,
+  members: readonly MemberOption[] | undefined,
+): Promise<void> {
+  try {
+    await host.createGroup(id, {
+      ...options,
+      ...(members === undefined ? { initial: 'existing' } : { initial: 'new', members }),
+    });
+  } catch (error) {
+    if (!(error instanceof RaftError) || !['GROUP_REMOVED', 'GROUP_EXISTS'].includes(error.code)) throw error;
+  }
+}

@@ -1,0 +1,211 @@
+import { BUILD_VERSIONS, type RaftGroup, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import type { ShardMap } from '../../src/index.js';
+import { Hosts, RELEASED, until } from '../support/hosts.js';
+
+const THREE = ['h1', 'h2', 'h3'];
+const hasStores = ({ epoch, hosts }: ShardMap): boolean =>
+  epoch > 0 && Object.values(hosts).every(({ store }) => store !== undefined);
+/** A replica without members never campaigns. */
+const isBlank = (group: RaftGroup): boolean => group.consensusState.configuration.voters.length === 0;
+const leaderOf = (hosts: Hosts, group: string): Promise<RaftGroup> =>
+  until(`a leader of ${group}`, () =>
+    THREE.map((id) => hosts.replica(id, group)).find((replica) => replica?.consensusState.role === 'leader'),
+  );
+
+describe('the bootstrap of a shard', function () {
+  this.timeout(120_000);
+
+  it('has a record from the first cut of a new service on', async () => {
+    await using hosts = new Hosts(THREE, { cuts: () => ['m'] });
+    await hosts.start(THREE);
+    const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
+    expect(groups['shard-2']?.founders).to.deep.equal(await hosts.record());
+  });
+
+  it('counts a host that was down during the split, when a second host has died', async () => {
+    await using hosts = new Hosts(THREE);
+    await hosts.start(THREE);
+    await hosts.untilMap('has stores', hasStores);
+    await hosts.put('x', 'before');
+    await hosts.stop('h3');
+    await hosts.split('m', THREE);
+    await hosts.stop('h1');
+    await hosts.start(['h3']);
+    await hosts.put('y', 'after');
+    expect(await hosts.get('x')).to.equal('before');
+  });
+
+  it('binds the new store of a host that has lost its disk, and older groups refuse that', async () => {
+    await using hosts = new Hosts(THREE);
+    await hosts.start(THREE);
+    const record = await hosts.record();
+    const older = await hosts.split('m', THREE);
+    await hosts.wipe('h3');
+    await hosts.start(['h3'], { initial: 'existing' });
+    const store = await hosts.storeOf('h3');
+    await hosts.untilMap('has the new store', (map) => map.hosts['h3']?.store === store);
+    const newer = await hosts.split('t', THREE);
+    const { groups } = await hosts.admin.map();
+    expect(groups[older]?.founders).to.deep.equal(record);
+    expect(groups[newer]?.founders).to.deep.equal(await hosts.record());
+    expect((await until('a refusal', () => hosts.replica('h3', older)?.failure)).code).to.equal('STORE_REFUSED');
+    await hosts.stop('h1');
+    await until('h3 follows or leads', () => (hosts.replica('h3', newer)?.consensusState.commitIndex ?? 0) > 0);
+  });
+
+  it('has no record while a member of the directory is of a released build, and one after its upgrade', async () => {
+    await using hosts = new Hosts(THREE);
+    await Promise.all([hosts.start(['h1', 'h2']), hosts.start(['h3'], { build: RELEASED })]);
+    const older = await hosts.split('m', THREE);
+    expect(JSON.stringify(await hosts.admin.map())).not.to.include('store');
+    await hosts.stop('h3');
+    await hosts.start(['h3']);
+    await hosts.untilMap('has stores', hasStores);
+    await hosts.start(['h4']);
+    const newer = await hosts.split('t', ['h2', 'h3', 'h4']);
+    const { groups } = await hosts.admin.map();
+    expect(groups[older]?.founders.filter(({ store }) => store !== undefined)).to.have.length(0);
+    expect(groups[newer]?.founders.filter(({ store }) => store !== undefined)).to.have.length(3);
+  });
+
+  it('leaves an upgraded service its way back, and has records once the version is raised', async () => {
+    await using hosts = new Hosts(THREE);
+    await hosts.start(THREE, { build: RELEASED });
+    await hosts.admin.founded();
+    await hosts.stop(...THREE);
+    await hosts.start(THREE);
+    await hosts.split('m', THREE);
+    const directory = await leaderOf(hosts, 'directory');
+    expect(directory.consensusState.configuration.clusterVersion).to.equal(1);
+    await directory.raiseClusterVersion(4);
+    await hosts.untilMap('has stores', hasStores);
+    const group = await hosts.split('t', THREE);
+    expect((await hosts.admin.map()).groups[group]?.founders).to.deep.equal(await hosts.record());
+  });
+});
+
+describe('a host that has lost its data directory', function () {
+  this.timeout(120_000);
+
+  /** A service that began on h1 alone, and whose groups are on the given hosts by now. Returns its second shard. */
+  async function grow(hosts: Hosts, directory: readonly string[], first: readonly string[]): Promise<string> {
+    await hosts.start(['h1']);
+    await hosts.start(['h2', 'h3']);
+    const shard = await hosts.split('m', ['h1']);
+    await hosts.place('directory', directory);
+    await hosts.place('main', first);
+    return shard;
+  }
+
+  for (const [map, build] of [
+    ['with stores', BUILD_VERSIONS],
+    ['without stores', RELEASED],
+  ] as const)
+    it(`joins, and bootstraps no group of which it was the only initial member, in a map ${map}`, async () => {
+      await using hosts = new Hosts(['h1'], { build });
+      const shard = await grow(hosts, THREE, ['h1']);
+      await hosts.wipe('h1');
+      await hosts.start(['h1'], { initial: 'existing' });
+      for (const group of ['main', 'directory', shard])
+        expect(isBlank(await until(group, () => hosts.replica('h1', group))), group).to.equal(true);
+    });
+
+  it('bootstraps nothing by its first command, even if only a shard has members that know it', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.place(await grow(hosts, ['h2', 'h3'], ['h1']), THREE);
+    await hosts.wipe('h1');
+    await hosts.start(['h1'], { redialTime: 60_000 });
+    for (const group of ['main', 'directory'])
+      await until(`${group} gives up its bootstrap`, () => hosts.replica('h1', group)?.consensusState.late);
+    expect(hosts.warnings.join()).to.include('h1 has an empty data directory');
+  });
+
+  it('does not bootstrap groups that have left it, if it joins and later gets its first command again', async () => {
+    await using hosts = new Hosts(['h1']);
+    const shard = await grow(hosts, ['h2', 'h3'], THREE);
+    await hosts.place(shard, ['h2', 'h3']);
+    await hosts.wipe('h1');
+    await hosts.start(['h1'], { initial: 'existing' });
+    await until('h1 has the first group', () => hosts.replica('h1', 'main'));
+    await hosts.stop('h1');
+    await hosts.start(['h1']);
+    // The leader of the directory may still have been sending to its former member.
+    const directory = hosts.replica('h1', 'directory');
+    expect(directory === undefined || isBlank(directory)).to.equal(true);
+  });
+});
+
+describe('the explicit bootstrap of a sharded service', function () {
+  this.timeout(120_000);
+
+  async function backup(): Promise<RestoreSource> {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1']);
+    await hosts.put('a', 'restored');
+    const group = await leaderOf(hosts, 'main');
+    await group.takeSnapshot();
+    const pieces: Uint8Array[] = [];
+    for await (const { bytes } of group.readSnapshot(new AbortController().signal)) pieces.push(bytes.slice());
+    return async function* () {
+      yield* pieces;
+    };
+  }
+
+  /** Ends the host before its second group. */
+  function crashBetweenGroups(host: RaftHost): void {
+    const createGroup = host.createGroup.bind(host);
+    host.createGroup = (...call) =>
+      host.listGroups().length === 0 ? createGroup(...call) : Promise.reject(new Error('crash'));
+  }
+
+  it('begins from the record and the backup of one host, and the others have blank replicas at once', async () => {
+    await using hosts = new Hosts(THREE);
+    const members = await hosts.record();
+    await hosts.start(['h2'], { initial: 'existing', members });
+    for (const group of ['main', 'directory']) expect(isBlank(hosts.replica('h2', group)!), group).to.equal(true);
+    await hosts.start(['h1'], { initial: 'new', members, restore: await backup() });
+    expect(await hosts.get('a')).to.equal('restored');
+    await hosts.start(['h3'], { initial: 'existing', members });
+    await hosts.untilMap('has stores', hasStores);
+    const shard = await hosts.split('m', THREE);
+    expect((await hosts.admin.map()).groups[shard]?.founders).to.deep.equal(members);
+  });
+
+  it('comes up if each host starts again before there is a map, one of them without any group', async () => {
+    await using hosts = new Hosts(THREE);
+    const members = await hosts.record();
+    await hosts.start(['h1'], { initial: 'new', members });
+    await hosts.stop('h1');
+    await hosts.start(['h1', 'h2'], { initial: 'existing' });
+    await hosts.put('a', 'new');
+    expect(Object.keys((await hosts.admin.map()).hosts)).to.deep.equal(THREE);
+  });
+
+  for (const ids of [['h1'], THREE])
+    it(`keeps the backup after a crash between the two groups, with ${ids.length} initial members`, async () => {
+      await using hosts = new Hosts(ids);
+      const [members, restore] = await Promise.all([hosts.record(), backup()]);
+      const start = hosts.start(['h1'], { initial: 'new', members, restore, prepare: crashBetweenGroups });
+      expect(await start.catch(String)).to.equal('Error: crash');
+      await hosts.stop('h1');
+      await hosts.start(ids.slice(1), { initial: 'existing', members });
+      await hosts.start(['h1'], { initial: 'existing' });
+      expect(await hosts.get('a')).to.equal('restored');
+      await hosts.split('m', ids);
+    });
+
+  it('is not repeated by an empty host, whether its members have stores or not', async () => {
+    await using hosts = new Hosts(['h1']);
+    const members = await hosts.record();
+    await hosts.start(['h1'], { initial: 'new', members });
+    await hosts.put('a', 'lost');
+    await hosts.wipe('h1');
+    await hosts.start(['h1'], { initial: 'existing' });
+    for (const group of ['main', 'directory']) expect(hosts.replica('h1', group), group).to.equal(undefined);
+    await hosts.stop('h1');
+    await hosts.start(['h1'], { initial: 'new', members });
+    for (const group of ['main', 'directory']) expect(isBlank(hosts.replica('h1', group)!), group).to.equal(true);
+  });
+});

@@ -1,0 +1,161 @@
+import {
+  BUILD_VERSIONS,
+  groupId,
+  type MemberOption,
+  type RaftGroup,
+  RaftHost,
+  type VersionRange,
+} from '@lolraft/raft-core';
+import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { ShardAdmin, ShardClient, ShardDuties, type ShardDutyOptions, type ShardMap } from '../../src/index.js';
+import { type MapAnswer, mapApp, mapCodec } from './map-app.js';
+
+/** The cluster versions of the released builds: their maps have no stores. */
+export const RELEASED: VersionRange = { min: 1, max: 3 };
+
+class KeptStorage extends MemoryStorage {
+  override async close(): Promise<void> {
+    // The next start of the host uses it.
+  }
+}
+
+export interface StartOptions extends Partial<ShardDutyOptions> {
+  readonly build?: VersionRange;
+  /** Milliseconds for which an empty host listens for an older service. */
+  readonly redialTime?: number;
+  /** Called before the duties begin. */
+  readonly prepare?: (host: RaftHost) => void;
+}
+
+/** Hosts of a sharded map, each a `RaftHost` with `ShardDuties`, whose directories can be lost. */
+export class Hosts implements AsyncDisposable {
+  readonly network = new MemoryNetwork();
+  readonly warnings: string[] = [];
+  readonly admin: ShardAdmin;
+  readonly #client: ShardClient;
+  readonly #members: readonly MemberOption[];
+  readonly #endpoints = ['h1', 'h2', 'h3', 'h4'].map((id) => `mem:${id}`);
+  readonly #running = new Map<string, { readonly host: RaftHost; readonly duties: ShardDuties }>();
+  readonly #storages = new Map<string, MemoryStorage>();
+  readonly #snapshots = new MemorySnapshotPlace();
+  readonly #defaults: StartOptions;
+
+  constructor(members: readonly string[], defaults: StartOptions = {}) {
+    this.#members = members.map((id) => ({ id, address: `mem:${id}` }));
+    this.#defaults = defaults;
+    const caller = { transport: this.network.client(), endpoints: this.#endpoints, timeout: 30_000 };
+    this.admin = new ShardAdmin(caller);
+    this.#client = new ShardClient(caller);
+  }
+
+  /** By default, initial members bootstrap automatically, and other hosts join. */
+  async start(ids: readonly string[], options: StartOptions = {}): Promise<void> {
+    await Promise.all(ids.map((id) => this.#start(id, { ...this.#defaults, ...options })));
+  }
+
+  async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...given }: StartOptions): Promise<void> {
+    const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
+    const duties = new ShardDuties({
+      ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
+      ...(initial === 'existing' && { endpoints: this.#endpoints }),
+      log: (line) => this.warnings.push(line),
+      ...given,
+    });
+    const transport = this.network.transport(`mem:${id}`);
+    Object.assign(transport, { capabilities: { ...transport.capabilities, redialTime } });
+    const host = await RaftHost.start(
+      {
+        ...{ id, initial, members, cluster: { name: 'map', token: '' }, transport, groups: {} },
+        storage: this.#storageOf(id),
+        snapshots: new MemorySnapshots({ place: this.#snapshots }),
+        consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
+        storedGroups: duties.storedGroups,
+        services: duties.services,
+      },
+      build,
+    );
+    this.#running.set(id, { host, duties });
+    prepare?.(host);
+    await duties.begin(host, { clients: this.network.client() });
+  }
+
+  #storageOf(id: string): MemoryStorage {
+    const storage = this.#storages.get(id) ?? new KeptStorage();
+    this.#storages.set(id, storage);
+    return storage;
+  }
+
+  async storeOf(id: string): Promise<string> {
+    return (await this.#storageOf(id).load()).store;
+  }
+
+  /** The initial members with their present stores. */
+  record(): Promise<MemberOption[]> {
+    return Promise.all(this.#members.map(async (member) => ({ ...member, store: await this.storeOf(member.id) })));
+  }
+
+  async stop(...ids: readonly string[]): Promise<void> {
+    for (const id of ids) {
+      const running = this.#running.get(id);
+      this.#running.delete(id);
+      await Promise.all([running?.duties.close(), running?.host.close()]);
+    }
+  }
+
+  async wipe(id: string): Promise<void> {
+    await this.stop(id);
+    this.#storages.delete(id);
+  }
+
+  replica(id: string, group: string): RaftGroup | undefined {
+    return this.#running.get(id)?.host.groups.get(groupId(group));
+  }
+
+  async put(key: string, value: string): Promise<void> {
+    await this.#client.write(key, mapCodec.command.encode({ op: 'put', key, value }));
+  }
+
+  async get(key: string): Promise<MapAnswer> {
+    return mapCodec.answer.decode((await this.#client.read(key, mapCodec.query.encode({ key }))).value);
+  }
+
+  /** Splits at `key`, and returns the new group. */
+  async split(key: string, hosts: readonly string[]): Promise<string> {
+    await this.untilMap('has the hosts', (map) => hosts.every((id) => id in map.hosts));
+    const { shards } = await this.admin.split(key, { hosts, timeout: 30_000 });
+    return shards.find(({ from }) => from === key)?.group ?? '';
+  }
+
+  async place(group: string, hosts: readonly string[]): Promise<void> {
+    await this.untilMap('has the hosts', (map) => hosts.every((id) => id in map.hosts));
+    const [running] = this.#running.values();
+    await running?.duties.directory?.change({ type: 'place', group, hosts });
+    await this.untilMap(`has placed ${group}`, ({ groups }) => groups[group]?.wanted === undefined);
+  }
+
+  untilMap(what: string, holds: (map: ShardMap) => boolean): Promise<ShardMap> {
+    return until(`the map ${what}`, async () => {
+      const map = await this.admin.map();
+      return holds(map) && map;
+    });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([this.admin.close(), this.#client.close()]);
+    await this.stop(...this.#running.keys());
+  }
+}
+
+export async function until<T>(
+  what: string,
+  find: () => T | false | undefined | Promise<T | false | undefined>,
+): Promise<T> {
+  const deadline = performance.now() + 30_000;
+  for (;;) {
+    const found = await find();
+    if (found !== undefined && found !== false) return found;
+    if (performance.now() > deadline) throw new Error(`not within 30 s: ${what}`);
+    await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+}
