@@ -32,8 +32,8 @@ const PATCHES: readonly Patch[] = [
   {
     folder: CORE,
     file: '/consensus/leadership.js',
-    from: 'agreed ? [NOOP] :',
-    to: 'agreed ? [s.configuration.clusterVersion >= 5 ? { ...NOOP, kind: 77 } : NOOP] :',
+    from: 'record === undefined ? [NOOP] :',
+    to: 'record === undefined ? [s.configuration.clusterVersion >= 5 ? { ...NOOP, kind: 77 } : NOOP] :',
   },
   { folder: '/kvs/', file: '/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 5' },
 ];
