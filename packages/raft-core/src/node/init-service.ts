@@ -8,6 +8,8 @@ export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
 export interface WaitingNode {
   readonly id: string;
   readonly store: string;
+  /** The name of the cluster in its options; empty without one. */
+  readonly name: string;
   /** The ids of the initial members in its options, sorted. */
   readonly members: readonly string[];
   /** The digest of the backup that it would begin with; empty without one. */
@@ -18,12 +20,17 @@ export function encodeWaitingNode(node: WaitingNode): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(node));
 }
 
+const isText = (value: unknown): value is string => typeof value === 'string';
+
 /** @throws {ProtocolError} */
 function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   try {
-    const { id, store, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown>;
-    if (typeof id === 'string' && typeof store === 'string' && typeof restored === 'string' && Array.isArray(members))
-      return { id, store, members: members.map(String), restored };
+    const { id, store, name, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
+      string,
+      unknown
+    >;
+    if (isText(id) && isText(store) && isText(name) && isText(restored) && Array.isArray(members))
+      return { id, store, name, members: members.map(String), restored };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
   }

@@ -13,9 +13,9 @@ import { sha256Hex } from '../model/sha256.js';
 import { BUILD_VERSIONS } from '../model/versions.js';
 import type { Clock } from '../ports/clock.js';
 import type { MountedService } from '../ports/mounted-service.js';
-import type { RaftStorage } from '../ports/storage.js';
+import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../ports/transport.js';
-import { foundingConfiguration, type MemberOption } from './founding.js';
+import { foundingConfiguration, isRecord, type MemberOption } from './founding.js';
 import { checkAddresses } from './group-founding.js';
 import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
@@ -33,6 +33,8 @@ export interface InitOptions {
   readonly id: string;
   /** The initial members, and later the nodes that are asked for the cluster. The list may be edited afterwards. */
   readonly members: readonly MemberOption[];
+  /** The name of the cluster or app. Initial members with different names are refused. */
+  readonly name?: string | undefined;
   /** It stays open, for the host. */
   readonly storage: RaftStorage;
   /** Makes a transport that listens at the node's address while it waits. It is closed before the host needs its own. */
@@ -54,6 +56,7 @@ export interface InitOptions {
 
 const INIT_OPTIONS: OptionNames<InitOptions> = {
   ...{ id: REQUIRED, members: REQUIRED, storage: REQUIRED, transport: REQUIRED, clients: REQUIRED },
+  name: true,
   ...{ credential: true, group: true, clusterId: true, restore: true, onWaiting: true, signal: true, clock: true },
 };
 
@@ -72,15 +75,24 @@ export interface Initialized {
  */
 export async function waitForInit(options: InitOptions): Promise<Initialized> {
   checkOptionNames('waitForInit', options, INIT_OPTIONS);
-  const { members, restore, clock = systemClock(), group = DEFAULT_GROUP } = options;
+  const { members, restore, name = '', clock = systemClock(), group = DEFAULT_GROUP } = options;
   const id = nodeId(options.id);
   foundingConfiguration(members);
   const { store, identity, groups, removed = [] } = await options.storage.load();
+  if (groups.length > 0 && groups.every(awaitsAutoBootstrap))
+    throw new IdentityMismatchError(
+      `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, and start the node again`,
+    );
   if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
-  const own = { id, store, members: members.map((member) => member.id).sort(), restored };
+  const own = { id, store, name, members: members.map((member) => member.id).sort(), restored };
   return await new Waiting(options, clock, own).run(store);
+}
+
+/** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
+function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredGroup): boolean {
+  return lastIndex === 0 && configuration.voters.length > 0 && !isRecord(configuration.voters);
 }
 
 /** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
@@ -220,6 +232,8 @@ class Waiting {
       throw new UnavailableError(why, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
+    if (node.name !== own.name)
+      throw new InvalidArgumentError(`${peer.address} waits for the cluster "${node.name}", not for "${own.name}"`);
     if (node.members.join() !== own.members.join())
       throw new InvalidArgumentError(
         `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: give all the same`,
