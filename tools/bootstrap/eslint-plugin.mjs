@@ -11,7 +11,7 @@ export const layers = {
   'raft-wire': ['raft-core', 'proto-kit'],
   'raft-client': ['raft-core'],
   'memory-kit': ['raft-core'],
-  'raft-testkit': ['raft-core', 'memory-kit'],
+  'raft-testkit': ['raft-core', 'memory-kit', 'raft-wire'],
   'raft-metrics': ['raft-core', 'proto-kit'],
   'transport-kit': ['raft-core', 'raft-wire'],
   'transport-*': ['raft-core', 'raft-wire', 'transport-kit'],

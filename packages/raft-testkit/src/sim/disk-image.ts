@@ -48,7 +48,12 @@ export class GroupImage {
 
   /** Whether it is there, or was on the disk that is lost: what that had acknowledged counts all the same. */
   held(index: number, term: number | undefined): boolean {
-    return this.holds(index, term) || this.#former?.held(index, term) === true;
+    return this.holds(index, term) || this.heldBefore(index, term);
+  }
+
+  /** Whether the entry was on a disk that this one has replaced. */
+  heldBefore(index: number, term: number | undefined): boolean {
+    return this.#former?.held(index, term) === true;
   }
 
   /** Whether the state up to `index` is there: as an entry of that term, or as a part of the snapshot. */

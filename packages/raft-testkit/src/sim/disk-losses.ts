@@ -2,6 +2,7 @@ import { decodeNotes, findMember, groupId, openedOf, type Configuration } from '
 import type { CallEnd } from './calls.js';
 import type { SimRandom } from './random.js';
 import type { LossSettings, Scenario } from './scenario.js';
+import { startWithoutDisk } from './second-cluster.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
@@ -18,18 +19,23 @@ export class DiskLosses {
   readonly #random: SimRandom;
   /** Whether nodes are started anew for other reasons. */
   readonly #restarts: boolean;
+  /** The node that the cluster has grown from, if it began with one. */
+  readonly #first: SimNode | undefined;
+  readonly #isExplicit: boolean;
   #stopped = false;
 
-  constructor(cluster: SimCluster, settings: LossSettings, restarts: boolean) {
+  constructor(cluster: SimCluster, settings: LossSettings, { nodes, upgrades, explicitBootstrap }: Scenario) {
     this.#cluster = cluster;
-    this.#restarts = restarts;
+    this.#restarts = upgrades !== undefined;
+    this.#first = nodes === 1 ? cluster.node(0) : undefined;
+    this.#isExplicit = explicitBootstrap !== undefined;
     this.#settings = settings;
     this.#random = cluster.kernel.random.fork();
     this.#next();
   }
 
-  static of(cluster: SimCluster, { losses, upgrades }: Scenario): DiskLosses | undefined {
-    return losses === undefined ? undefined : new DiskLosses(cluster, losses, upgrades !== undefined);
+  static of(cluster: SimCluster, scenario: Scenario): DiskLosses | undefined {
+    return scenario.losses === undefined ? undefined : new DiskLosses(cluster, scenario.losses, scenario);
   }
 
   /** No more losses. Whoever has lost a disk is back when `settled` says so. */
@@ -44,7 +50,7 @@ export class DiskLosses {
   #next(): void {
     this.#cluster.kernel.after(this.#random.between(0, 2 * this.#settings.every), () => {
       if (this.#stopped) return;
-      this.#strike(this.#random.pick(this.#cluster.nodes));
+      this.#strike(this.#first?.begins === 'founds' ? this.#first : this.#random.pick(this.#cluster.nodes));
       this.#next();
     });
   }
@@ -54,8 +60,13 @@ export class DiskLosses {
     // A cluster that is being founded can do without one disk if nothing else goes wrong.
     this.#cluster.spared = this.#cluster.ledgers.some(({ committed }) => committed === 0);
     const isOld = this.#random.chance(0.4) && this.#isKnown(node);
+    if (!isOld && node === this.#first && node.begins === 'founds') {
+      this.#loseFirst(node);
+      return;
+    }
     if (isOld) node.putBackDisk();
     else node.loseDisk();
+    if (isOld) node.failingStarts = this.#settings.failedStarts ?? 0;
     const { electionTimeoutMax } = this.#cluster.consensus;
     this.#later(this.#random.between(0, electionTimeoutMax), () => {
       node.start();
@@ -84,6 +95,21 @@ export class DiskLosses {
     });
   }
 
+  /** The sole initial member runs with its usual options for a while, and then joins with another empty disk. */
+  #loseFirst(node: SimNode): void {
+    node.loseDisk();
+    node.isAddressTaken = true;
+    this.#later(this.#random.between(0, this.#cluster.consensus.electionTimeoutMax), () => {
+      const host = startWithoutDisk(this.#cluster, node);
+      this.#later(this.#random.between(0, this.#settings.neglect), () => {
+        host.kill();
+        node.isAddressTaken = false;
+        node.begins = 'joins';
+        this.#replace(node, 0);
+      });
+    });
+  }
+
   /** Also when the faults are over: what is lost has to come back. */
   #later(delay: number, run: () => void): void {
     this.#cluster.kernel.after(delay, run);
@@ -101,7 +127,7 @@ export class DiskLosses {
       const part = new Set(nodes.filter((other) => other !== node && entries(other) > 1));
       if (part.size === 0) {
         // While the cluster is founded it can do without one if all others are there, and stay.
-        if (this.#cluster.troubled || this.#restarts) return false;
+        if (this.#cluster.troubled || this.#restarts || this.#isExplicit || this.#first !== undefined) return false;
         const others = nodes.filter((other) => other !== node && other.begins === 'founds');
         const isThere = (other: SimNode): boolean => {
           const state = other.group(index)?.consensusState;

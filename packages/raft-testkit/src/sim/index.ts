@@ -1,7 +1,8 @@
 export { runScenario, runSeed, type RunOptions, type SeedResult } from './run-seed.js';
 export { decodeReplay, encodeReplay, type Replay } from './scenario-json.js';
 export { shrink, type ShrinkOptions, type Shrunk } from './shrink.js';
-export { drawScenario, type FaultWeights, type Scenario } from './scenario.js';
+export { drawScenario } from './draw-scenario.js';
+export type { FaultWeights, Scenario } from './scenario.js';
 export { steadyScenario } from './steady-scenario.js';
 export { SimCluster, SimulationError, type ClusterSettings } from './sim-cluster.js';
 export { SimNode, type NodeSettings } from './sim-node.js';

@@ -1,5 +1,6 @@
 import { crc32c, encodeSessions, findMember, groupId, isJoint } from '@lolraft/raft-core';
 import type { CallEnd } from './calls.js';
+import type { NewGroups } from './new-groups.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 import { QUICK_DISK } from './sim-disk.js';
@@ -19,10 +20,7 @@ const RETRY = 20;
 export async function checkLiveness(cluster: SimCluster, isComplete: () => boolean = () => true): Promise<void> {
   cluster.network.settings = { ...QUIET_NETWORK, delayMax: 1, dialMax: 10 };
   for (const node of cluster.nodes) node.disk.settings = QUICK_DISK;
-  const entries = Math.max(
-    ...cluster.nodes.flatMap(({ disk }) => cluster.ledgers.map((l) => lastIndex(disk, l.group))),
-  );
-  const patience = PATIENCE * cluster.consensus.electionTimeoutMax + 5_000 + entries * PER_ENTRY;
+  const patience = recoveryTime(cluster);
   const deadline = cluster.now + patience;
   const fail = (what: string): void => {
     if (cluster.kernel.violation !== undefined) return;
@@ -44,6 +42,65 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
   const settled = (): boolean => cluster.calls.pending === 0;
   if (!(await cluster.kernel.run(settled, deadline + 6_000)))
     fail(`calls never settled: ${cluster.calls.describePending()}`);
+}
+
+/**
+ * A majority of the initial members bootstraps a new group in bounded time, while another one is down or restarts in a
+ * loop. That one is running again at the end.
+ */
+export async function checkBootstrap(
+  cluster: SimCluster,
+  groups: NewGroups,
+  absent: 'down' | 'restarting',
+): Promise<void> {
+  const members = groups.pickMembers(3);
+  const [node] = members;
+  if (node === undefined || members.length < 3) return;
+  groups.absent = node;
+  node.crash();
+  const restartLater = (): void => {
+    cluster.kernel.after(2 * cluster.consensus.electionTimeoutMin, () => {
+      if (groups.absent === undefined) return;
+      if (node.process === undefined) node.start();
+      else node.crash();
+      restartLater();
+    });
+  };
+  if (absent === 'restarting') restartLater();
+  const group = groups.add(members);
+  const time = recoveryTime(cluster);
+  if (!(await serve(cluster, group, cluster.now + time)))
+    cluster
+      .ledger(group)
+      .violate('bootstrap', `does not serve ${time.toFixed(0)} ms after its creation, while ${node.id} is ${absent}`);
+  groups.absent = undefined;
+  node.start();
+}
+
+/** A host of a recovered cluster dies. Each group that keeps a majority serves again, whatever happened before. */
+export async function checkFailover(cluster: SimCluster): Promise<void> {
+  const leaders = cluster.ledgers.map((_, group) => cluster.leader(group));
+  const hosts = cluster.nodes.filter((node) => leaders.includes(node));
+  if (hosts.length === 0) return;
+  const victim = cluster.kernel.random.pick(hosts);
+  const keepsMajority = leaders.map((leader, group) => {
+    const voters = leader?.group(group)?.consensusState.configuration.voters ?? [];
+    return voters.filter(({ id }) => id !== victim.id).length > voters.length / 2;
+  });
+  victim.crash();
+  const time = recoveryTime(cluster);
+  const deadline = cluster.now + time;
+  for (const [group, ledger] of cluster.ledgers.entries()) {
+    if (leaders[group] !== victim || keepsMajority[group] !== true || (await serve(cluster, group, deadline))) continue;
+    ledger.violate('failover', `does not serve ${time.toFixed(0)} ms after the death of its leader ${victim.id}`);
+    return;
+  }
+}
+
+/** Milliseconds within which a cluster without faults must have recovered. */
+function recoveryTime({ nodes, ledgers, consensus }: SimCluster): number {
+  const entries = Math.max(...nodes.flatMap(({ disk }) => ledgers.map((l) => lastIndex(disk, l.group))));
+  return PATIENCE * consensus.electionTimeoutMax + 5_000 + entries * PER_ENTRY;
 }
 
 function lastIndex(disk: SimCluster['nodes'][number]['disk'], group: string): number {

@@ -153,6 +153,15 @@ export class Nemesis {
     node.process?.block(time);
   }
 
+  /** As if the machine of all hosts stood still. Connections stay. */
+  pauseAll(): void {
+    const time = this.#while();
+    for (const node of this.#cluster.nodes) {
+      this.#tell(node, `is paused for ${time.toFixed(0)} ms`);
+      node.process?.block(time);
+    }
+  }
+
   #others(node: SimNode): number[] {
     return this.#cluster.nodes.filter((other) => other !== node).map(({ index }) => index);
   }
@@ -174,6 +183,17 @@ export class Nemesis {
     this.#cut(this.#others(node).flatMap((other) => [[node.index, other] as const, [other, node.index] as const]));
     if (this.#random.chance(0.5))
       for (const other of this.#others(node)) this.#cluster.network.reset(node.index, other);
+  }
+
+  /** Cuts the node from one other node. Both still reach the rest. */
+  cutLink(node: SimNode): void {
+    const [other] = this.#random.shuffled(this.#others(node));
+    if (other === undefined) return;
+    this.#tell(node, `is cut from n${other + 1}`);
+    this.#cut([
+      [node.index, other],
+      [other, node.index],
+    ]);
   }
 
   cutOneWay(node: SimNode): void {

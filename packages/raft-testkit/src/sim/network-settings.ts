@@ -8,6 +8,8 @@ export interface NetworkSettings {
   readonly tailMax: number;
   /** Messages that are lost although their connection lives on: a full queue somewhere. */
   readonly loss: number;
+  /** The share of host beats that are lost, of those that name a group as awake. Absent: 0. */
+  readonly beatLoss?: number;
   /**
    * Beyond what the port allows: messages of a class overtake each other, and arrive twice. Raft bears it, so the driver
    * had better.
@@ -36,3 +38,11 @@ export const QUIET_NETWORK: NetworkSettings = {
   noticeMax: 2,
   silence: 1_000,
 };
+
+/** The fastest simulated clock runs at this rate. */
+const MAX_CLOCK_RATE = 1.25;
+
+/** Milliseconds on a host's clock within which a running peer that can reach the host is connected to it. */
+export function redialTimeOf({ dialMax, delayMax, tailChance, tailMax }: NetworkSettings): number {
+  return Math.ceil(MAX_CLOCK_RATE * (dialMax + delayMax + (tailChance > 0 ? tailMax : 0)));
+}

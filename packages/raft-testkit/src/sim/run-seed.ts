@@ -1,10 +1,14 @@
 import { Administrator } from './administrator.js';
 import { checkHistories } from './check-histories.js';
 import { DiskLosses } from './disk-losses.js';
-import { checkLiveness } from './liveness.js';
+import { drawScenario } from './draw-scenario.js';
+import { Duplicates } from './duplicates.js';
+import { Growth } from './growth.js';
+import { checkBootstrap, checkFailover, checkLiveness } from './liveness.js';
 import { Nemesis } from './nemesis.js';
+import { bootstrapRecordOf, NewGroups } from './new-groups.js';
 import { SimRandom } from './random.js';
-import { drawScenario, type Scenario } from './scenario.js';
+import type { Scenario } from './scenario.js';
 import type { Replay } from './scenario-json.js';
 import { SimCluster } from './sim-cluster.js';
 import { Upgrader } from './upgrader.js';
@@ -49,34 +53,28 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   const cluster = new SimCluster({
     seed: seed + 0x5eed,
     ...scenario,
-    spares: scenario.membership?.spares ?? 0,
+    spares: (scenario.membership?.spares ?? 0) + (scenario.growth?.voters ?? 0) + (scenario.growth?.learners ?? 0),
     ...(onLine === undefined ? undefined : { onLine }),
   });
   onCluster?.(cluster);
-  for (const node of cluster.nodes) {
-    const clock = scenario.clocks[node.index];
-    if (clock !== undefined) node.settings = { ...node.settings, clock };
-    node.knowsRest = node.index >= (scenario.restless ?? 0);
-    const electionTimeoutMin = scenario.electionTimeouts?.[node.index];
-    if (electionTimeoutMin === undefined) continue;
-    node.settings = { ...node.settings, consensus: { ...node.settings.consensus, electionTimeoutMin } };
-  }
+  configureNodes(cluster, scenario);
   const upgrader = Upgrader.of(cluster, scenario);
-  cluster.startAll();
+  startNodes(cluster, scenario);
   const workload = new Workload(cluster, scenario);
   const nemesis = new Nemesis(cluster, scenario);
   const administrator = Administrator.of(cluster, scenario);
   const losses = DiskLosses.of(cluster, scenario);
+  const growth = new Growth(cluster, scenario);
+  const duplicates = Duplicates.of(cluster, scenario);
+  const newGroups = NewGroups.of(cluster, scenario);
   await cluster.kernel.run(() => false, scenario.duration);
-  workload.stop();
-  administrator?.stop();
-  losses?.stop();
-  upgrader?.stop();
+  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates]) actor?.stop();
   let undecided = 0;
   if (cluster.kernel.violation === undefined) {
     nemesis.stop();
     await checkLiveness(cluster, () => losses?.settled ?? true);
   }
+  await checkRecovered(cluster, scenario, newGroups);
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);
   if (cluster.kernel.violation === undefined) undecided = checkHistories(cluster);
   return {
@@ -90,6 +88,44 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
     calls: countCalls(cluster),
     undecided,
   };
+}
+
+function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
+  const { explicitBootstrap } = scenario;
+  const record = bootstrapRecordOf(nodes.slice(0, scenario.nodes));
+  for (const node of nodes) {
+    const clock = scenario.clocks[node.index];
+    if (clock !== undefined) node.settings = { ...node.settings, clock };
+    node.knowsRest = node.index >= (scenario.restless ?? 0);
+    if (explicitBootstrap !== undefined) {
+      node.bootstrapRecord = record;
+      if (node.index >= explicitBootstrap) node.begins = 'joins';
+    }
+    const electionTimeoutMin = scenario.electionTimeouts?.[node.index];
+    if (electionTimeoutMin === undefined) continue;
+    node.settings = { ...node.settings, consensus: { ...node.settings.consensus, electionTimeoutMin } };
+  }
+}
+
+function startNodes({ nodes, kernel }: SimCluster, { nodes: members, lateStart, duration }: Scenario): void {
+  for (const node of nodes) {
+    if (lateStart === undefined || node.index >= members || node.index < members - lateStart.nodes) node.start();
+    else
+      kernel.after(Math.min(duration, kernel.random.between(0, lateStart.delay)), () => {
+        node.start();
+      });
+  }
+}
+
+/** The checks that need a cluster without faults. */
+async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: NewGroups | undefined): Promise<void> {
+  const isSound = (): boolean => cluster.kernel.violation === undefined;
+  const absent = scenario.newGroups?.absent;
+  if (groups !== undefined && absent !== undefined && isSound()) {
+    await checkBootstrap(cluster, groups, absent);
+    if (isSound()) await checkLiveness(cluster);
+  }
+  if (scenario.failover === true && isSound()) await checkFailover(cluster);
 }
 
 function countCalls(cluster: SimCluster): SeedResult['calls'] {

@@ -32,6 +32,10 @@ export interface FaultWeights {
   readonly restartGroup?: number;
   /** Changes the state of one replica of a group, once. Absent: 0. */
   readonly corrupt?: number;
+  /** Pauses all hosts at once. Absent: 0. */
+  readonly pauseAll?: number;
+  /** Cuts the link between two nodes. Absent: 0. */
+  readonly cutLink?: number;
 }
 
 /** Administrators at work. */
@@ -68,6 +72,40 @@ export interface LossSettings {
   readonly every: number;
   /** How long a node runs with its new disk by its usual command before somebody takes care, at most. */
   readonly neglect: number;
+  /** How many starts of an old copy fail before it reaches a peer. Absent: 0. */
+  readonly failedStarts?: number;
+}
+
+/** Nodes that are added to every initial group as soon as it has a leader. */
+export interface GrowthSettings {
+  readonly voters: number;
+  readonly learners: number;
+}
+
+/** Initial members that are started after the others. */
+export interface LateStartSettings {
+  /** How many: the last ones. */
+  readonly nodes: number;
+  /** Milliseconds until each starts, at most. */
+  readonly delay: number;
+}
+
+/** Groups that are created on running hosts. */
+export interface NewGroupSettings {
+  /** How many are created while there are faults. */
+  readonly count: number;
+  /** The initial members of each. Other hosts create it too, and wait to be added. */
+  readonly members: number;
+  /** If defined, one more is created after the faults, while one of its three members is down or restarts in a loop. */
+  readonly absent?: 'down' | 'restarting';
+}
+
+/** Second processes of running nodes, at another address and one at a time. */
+export interface DuplicateSettings {
+  /** Milliseconds between two of them, on average. */
+  readonly every: number;
+  /** The share that runs on a copy of the node's disk. The others have an empty disk. */
+  readonly copies: number;
 }
 
 /** Everything that a seed decides before the first event. */
@@ -117,6 +155,17 @@ export interface Scenario {
   readonly sessions?: SessionSettings;
   /** Nodes, the first ones, whose builds are older than groups at rest; absent: none. */
   readonly restless?: number;
+  readonly growth?: GrowthSettings;
+  readonly lateStart?: LateStartSettings;
+  readonly newGroups?: NewGroupSettings;
+  readonly duplicates?: DuplicateSettings;
+  /**
+   * So many initial members, the first ones, start with a bootstrap record that names every member's store. The others
+   * start as if they joined. Groups that are created later get such a record too. Absent: bootstrap is automatic.
+   */
+  readonly explicitBootstrap?: number;
+  /** Whether a leader's host dies at the very end. Each group that keeps a majority must then serve again. */
+  readonly failover?: boolean;
 }
 
 function consensusOf(random: SimRandom): ConsensusOptions {
@@ -275,8 +324,8 @@ function sessionsOf(random: SimRandom, electionTimeoutMin: number): SessionSetti
   };
 }
 
-/** Draws a run's configuration, with a bias towards the extremes where the rare things happen. */
-export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
+/** Draws the settings, load and faults that every run has. `drawScenario` adds to them. */
+export function drawBasicScenario(random: SimRandom, fixedNodes?: number): Scenario {
   const drawn = random.weighted([
     [5, 1],
     [8, 2],

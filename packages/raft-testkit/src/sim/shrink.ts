@@ -23,6 +23,13 @@ function reductions(from: Scenario): Reduction[] {
     to('no harm at elections', { electionFaults: 0 }),
     { what: 'a membership that stays', apply: ({ membership: _, ...s }) => s },
     { what: 'disks that are not lost', apply: ({ losses: _, ...s }) => s },
+    { what: 'no added nodes', apply: ({ growth: _, ...s }) => s },
+    { what: 'members that start together', apply: ({ lateStart: _, ...s }) => s },
+    { what: 'no new groups', apply: ({ newGroups: _, ...s }) => s },
+    { what: 'no second processes', apply: ({ duplicates: _, ...s }) => s },
+    { what: 'automatic bootstrap', apply: ({ explicitBootstrap: _, ...s }) => s },
+    { what: 'no failover', apply: ({ failover: _, ...s }) => s },
+    { what: 'no sessions', apply: ({ sessions: _, ...s }) => s },
     { what: 'one build', apply: ({ upgrades: _, ...s }) => s },
     { what: 'one election timeout', apply: ({ electionTimeouts: _, ...s }) => s },
     { what: 'no snapshots', apply: ({ compaction: _, ...s }) => s },
@@ -42,6 +49,9 @@ function reductions(from: Scenario): Reduction[] {
     if ((from.faults[fault] ?? 0) > 0) list.push(to(`no ${fault}`, { faults: { ...from.faults, [fault]: 0 } }));
   for (const part of ['loss', 'disorder', 'duplication', 'tailChance'] as const)
     if (from.network[part] > 0) list.push(to(`no ${part} on the network`, { network: { ...from.network, [part]: 0 } }));
+  if (from.groups > 2) list.push(to('half of the groups', { groups: Math.ceil(from.groups / 2) }));
+  if (from.newGroups !== undefined)
+    list.push(to('half of the new groups', { newGroups: { ...from.newGroups, count: from.newGroups.count >> 1 } }));
   if (from.clients > 1) list.push(to('one client', { clients: 1 }));
   if (from.burst > 1) list.push(to('one call at a time', { burst: 1 }));
   if (from.keys > 1) list.push(to('one key', { keys: 1 }));

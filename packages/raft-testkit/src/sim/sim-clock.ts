@@ -1,5 +1,6 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
 import type { EventQueue, SimEvent } from './event-queue.js';
+import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
 
 /** What a clock needs of its surroundings. */
@@ -123,4 +124,16 @@ export class SimClock implements Clock {
     for (const timer of this.#timers) if (timer.event !== undefined) timer.event.run = undefined;
     this.#timers.clear();
   }
+}
+
+/** A clock whose timers run in the event loop of `process`. */
+export function clockOf(process: SimProcess, settings: ClockSettings): SimClock {
+  const { kernel } = process;
+  const owner: ClockOwner = {
+    trueTime: () => kernel.now,
+    queue: kernel.queue,
+    onTimer: (run) => process.timer(run),
+    onDefer: (run) => process.defer(run),
+  };
+  return new SimClock(owner, kernel.random.fork(), settings);
 }

@@ -26,7 +26,7 @@ import { checkStored, checkTruncation } from './checks/disk-checks.js';
 import { Ledger } from './checks/ledger.js';
 import { RestWatch } from './checks/rest-watch.js';
 import { RepairWatch } from './checks/repair-watch.js';
-import { checkSent } from './checks/wire-checks.js';
+import { checkOldCopyIgnored, checkSent } from './checks/wire-checks.js';
 import type { SimCommand } from './command.js';
 import { Kernel, type Violation } from './kernel.js';
 import { QUIET_NETWORK, type NetworkSettings } from './network-settings.js';
@@ -92,6 +92,8 @@ export class SimCluster {
   readonly ledgers: readonly Ledger[];
   readonly calls: SimCalls;
   readonly consensus: ConsensusOptions;
+  readonly #ledgers: Ledger[] = [];
+  readonly #byGroup = new Map<string, { readonly ledger: Ledger; readonly i: number }>();
   /** Whether a fault has begun. */
   troubled = false;
   /** While this holds, none begins. */
@@ -116,7 +118,8 @@ export class SimCluster {
     });
     const ids = all.map(({ id }) => id);
     this.network = new SimNetwork(kernel, ids, { ...QUIET_NETWORK, ...settings.network });
-    this.ledgers = Array.from({ length: settings.groups ?? 1 }, (_, i) => new Ledger(`g${i + 1}`, kernel));
+    this.ledgers = this.#ledgers;
+    for (let i = 0; i < (settings.groups ?? 1); i++) this.addLedger();
     this.calls = new SimCalls(kernel);
     this.consensus = consensusOptions(settings.consensus);
     const limits = hostLimits(settings.limits);
@@ -155,6 +158,7 @@ export class SimCluster {
             calls: this.calls,
             ledgers: this.ledgers,
             members: all.slice(0, founders),
+            initialGroups: this.ledgers.length,
             imageOf,
             onRole: (...change) => {
               this.onRole(...change);
@@ -170,16 +174,26 @@ export class SimCluster {
     this.#watchDisks();
   }
 
+  /** @internal Begins to check one more group, before any host creates it. Returns its index. */
+  addLedger(): number {
+    const i = this.#ledgers.length;
+    const ledger = new Ledger(`g${i + 1}`, this.kernel);
+    this.#ledgers.push(ledger);
+    this.#byGroup.set(ledger.group, { ledger, i });
+    return i;
+  }
+
   #watchWire(): void {
-    const byGroup = new Map(this.ledgers.map((ledger, i) => [ledger.group, { ledger, i }]));
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
     const repairs = new RepairWatch();
     this.network.onSend = (station, to, { group, message }) => {
       // It says nothing of any group's term or log.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
-      const found = byGroup.get(group);
+      const found = this.#byGroup.get(group);
       const node = this.nodes[station.index];
-      if (found === undefined || node === undefined) {
+      // An `OutsideHost` has checks of its own.
+      if (node?.process !== station.process) return;
+      if (found === undefined) {
         this.kernel.violate('groups apart', `a message of group ${group} from ${station.identity.node}`);
         return;
       }
@@ -194,6 +208,8 @@ export class SimCluster {
         state: node.group(found.i)?.consensusState,
       };
       const target = byId.get(to);
+      if (target?.hasOldCopy === true)
+        checkOldCopyIgnored(found.ledger, node.id, to, message, target.disk.group(group));
       const state = target?.group(found.i)?.consensusState;
       const process = target?.process;
       const leading = state === undefined || process === undefined ? undefined : { process, state };
@@ -204,14 +220,13 @@ export class SimCluster {
   }
 
   #watchDisks(): void {
-    const byGroup = new Map<string, Ledger>(this.ledgers.map((ledger) => [ledger.group, ledger]));
     for (const { disk, id } of this.nodes) {
       disk.onApply = (image, write) => {
-        const ledger = byGroup.get(image.group);
+        const ledger = this.#byGroup.get(image.group)?.ledger;
         if (ledger !== undefined) checkTruncation(ledger, id, image, write);
       };
       disk.onApplied = (image, write) => {
-        const ledger = byGroup.get(image.group);
+        const ledger = this.#byGroup.get(image.group)?.ledger;
         if (ledger !== undefined) checkStored(ledger, id, image, write);
       };
     }

@@ -184,6 +184,14 @@ export class SimDisk {
     this.#opened--;
   }
 
+  /** @internal Makes this new disk a copy of what is synced on `original`. */
+  copyFrom(original: SimDisk): void {
+    for (const [id, image] of original.#groups) this.#groups.set(id, image.copy());
+    this.identity = original.identity;
+    this.#opened = original.#opened;
+    this.#store = original.#store;
+  }
+
   /** The process is gone: what it was writing may be there, or not, or its hard states only. */
   powerLoss(): void {
     const write = this.#inFlight;

@@ -12,6 +12,7 @@ import type { NetworkSettings } from './network-settings.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
 import { Happening } from './trace.js';
+import { Wire } from './wire.js';
 
 /** One host on the network, for one life of its process. */
 export interface Station {
@@ -19,6 +20,8 @@ export interface Station {
   readonly process: SimProcess;
   readonly identity: LocalIdentity;
   readonly handlers: TransportHandlers;
+  /** Whether its store is a copy of one that another process runs on. */
+  readonly isCopy?: boolean;
   peers: ReadonlySet<NodeId>;
 }
 
@@ -60,13 +63,18 @@ type Filter = (from: NodeId, to: NodeId, envelope: PeerEnvelope) => boolean;
 
 /**
  * The network between the hosts: connections that open, break and are dialled again; links that are cut in one direction
- * or both; delay, loss, and queues of two classes. Every message is copied.
+ * or both; delay, loss, and queues of two classes. Every message is encoded and decoded.
+ *
+ * Each node has one address. One more address is for a second process of any node: it dials, and is never dialled.
  */
 export class SimNetwork {
   settings: NetworkSettings;
   readonly #kernel: Kernel;
   readonly #random: SimRandom;
   readonly #ids: readonly NodeId[];
+  /** The number of addresses. */
+  readonly #size: number;
+  readonly #wire: Wire;
   readonly #stations: (Station | undefined)[];
   readonly #connections = new Map<number, Connection>();
   readonly #dialling: boolean[];
@@ -80,19 +88,30 @@ export class SimNetwork {
   delivered = 0;
   /** Looks at everything that a host sends, whether it arrives or not. */
   onSend: (from: Station, to: NodeId, envelope: PeerEnvelope) => void = () => undefined;
+  /** @internal Called before `at` gives up its connection to `former` for another process with the same node id. */
+  onDisplace: (at: Station, former: Station, next: Station) => void = () => undefined;
+  /** @internal Whether hosts refuse a copy of a store whose original responds, as real transports do. */
+  refusesCopies = false;
 
   constructor(kernel: Kernel, ids: readonly NodeId[], settings: NetworkSettings) {
     this.#kernel = kernel;
     this.#random = kernel.random.fork();
     this.#ids = ids;
-    this.#stations = ids.map(() => undefined);
-    const links = ids.length * ids.length;
+    this.#size = ids.length + 1;
+    this.#wire = new Wire(kernel);
+    this.#stations = Array.from({ length: this.#size }, () => undefined);
+    const links = this.#size * this.#size;
     this.#dialling = Array.from({ length: links }, () => false);
     this.#cuts = Array.from({ length: links }, () => 0);
     this.settings = settings;
   }
 
   // ---- hosts come and go ----
+
+  /** @internal The index of the address that belongs to no node. */
+  get otherAddress(): number {
+    return this.#ids.length;
+  }
 
   attach(station: Station): void {
     this.#stations[station.index] = station;
@@ -115,7 +134,7 @@ export class SimNetwork {
     station.peers = peers;
     for (const [key, connection] of this.#connections) {
       const [a, b] = connection.ends;
-      const wanted = a.station.peers.has(b.station.identity.node) || b.station.peers.has(a.station.identity.node);
+      const wanted = this.#isDialling(a.station, b.station) || this.#isDialling(b.station, a.station);
       if (!wanted && connection.ends.some((end) => end.station === station))
         this.#break(key, connection, 'no peer any more');
     }
@@ -125,7 +144,11 @@ export class SimNetwork {
   // ---- connections ----
 
   #key(a: number, b: number): number {
-    return Math.min(a, b) * this.#ids.length + Math.max(a, b);
+    return Math.min(a, b) * this.#size + Math.max(a, b);
+  }
+
+  #isDialling(from: Station, to: Station): boolean {
+    return to.index !== this.otherAddress && from.peers.has(to.identity.node);
   }
 
   #dial(a: number, b: number): void {
@@ -133,7 +156,7 @@ export class SimNetwork {
     const key = this.#key(a, b);
     if (this.#dialling[key] === true || this.#connections.get(key)?.open === true) return;
     this.#dialling[key] = true;
-    const dialled = (this.#dials[a * this.#ids.length + b] ??= () => {
+    const dialled = (this.#dials[a * this.#size + b] ??= () => {
       this.#dialling[key] = false;
       this.#dialled(a, b, key);
     });
@@ -149,10 +172,62 @@ export class SimNetwork {
       if (caller?.peers.has(this.#ids[first === undefined ? a : b] as NodeId) === true) this.#dial(a, b);
       return;
     }
-    const wanted = first.peers.has(second.identity.node) || second.peers.has(first.identity.node);
+    const wanted = this.#isDialling(first, second) || this.#isDialling(second, first);
     if (!wanted || this.#connections.get(key)?.open === true) return;
-    if (this.isCut(a, b) || this.isCut(b, a)) this.#dial(a, b);
+    if (this.isCut(a, b) || this.isCut(b, a) || !this.#handshake(first, second)) this.#dial(a, b);
     else this.#connect(key, first, second);
+  }
+
+  /** Returns whether both hosts accept the connection. */
+  #handshake(first: Station, second: Station): boolean {
+    if (first.identity.cluster === second.identity.cluster)
+      return this.#accepts(first, second) && this.#accepts(second, first);
+    for (const [from, to] of [[first, second] as const, [second, first] as const]) {
+      const { node } = to.identity;
+      if (this.#isDialling(from, to)) this.#notify(from, () => from.handlers.onOtherCluster?.(node, `sim:${node}`));
+    }
+    return false;
+  }
+
+  /** A host keeps one connection for each node id. If it accepts `next`, it gives up the one to another process. */
+  #accepts(at: Station, next: Station): boolean {
+    const { node, store } = next.identity;
+    const home = this.#ids.indexOf(node);
+    const key = this.#key(at.index, next.index === home ? this.otherAddress : home);
+    const rival = this.#connections.get(key);
+    const own = rival?.ends.find((end) => end.station === at);
+    const former = rival?.ends.find((end) => end !== own)?.station;
+    if (next.isCopy === true && !this.#admitsCopy(at, next, home)) return false;
+    if (rival === undefined || own === undefined || own.closed || former?.identity.node !== node) return true;
+    if (rival.open) {
+      const knows = ({ identity }: Station): boolean => at.handlers.knows?.(identity) === true;
+      if (former.identity.store !== store && knows(former) && !knows(next)) return false;
+      this.onDisplace(at, former, next);
+    }
+    this.#down(own, rival, 'replaced');
+    this.#break(key, rival, 'replaced');
+    return true;
+  }
+
+  /**
+   * No host can tell a copy from a restart while the original is silent, and nothing is promised then. So a copy
+   * reaches a host only while its original responds to that host.
+   */
+  #admitsCopy(at: Station, copy: Station, home: number): boolean {
+    const original = this.#stations[home];
+    if (original === undefined || original.process.blocked) return false;
+    if (this.isCut(at.index, home) || this.isCut(home, at.index)) return false;
+    if (!this.#isDialling(at, original) && this.#connections.get(this.#key(at.index, home))?.open !== true)
+      return false;
+    if (!this.refusesCopies) return true;
+    this.#notify(copy, () => copy.handlers.onOriginalRunning?.(at.identity.node));
+    return false;
+  }
+
+  #notify(station: Station, run: () => void): void {
+    station.process.input(() => {
+      if (this.#stations[station.index] === station) run();
+    });
   }
 
   #connect(key: number, first: Station, second: Station): void {
@@ -215,14 +290,14 @@ export class SimNetwork {
   // ---- links ----
 
   isCut(from: number, to: number): boolean {
-    return this.#cuts[from * this.#ids.length + to] !== 0;
+    return this.#cuts[from * this.#size + to] !== 0;
   }
 
   /** Nothing gets from `from` to `to` any more. A connection that this silences is given up after a while. */
   cut(from: number, to: number): void {
     if (from === to || this.isCut(from, to)) return;
     const number = ++this.#cutNumber;
-    const link = from * this.#ids.length + to;
+    const link = from * this.#size + to;
     this.#cuts[link] = number;
     this.#kernel.quietly(this.settings.silence, () => {
       if (this.#cuts[link] !== number) return;
@@ -233,7 +308,7 @@ export class SimNetwork {
   }
 
   heal(from: number, to: number): void {
-    this.#cuts[from * this.#ids.length + to] = 0;
+    this.#cuts[from * this.#size + to] = 0;
     this.#dial(from, to);
   }
 
@@ -254,10 +329,10 @@ export class SimNetwork {
         this.#holds.delete(entry);
         for (const { from, to, envelope } of entry.held.splice(0)) {
           for (let i = 0; i < times; i++) {
-            const copy = copyEnvelope(envelope);
+            const received = this.#wire.transmit(from.identity.node, [envelope]);
             this.#kernel.quietly(this.#delay(), () => {
               const station = this.#stations[to];
-              if (station !== undefined) this.#hand(from, station, [copy]);
+              if (station !== undefined) this.#hand(from, station, received);
             });
           }
         }
@@ -277,8 +352,17 @@ export class SimNetwork {
     return this.#random.chance(tailChance) ? delay + this.#random.between(0, tailMax) : delay;
   }
 
+  /** The address of the process that `from` takes for `peer`. */
+  #addressOf(from: Station, peer: NodeId): number {
+    const ends = this.#connections.get(this.#key(from.index, this.otherAddress))?.ends;
+    const isElsewhere =
+      from.index !== this.otherAddress &&
+      ends?.every((end) => (end.station === from ? end.up : end.station.identity.node === peer)) === true;
+    return isElsewhere ? this.otherAddress : this.#ids.indexOf(peer);
+  }
+
   send(from: Station, peer: NodeId, envelopes: readonly PeerEnvelope[]): boolean {
-    const to = this.#ids.indexOf(peer);
+    const to = this.#addressOf(from, peer);
     for (const envelope of envelopes) {
       this.#kernel.trace.add(
         this.#kernel.now,
@@ -300,25 +384,25 @@ export class SimNetwork {
       });
       return false;
     }
-    const sent = this.#holds.size === 0 ? envelopes : envelopes.filter((each) => !this.#isHeld(from, to, each));
+    const sent = this.#holds.size === 0 ? envelopes : envelopes.filter((each) => !this.#isHeld(from, peer, to, each));
     const [first] = sent;
     if (first === undefined) return true;
     // Mostly all are of one class.
     const priority = classOf(first.message);
     if (sent.every(({ message }) => classOf(message) === priority)) {
-      this.#carry(connection, own, priority, sent.map(copyEnvelope));
+      this.#carry(connection, own, priority, this.#wire.transmit(from.identity.node, sent));
       return true;
     }
     for (const each of CLASSES) {
       const some = sent.filter(({ message }) => classOf(message) === each);
-      if (some.length > 0) this.#carry(connection, own, each, some.map(copyEnvelope));
+      if (some.length > 0) this.#carry(connection, own, each, this.#wire.transmit(from.identity.node, some));
     }
     return true;
   }
 
-  #isHeld(from: Station, to: number, envelope: PeerEnvelope): boolean {
+  #isHeld(from: Station, peer: NodeId, to: number, envelope: PeerEnvelope): boolean {
     for (const { filter, held } of this.#holds) {
-      if (!filter(from.identity.node, this.#ids[to] as NodeId, envelope)) continue;
+      if (!filter(from.identity.node, peer, envelope)) continue;
       held.push({ from, to, envelope: copyEnvelope(envelope) });
       return true;
     }
@@ -326,7 +410,7 @@ export class SimNetwork {
   }
 
   #carry(connection: Connection, own: End, priority: MessageClass, sent: readonly PeerEnvelope[]): void {
-    const { loss, disorder, duplication } = this.settings;
+    const { loss, beatLoss = 0, disorder, duplication } = this.settings;
     const other = connection.ends[0] === own ? connection.ends[1] : connection.ends[0];
     const from = own.station;
     const { index } = other.station;
@@ -335,8 +419,10 @@ export class SimNetwork {
       return;
     }
     let envelopes = sent;
-    if (loss > 0) {
-      const lost = sent.filter(() => this.#random.chance(loss));
+    if (loss + beatLoss > 0) {
+      const lost = sent.filter(({ message }) =>
+        this.#random.chance(message.type === 'hostBeat' && message.awake.length > 0 ? loss + beatLoss : loss),
+      );
       if (lost.length > 0) {
         this.#dropped(from, index, lost);
         envelopes = sent.filter((envelope) => !lost.includes(envelope));
@@ -347,7 +433,8 @@ export class SimNetwork {
     if (!this.#random.chance(disorder)) at = Math.max(at, other.lastArrival[priority]);
     other.lastArrival[priority] = Math.max(at, other.lastArrival[priority]);
     this.#arrive(at, from, other, envelopes);
-    if (this.#random.chance(duplication)) this.#arrive(at + this.#delay(), from, other, envelopes.map(copyEnvelope));
+    if (this.#random.chance(duplication))
+      this.#arrive(at + this.#delay(), from, other, this.#wire.transmit(from.identity.node, envelopes));
   }
 
   #arrive(at: number, from: Station, end: End, envelopes: readonly PeerEnvelope[]): void {
@@ -385,11 +472,15 @@ export class SimNetwork {
     for (const { group, message } of envelopes) {
       trace.add(now, Happening.Drop, from.index, to, typeNumber(message), termOf(message));
       if (trace.told)
-        this.#tell(from, `lost on the way to ${String(this.#ids[to])}: ${group} ${describeMessage(message)}`);
+        this.#tell(
+          from,
+          `lost on the way to ${this.#ids[to] ?? 'a second process'}: ${group} ${describeMessage(message)}`,
+        );
     }
   }
 
   #tell(station: Station, line: string): void {
-    this.#kernel.trace.tell(this.#kernel.now, station.identity.node, line);
+    const mark = station.index === this.otherAddress ? "'" : '';
+    this.#kernel.trace.tell(this.#kernel.now, station.identity.node + mark, line);
   }
 }

@@ -5,6 +5,9 @@ import {
   type GroupId,
   type FoundingSettings,
   type HostLimits,
+  type HostOptions,
+  type MemberOption,
+  type NewGroupOptions,
   nodeId,
   type NodeId,
   RaftError,
@@ -22,7 +25,7 @@ import type { SimCalls } from './calls.js';
 import type { Kernel } from './kernel.js';
 import { SimProcess, type ProcessSettings } from './process.js';
 import { SimApp, type AppWatcher } from './sim-app.js';
-import { SimClock, type ClockSettings } from './sim-clock.js';
+import { clockOf, type ClockSettings, type SimClock } from './sim-clock.js';
 import { ServingTransport } from './serving-transport.js';
 import type { SimDisk } from './sim-disk.js';
 import type { SimNetwork } from './sim-network.js';
@@ -56,7 +59,9 @@ export interface NodeSurroundings {
   readonly calls: SimCalls;
   readonly ledgers: readonly Ledger[];
   /** Those that found the cluster. */
-  readonly members: readonly { readonly id: NodeId; readonly address: string }[];
+  readonly members: readonly MemberOption[];
+  /** The number of groups that hosts start with. Later ones are created at run time. */
+  readonly initialGroups?: number;
   readonly imageOf: (group: GroupId) => ImageOf;
   readonly onRole: (node: SimNode, group: number, role: string, term: number) => void;
   readonly onConfiguration: (node: SimNode) => void;
@@ -68,8 +73,11 @@ interface Life {
   readonly clock: SimClock;
   readonly transport: ServingTransport;
   readonly apps: RaftApp[];
+  /** The groups that it has begun to create. */
+  readonly creating: Set<number>;
   host: RaftHost | undefined;
-  watches: GroupWatch[];
+  /** By group; undefined for a group that this host has not created yet. */
+  watches: (GroupWatch | undefined)[];
   /** A fault was injected that may stop a group. */
   excused: boolean;
 }
@@ -95,6 +103,12 @@ export class SimNode {
   build: VersionRange = BUILD_VERSIONS;
   /** Whether that build knows groups at rest. */
   knowsRest = true;
+  /** @internal So many of its next starts fail before it listens. Each is followed by another start. */
+  failingStarts = 0;
+  /** @internal While true, an `OutsideHost` runs in its place, and it does not start. */
+  isAddressTaken = false;
+  /** @internal If defined, it starts with this bootstrap record in place of the plain list of members. */
+  bootstrapRecord: readonly MemberOption[] | undefined;
   readonly #around: NodeSurroundings;
   readonly #outvoted = new OutvotedWatch();
   #life: Life | undefined;
@@ -121,7 +135,7 @@ export class SimNode {
   get healthy(): boolean {
     return (
       this.#life?.host !== undefined &&
-      this.#life.watches.every(({ group: { failure } }) => failure === undefined || failure.code === 'REMOVED')
+      this.#life.watches.every((watch) => (watch?.group.failure?.code ?? 'REMOVED') === 'REMOVED')
     );
   }
 
@@ -157,31 +171,24 @@ export class SimNode {
 
   /** Starts a process on the disk. */
   start(): void {
-    if (this.#life !== undefined) return;
-    const { kernel, network, ledgers, members } = this.#around;
+    if (this.#life !== undefined || this.isAddressTaken) return;
+    const { kernel, network, ledgers } = this.#around;
     const { settings, id } = this;
     this.#lives++;
     if (!this.knowsRest) this.#outvoted.forget();
     this.#note(Happening.Start, `starts, life ${this.#lives}`);
     const process = new SimProcess(kernel, settings.process);
-    const clock = new SimClock(
-      {
-        trueTime: () => kernel.now,
-        queue: kernel.queue,
-        onTimer: (run) => process.timer(run),
-        onDefer: (run) => process.defer(run),
-      },
-      kernel.random.fork(),
-      settings.clock,
-    );
+    const clock = clockOf(process, settings.clock);
     const address = `sim:${id}`;
     const transport = new ServingTransport(network, process, this.index, address, this.knowsRest);
-    const apps = ledgers.map((_, group) => settings.app?.(this, group) ?? this.#makeApp(group, process));
+    transport.isAddressInUse = this.failingStarts > 0;
+    const apps = ledgers.map((_, group) => this.#newApp(group, process));
     const life: Life = {
       process,
       clock,
       transport,
       apps,
+      creating: new Set(),
       host: undefined,
       watches: [],
       excused: false,
@@ -191,18 +198,10 @@ export class SimNode {
     const { build } = this;
     RaftHost.start(
       {
-        id,
-        cluster: { name: 'sim', token: '' },
-        initial: this.begins === 'founds' ? 'new' : 'existing',
-        members,
-        groups: Object.fromEntries(ledgers.map(({ group }, i) => [group, { app: apps[i] as RaftApp }])),
+        ...this.usualOptions(apps),
         transport,
         storage: new SimStorage(kernel, this.disk, process),
         clock,
-        // A build without quiescence is older than the comparison too.
-        consensus: this.knowsRest ? settings.consensus : { ...settings.consensus, checkInterval: Infinity },
-        settings: settings.groups,
-        limits: settings.limits,
         services: (host) => settings.services?.(this, host) ?? [],
         ...(settings.compaction === undefined
           ? undefined
@@ -217,23 +216,73 @@ export class SimNode {
       (error: unknown) => {
         if (!process.alive) return;
         // The process exits with the error. That its disk was full may be told when there is room again.
-        const excused = isTooOld(error, build) || error instanceof StorageFullError;
+        const excused = isTooOld(error, build) || error instanceof StorageFullError || transport.isAddressInUse;
         if (!excused) this.#ended(life, `does not start: ${String(error)}`);
         life.process.kill();
         this.disk.powerLoss();
         this.snapshots.powerLoss();
         this.#life = undefined;
+        if (!transport.isAddressInUse) return;
+        this.failingStarts = Math.max(0, this.failingStarts - 1);
+        this.start();
       },
     );
+  }
+
+  /** @internal The options that every process of this node is started with, except for its adapters. */
+  usualOptions(apps: readonly RaftApp[]): Omit<HostOptions, 'transport' | 'storage'> {
+    const { ledgers, members, initialGroups = ledgers.length } = this.#around;
+    const { consensus, groups: settings, limits } = this.settings;
+    const groups = apps.map((app, i) => [(ledgers[i] as Ledger).group, { app }] as const);
+    return {
+      id: this.id,
+      cluster: { name: 'sim', token: '' },
+      initial: this.begins === 'founds' ? 'new' : 'existing',
+      members: (this.begins === 'founds' ? this.bootstrapRecord : undefined) ?? members,
+      groups: Object.fromEntries(groups.slice(0, initialGroups)),
+      storedGroups: (id) => groups.find(([group]) => group === id)?.[1],
+      // A build without quiescence is older than the comparison too.
+      consensus: this.knowsRest ? consensus : { ...consensus, checkInterval: Infinity },
+      settings,
+      limits,
+    };
+  }
+
+  /** @internal Creates a group on the running host, unless the host has it or is creating it. */
+  createGroup(index: number, options: Pick<NewGroupOptions, 'initial' | 'members'>): void {
+    const life = this.#life;
+    const ledger = this.#around.ledgers[index];
+    if (life?.host === undefined || ledger === undefined) return;
+    if (life.watches[index] !== undefined || life.creating.has(index)) return;
+    const { host, process, creating } = life;
+    const app = this.#newApp(index, process);
+    life.apps[index] = app;
+    creating.add(index);
+    this.#note(Happening.Start, `creates ${ledger.group} as ${options.initial}`);
+    process.input(() => {
+      host.createGroup(ledger.group, { app, ...options }).then(
+        (created) => {
+          if (process.alive) life.watches[index] = this.#watch(life, ledger, index, created);
+        },
+        (error: unknown) => {
+          creating.delete(index);
+          if (process.alive && !(error instanceof StorageFullError))
+            this.#ended(life, `does not create ${ledger.group}: ${String(error)}`);
+        },
+      );
+    });
   }
 
   #started(life: Life, host: RaftHost, build: VersionRange): void {
     const { kernel, ledgers } = this.#around;
     life.host = host;
-    life.watches = ledgers.map((ledger, index) => this.#watch(life, ledger, index, host.group(ledger.group)));
+    life.watches = ledgers.map((ledger, index) => {
+      const group = host.groups.get(ledger.group as GroupId);
+      return group && this.#watch(life, ledger, index, group);
+    });
     life.process.inspect = () => {
-      for (const watch of life.watches) watch.look();
-      for (const watch of life.watches) watch.checkRemoved();
+      for (const watch of life.watches) watch?.look();
+      for (const watch of life.watches) watch?.checkRemoved();
     };
     this.#tellSnapshots(host);
     host.events.on('diverged', ({ group, repairing, message }) => {
@@ -273,10 +322,10 @@ export class SimNode {
   restartGroup(index: number): void {
     const life = this.#life;
     const ledger = this.#around.ledgers[index];
-    if (life?.host === undefined || ledger === undefined) return;
+    if (life?.host === undefined || ledger === undefined || life.watches[index] === undefined) return;
     const { host, process } = life;
     const { group } = ledger;
-    const app = this.settings.app?.(this, index) ?? this.#makeApp(index, process);
+    const app = this.#newApp(index, process);
     this.#note(Happening.Fault, `stops ${group}, and starts it again`);
     host
       .stopGroup(group)
@@ -324,6 +373,10 @@ export class SimNode {
   /** Before anything is judged that follows from what one of its groups has committed in the same step. */
   lookAtCommit(group: number): void {
     this.#life?.watches[group]?.lookAtCommit();
+  }
+
+  #newApp(group: number, process: SimProcess): RaftApp {
+    return this.settings.app?.(this, group) ?? this.#makeApp(group, process);
   }
 
   #makeApp(group: number, process: SimProcess): SimApp {
@@ -389,6 +442,7 @@ export class SimNode {
     this.#outvoted.forget();
     this.lost = true;
     this.hasOldCopy = false;
+    this.failingStarts = 0;
     this.#note(Happening.Fault, 'has lost its disk');
   }
 

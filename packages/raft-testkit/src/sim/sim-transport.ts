@@ -8,6 +8,7 @@ import {
   type TransportCapabilities,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { redialTimeOf } from './network-settings.js';
 import type { SimProcess } from './process.js';
 import type { SimNetwork, Station } from './sim-network.js';
 
@@ -30,8 +31,12 @@ function hearingNoRest(handlers: TransportHandlers): TransportHandlers {
 
 /** A host's transport on the simulated network, for one life of its process. Clients call the simulated host directly. */
 export class SimTransport implements Transport {
-  readonly capabilities: TransportCapabilities = { maxMessageBytes: 64 * 1024 * 1024 };
+  readonly capabilities: TransportCapabilities;
   readonly address: string;
+  /** If true, `start` fails. */
+  isAddressInUse = false;
+  /** See `Station.isCopy`. */
+  isCopy = false;
   readonly #network: SimNetwork;
   readonly #process: SimProcess;
   readonly #index: number;
@@ -41,6 +46,7 @@ export class SimTransport implements Transport {
   #closed = false;
 
   constructor(network: SimNetwork, process: SimProcess, index: number, address: string, knowsRest = true) {
+    this.capabilities = { maxMessageBytes: 64 * 1024 * 1024, redialTime: redialTimeOf(network.settings) };
     this.#network = network;
     this.#process = process;
     this.#index = index;
@@ -50,8 +56,17 @@ export class SimTransport implements Transport {
 
   async start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#closed) throw new ClosedError('the transport');
+    if (this.isAddressInUse) throw new Error(`${this.address} is in use`);
     const [own, heard] = this.#knowsRest ? [identity, handlers] : [withoutRest(identity), hearingNoRest(handlers)];
-    this.#station = { index: this.#index, process: this.#process, identity: own, handlers: heard, peers: new Set() };
+    const { isCopy } = this;
+    this.#station = {
+      index: this.#index,
+      process: this.#process,
+      identity: own,
+      handlers: heard,
+      isCopy,
+      peers: new Set(),
+    };
     this.#network.attach(this.#station);
   }
 

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { drawScenario, runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
+import { runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
+import { drawBasicScenario } from '../../src/sim/scenario.js';
 import { GOLDEN } from './golden.js';
 
 /** Where the machine that proves a change has time for more: about so many milliseconds. */
@@ -23,7 +24,7 @@ async function pass(seed: number): Promise<number> {
 
 /** As `pass`, for a seed that found a fault before replicas were compared: check entries would make it another run. */
 async function passAsFound(seed: number): Promise<void> {
-  const drawn = drawScenario(new SimRandom(seed));
+  const drawn = drawBasicScenario(new SimRandom(seed));
   const consensus = { ...drawn.consensus, checkInterval: Infinity };
   const { violation } = await runScenario({
     seed,

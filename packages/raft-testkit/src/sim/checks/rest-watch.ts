@@ -4,6 +4,9 @@ import type { NetworkSettings } from '../network-settings.js';
 import type { SimProcess } from '../process.js';
 import type { Ledger } from './ledger.js';
 
+/** Elections that a host runs at once, at least. */
+const ELECTION_SLOTS = 16;
+
 /** A node as this check sees it. */
 export interface RestingNode {
   readonly index: number;
@@ -22,6 +25,7 @@ export interface RestSurroundings {
 /**
  * Who rests is right to, or finds out in time. A follower at rest has a leader that leads its term and can be heard; a leader at rest has not been followed
  * by another one. Where that ends, both are awake within an election timeout, and what messages on their way take.
+ * A follower that is awake gives up a leader that it cannot hear, also if it is a learner.
  */
 export class RestWatch {
   readonly #around: RestSurroundings;
@@ -51,11 +55,12 @@ export class RestWatch {
     }
     const since = Math.max(this.#since.get(key) ?? now, this.#blockedLeaderRanAt(node, state, group));
     this.#since.set(key, since);
-    if (now - since > this.#patience(state))
-      ledger.violate(
-        'rest',
-        `${node.id} rests for ${(now - since).toFixed(0)} ms without a reason, in term ${state.term}`,
-      );
+    if (now - since <= this.#patience(state)) return;
+    const time = `${(now - since).toFixed(0)} ms`;
+    if (state.leadership !== undefined || state.atRest)
+      ledger.violate('rest', `${node.id} rests for ${time} without a reason, in term ${state.term}`);
+    else if (now - since > this.#patience(state) + this.#electionDelay(state))
+      ledger.violate('silent leader', `${node.id} follows ${String(state.leader)}, which it has not heard for ${time}`);
   }
 
   /** Of a process that takes part. */
@@ -73,7 +78,16 @@ export class RestWatch {
   #isRight(node: RestingNode, state: Readonly<ConsensusState>, group: number, ledger: Ledger): boolean {
     if (state.leadership !== undefined)
       return state.leadership.heartbeatAt !== Infinity || ledger.newestLeadership <= state.term;
-    return !state.atRest || this.#leaderOf(node, state, group)?.blocked === false;
+    if (state.atRest) return this.#leaderOf(node, state, group)?.blocked === false;
+    // With more groups than election slots, a group may wait for its slot as long as other elections take.
+    if (state.leader === undefined || this.#around.ledgers.length > ELECTION_SLOTS) return true;
+    const leader = this.#around.nodes.find(({ id }) => id === state.leader);
+    return leader?.process !== undefined && !this.#around.network.isCut(leader.index, node.index);
+  }
+
+  /** How much later a follower's election timer may fire, if its app has no state or is replaying its log. */
+  #electionDelay({ options, lacksState }: Readonly<ConsensusState>): number {
+    return 1.25 * (lacksState ? options.electionTimeoutMax : options.electionTimeoutMin);
   }
 
   /** The process of a follower's leader, if that leads its term and is not cut off from it. */

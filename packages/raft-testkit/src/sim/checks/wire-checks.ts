@@ -1,4 +1,11 @@
-import type { ConsensusOptions, ConsensusState, HardState, NodeId, ConsensusMessage } from '@lolraft/raft-core';
+import type {
+  ConsensusOptions,
+  ConsensusState,
+  HardState,
+  NodeId,
+  ConsensusMessage,
+  PeerMessage,
+} from '@lolraft/raft-core';
 import type { GroupImage } from '../disk-image.js';
 import type { SimProcess } from '../process.js';
 import type { Ledger } from './ledger.js';
@@ -95,6 +102,21 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
       break;
   }
   if (!holdsTerm(stored, m.term)) early(`${m.type} of term ${m.term}`);
+}
+
+/**
+ * Rule 22: a node that has met a later start of a store never counts an old copy of it. A heartbeat names only a commit
+ * index that its receiver has acknowledged, so it shows whether the leader has counted the copy.
+ */
+export function checkOldCopyIgnored(
+  ledger: Ledger,
+  sender: NodeId,
+  to: NodeId,
+  m: PeerMessage,
+  copy: GroupImage | undefined,
+): void {
+  if (m.type === 'heartbeat' && m.commit > 0 && copy?.heldBefore(m.commit, ledger.committedTerm(m.commit)) === false)
+    ledger.violate('old copy', `${sender} counts the old copy of ${to}, which has acknowledged entry ${m.commit}`);
 }
 
 /** What a disk has promised that is lost, no other one can keep: who may vote then is for the rules of founding. */

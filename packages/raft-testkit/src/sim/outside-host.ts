@@ -1,0 +1,92 @@
+import { MemorySnapshots } from '@lolraft/memory-kit';
+import { type RaftGroup, RaftHost, type TransportHandlers } from '@lolraft/raft-core';
+import { SimProcess } from './process.js';
+import { type AppWatcher, SimApp } from './sim-app.js';
+import { clockOf, type SimClock } from './sim-clock.js';
+import type { SimCluster } from './sim-cluster.js';
+import { QUICK_DISK, SimDisk } from './sim-disk.js';
+import type { SimNode } from './sim-node.js';
+import { SimStorage } from './sim-storage.js';
+import { SimTransport } from './sim-transport.js';
+
+const UNWATCHED: AppWatcher = {
+  onApply: () => undefined,
+  onInstall: () => undefined,
+  onQuery: () => undefined,
+  onBroken: () => undefined,
+  later: undefined,
+};
+
+/** A disk without faults, which no ledger watches. */
+export function outsideDisk({ kernel, network }: SimCluster): SimDisk {
+  return new SimDisk(kernel, network.otherAddress, QUICK_DISK);
+}
+
+export interface OutsideOptions {
+  readonly disk: SimDisk;
+  /** The index of its address on the network. */
+  readonly address: number;
+  /** Wraps the handlers of the host, to see what its transport reports. */
+  readonly observe?: (handlers: TransportHandlers) => TransportHandlers;
+}
+
+/**
+ * A process with the id and the usual options of a node, on a disk that the cluster must not accept. Clients do not
+ * call it, and the ledgers do not record what it does: it may rightly be a second cluster for a while.
+ */
+export class OutsideHost {
+  readonly process: SimProcess;
+  readonly transport: SimTransport;
+  readonly #disk: SimDisk;
+  readonly #clock: SimClock;
+  #host: RaftHost | undefined;
+
+  constructor({ kernel, network, ledgers }: SimCluster, node: SimNode, { disk, address, observe }: OutsideOptions) {
+    const process = new SimProcess(kernel, { turnMin: 0, turnMax: 0 });
+    const transport = new SimTransport(
+      network,
+      process,
+      address,
+      address === node.index ? `sim:${node.id}` : 'sim:other',
+    );
+    transport.isCopy = disk.store === node.disk.store;
+    if (observe !== undefined) {
+      const start = transport.start.bind(transport);
+      transport.start = (identity, handlers) => start(identity, observe(handlers));
+    }
+    this.process = process;
+    this.transport = transport;
+    this.#disk = disk;
+    this.#clock = clockOf(process, { rate: 1, origin: 0, slack: 0 });
+    const { compaction } = node.settings;
+    kernel.stir();
+    RaftHost.start(
+      {
+        ...node.usualOptions(ledgers.map(() => new SimApp(UNWATCHED, 0))),
+        transport,
+        storage: new SimStorage(kernel, disk, process),
+        clock: this.#clock,
+        ...(compaction && { snapshots: new MemorySnapshots(), compaction }),
+      },
+      node.build,
+    ).then(
+      (host) => {
+        this.#host = host;
+      },
+      // It is right for such a process to refuse to start.
+      () => undefined,
+    );
+  }
+
+  /** The groups that have started and have not stopped. */
+  get running(): RaftGroup[] {
+    return [...(this.#host?.groups.values() ?? [])].filter(({ failure }) => failure === undefined);
+  }
+
+  kill(): void {
+    this.process.kill();
+    this.#clock.freeze();
+    this.transport.detach();
+    this.#disk.powerLoss();
+  }
+}
