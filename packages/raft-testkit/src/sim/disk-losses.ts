@@ -57,9 +57,11 @@ export class DiskLosses {
 
   #strike(node: SimNode): void {
     if (!this.settled || !this.#canDoWithout(node)) return;
+    const { onlyOldCopies = false } = this.#settings;
+    const isOld = (onlyOldCopies || this.#random.chance(0.4)) && this.#isKnown(node);
+    if (onlyOldCopies && !isOld) return;
     // A cluster that is being founded can do without one disk if nothing else goes wrong.
     this.#cluster.spared = this.#cluster.ledgers.some(({ committed }) => committed === 0);
-    const isOld = this.#random.chance(0.4) && this.#isKnown(node);
     if (!isOld && node === this.#first && node.begins === 'founds') {
       this.#loseFirst(node);
       return;

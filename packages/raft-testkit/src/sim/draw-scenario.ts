@@ -11,12 +11,14 @@ const NO_FAULTS = steadyScenario(1).faults;
 export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
   const basic = drawBasicScenario(random, fixedNodes);
   const focus = random.weighted<Focus>([
-    [52, (scenario) => scenario],
+    [47, (scenario) => scenario],
     [2, manyGroups],
     [8, growthFromOne],
     [8, newGroups],
-    [12, lateMembers],
+    [8, lateMembers],
+    [4, lateMemberAtFailover],
     [8, duplicates],
+    [5, oldCopies],
     [10, quiescence],
   ]);
   const focused = focus(basic, random);
@@ -33,6 +35,13 @@ function withCommonOptions(scenario: Scenario, random: SimRandom): Scenario {
   };
 }
 
+type OptionalPart = 'membership' | 'upgrades' | 'losses' | 'compaction' | 'restless';
+
+function without(scenario: Scenario, ...parts: OptionalPart[]): Scenario {
+  const kept = Object.entries(scenario).filter(([name]) => !parts.includes(name as OptionalPart));
+  return Object.fromEntries(kept) as unknown as Scenario;
+}
+
 /** Sets the number of initial members, and removes what needs the former number or a fixed membership. */
 function withNodes({ restless, ...scenario }: Scenario, nodes: number): Scenario {
   return {
@@ -46,17 +55,18 @@ function withNodes({ restless, ...scenario }: Scenario, nodes: number): Scenario
 
 /** Hosts have more groups than election slots. The rest of the run is plain, to keep it cheap. */
 function manyGroups(scenario: Scenario, random: SimRandom): Scenario {
-  const { membership: _, upgrades: __, losses: ___, compaction: ____, ...plain } = withNodes(scenario, 3);
+  const plain = without(withNodes(scenario, 3), 'membership', 'upgrades', 'losses', 'compaction');
   const { consensus } = plain;
   const timeout = consensus.electionTimeoutMin;
   const waiting = random.chance(0.4);
   return {
     ...plain,
-    groups: waiting ? 2 : random.pick([24, 48]),
-    ...(waiting && { newGroups: { count: 36, members: 1 } }),
+    groups: waiting ? 2 : random.pick([24, 48, 64]),
+    ...(waiting && { newGroups: { count: 48, members: 1, absent: 'down' } }),
     consensus: { ...consensus, rest: random.chance(0.3), checkInterval: Infinity },
     duration: timeout * random.between(6, 12),
-    faultEvery: timeout * 3,
+    faultsFrom: timeout * 3,
+    faultEvery: timeout * 2,
     faults: { ...(random.chance(0.5) ? plain.faults : NO_FAULTS), pauseAll: 8 },
     electionFaults: 0,
     clients: 1,
@@ -66,10 +76,9 @@ function manyGroups(scenario: Scenario, random: SimRandom): Scenario {
 
 /** One node bootstraps, others are added, and then disks are lost: mostly that of the first node. */
 function growthFromOne(scenario: Scenario, random: SimRandom): Scenario {
-  const { membership: _, ...fixed } = scenario;
   const timeout = scenario.consensus.electionTimeoutMin;
   return {
-    ...withNodes(random.chance(0.2) ? scenario : fixed, 1),
+    ...withNodes(random.chance(0.2) ? scenario : without(scenario, 'membership'), 1),
     growth: { voters: random.pick([2, 2, 4]), learners: random.pick([0, 0, 1]) },
     losses: { every: timeout * 3, neglect: timeout * random.pick([5, 15]) },
   };
@@ -90,35 +99,65 @@ function newGroups(scenario: Scenario, random: SimRandom): Scenario {
 
 /** A short run in which a minority starts late, and the first leaders fail. */
 function lateMembers(scenario: Scenario, random: SimRandom): Scenario {
-  const nodes = random.pick([3, 5, 5]);
+  const nodes = random.pick([3, 5]);
   const timeout = scenario.consensus.electionTimeoutMin;
   return {
     ...withNodes(scenario, nodes),
     lateStart: { nodes: 1 + random.int((nodes - 1) / 2), delay: timeout * random.pick([5, 20, 30]) },
     duration: timeout * random.between(20, 35),
-    faultEvery: timeout * random.pick([2, 6]),
-    electionFaults: random.pick([0.3, 0.6]),
+    faultEvery: timeout * random.pick([1, 2, 6]),
+    electionFaults: random.pick([0.1, 0.3, 0.6]),
+    clients: 1,
+  };
+}
+
+/** A member starts just as a leader is replaced that is cut off, and does not know it yet. */
+function lateMemberAtFailover(scenario: Scenario, random: SimRandom): Scenario {
+  const { settings: _, ...plain } = without(withNodes(scenario, 5), 'membership', 'upgrades', 'losses');
+  const timeout = plain.consensus.electionTimeoutMin;
+  return {
+    ...plain,
+    groups: 1,
+    lateStart: { nodes: 1, delay: timeout * 60, atFailover: true },
+    network: { ...plain.network, noticeMax: 1, dialMax: timeout * random.pick([0.1, 0.3]) },
+    duration: timeout * 28,
+    // A majority waits ten election timeouts for the late member.
+    faultsFrom: timeout * 18,
+    faultEvery: timeout,
+    faults: { ...NO_FAULTS, cutNode: 1 },
+    electionFaults: 0,
     clients: 1,
   };
 }
 
 /** No disk is lost: a group that waits for a new disk would rightly accept an empty second process. */
 function duplicates(scenario: Scenario, random: SimRandom): Scenario {
-  const { losses: _, ...rest } = withNodes(scenario, Math.max(2, scenario.nodes));
   return {
-    ...rest,
+    ...without(withNodes(scenario, Math.max(2, scenario.nodes)), 'losses'),
     duplicates: { every: scenario.consensus.electionTimeoutMin * 3, copies: random.pick([0, 0.5, 1]) },
+  };
+}
+
+/** Nodes restart often and meet each other in between, so that there are old copies to put back. */
+function oldCopies(scenario: Scenario, random: SimRandom): Scenario {
+  const timeout = scenario.consensus.electionTimeoutMin;
+  return {
+    ...without(withNodes(scenario, random.pick([3, 3, 5])), 'membership'),
+    groups: random.pick([1, 2]),
+    losses: { every: timeout * 2, neglect: timeout * 10, onlyOldCopies: true },
+    faultEvery: timeout * 3,
+    faults: { ...NO_FAULTS, crash: 4, crashAll: 2, cutNode: 1 },
   };
 }
 
 /** Groups with leases and learners are mostly quiescent, while single groups wake and host beats are lost. */
 function quiescence(scenario: Scenario, random: SimRandom): Scenario {
-  const { membership: _, upgrades: __, losses: ___, restless: ____, ...plain } = withNodes(scenario, 3);
+  const plain = without(withNodes(scenario, random.pick([2, 3, 3, 3])), 'membership', 'upgrades', 'losses', 'restless');
   const timeout = plain.consensus.electionTimeoutMin;
   return {
     ...plain,
     groups: random.pick([3, 5]),
-    growth: { voters: 0, learners: random.pick([0, 1]) },
+    growth: { voters: 0, learners: plain.nodes === 2 ? 1 : random.pick([0, 1]) },
     settings: { leases: true, maxClockDrift: 0 },
     clocks: plain.clocks.map((clock) => ({ ...clock, rate: 1 })),
     consensus: { ...plain.consensus, rest: true },
@@ -129,5 +168,7 @@ function quiescence(scenario: Scenario, random: SimRandom): Scenario {
     clients: random.pick([1, 2]),
     thinkMax: timeout * random.pick([0.5, 2]),
     burst: 1,
+    duration: timeout * random.between(15, 30),
+    failover: true,
   };
 }

@@ -77,8 +77,13 @@ export async function checkBootstrap(
   node.start();
 }
 
-/** A host of a recovered cluster dies. Each group that keeps a majority serves again, whatever happened before. */
+/**
+ * A host of a recovered cluster dies. Each group that keeps a majority serves again, whatever happened before.
+ * In the other groups, no member goes on naming the dead host as its leader.
+ */
 export async function checkFailover(cluster: SimCluster): Promise<void> {
+  // Groups become quiescent meanwhile, if they may.
+  await cluster.kernel.run(() => false, cluster.now + cluster.consensus.electionTimeoutMin);
   const leaders = cluster.ledgers.map((_, group) => cluster.leader(group));
   const hosts = cluster.nodes.filter((node) => leaders.includes(node));
   if (hosts.length === 0) return;
@@ -95,6 +100,16 @@ export async function checkFailover(cluster: SimCluster): Promise<void> {
     ledger.violate('failover', `does not serve ${time.toFixed(0)} ms after the death of its leader ${victim.id}`);
     return;
   }
+  const follows = (node: SimNode): boolean =>
+    leaders.some((leader, index) => {
+      const group = leader === victim ? node.group(index) : undefined;
+      return group?.failure === undefined && group?.consensusState.leader === victim.id;
+    });
+  if (!(await cluster.kernel.run(() => !cluster.nodes.some(follows), deadline)))
+    cluster.kernel.violate(
+      'failover',
+      `${String(cluster.nodes.find(follows)?.id)} still follows the dead ${victim.id}`,
+    );
 }
 
 /** Milliseconds within which a cluster without faults must have recovered. */

@@ -79,6 +79,7 @@ export class Nemesis {
 
   #strike(): void {
     if (this.#usable.length === 0 || this.#cluster.spared) return;
+    if (this.#cluster.now < (this.#scenario.faultsFrom ?? 0)) return;
     this.#cluster.troubled = true;
     const fault = this.#random.weighted(this.#usable);
     const node = this.#victim();

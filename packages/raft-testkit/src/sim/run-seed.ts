@@ -11,6 +11,7 @@ import { SimRandom } from './random.js';
 import type { Scenario } from './scenario.js';
 import type { Replay } from './scenario-json.js';
 import { SimCluster } from './sim-cluster.js';
+import type { SimNode } from './sim-node.js';
 import { Upgrader } from './upgrader.js';
 import type { Violation } from './kernel.js';
 import { Workload } from './workload.js';
@@ -59,9 +60,10 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   onCluster?.(cluster);
   configureNodes(cluster, scenario);
   const upgrader = Upgrader.of(cluster, scenario);
-  startNodes(cluster, scenario);
+  const late = startNodes(cluster, scenario);
   const workload = new Workload(cluster, scenario);
   const nemesis = new Nemesis(cluster, scenario);
+  if (scenario.lateStart?.atFailover === true) startAtFailover(cluster, late);
   const administrator = Administrator.of(cluster, scenario);
   const losses = DiskLosses.of(cluster, scenario);
   const growth = new Growth(cluster, scenario);
@@ -107,14 +109,29 @@ function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
   }
 }
 
-function startNodes({ nodes, kernel }: SimCluster, { nodes: members, lateStart, duration }: Scenario): void {
+/** Returns the nodes that start late. */
+function startNodes({ nodes, kernel }: SimCluster, { nodes: members, lateStart, duration }: Scenario): SimNode[] {
+  const late = nodes.slice(members - (lateStart?.nodes ?? 0), members);
   for (const node of nodes) {
-    if (lateStart === undefined || node.index >= members || node.index < members - lateStart.nodes) node.start();
+    if (!late.includes(node)) node.start();
     else
-      kernel.after(Math.min(duration, kernel.random.between(0, lateStart.delay)), () => {
+      kernel.after(Math.min(duration, kernel.random.between(0.3, 1) * (lateStart?.delay ?? 0)), () => {
         node.start();
       });
   }
+  return late;
+}
+
+function startAtFailover(cluster: SimCluster, late: SimNode[]): void {
+  const { onRole } = cluster;
+  cluster.onRole = (node, group, role, term) => {
+    onRole(node, group, role, term);
+    if (role !== 'leader' || cluster.ledger(group).committed === 0) return;
+    for (const each of late.splice(0))
+      cluster.kernel.after(0, () => {
+        each.start();
+      });
+  };
 }
 
 /** The checks that need a cluster without faults. */

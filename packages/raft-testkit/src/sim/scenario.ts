@@ -74,6 +74,8 @@ export interface LossSettings {
   readonly neglect: number;
   /** How many starts of an old copy fail before it reaches a peer. Absent: 0. */
   readonly failedStarts?: number;
+  /** If true, disks are only put back from old copies, and never emptied. */
+  readonly onlyOldCopies?: boolean;
 }
 
 /** Nodes that are added to every initial group as soon as it has a leader. */
@@ -88,6 +90,8 @@ export interface LateStartSettings {
   readonly nodes: number;
   /** Milliseconds until each starts, at most. */
   readonly delay: number;
+  /** If true, each starts earlier if a group replaces its leader. The former leader has then never met it. */
+  readonly atFailover?: boolean;
 }
 
 /** Groups that are created on running hosts. */
@@ -138,6 +142,8 @@ export interface Scenario {
   readonly duration: number;
   /** Between two faults, on average; Infinity for none. */
   readonly faultEvery: number;
+  /** Milliseconds at the beginning without such faults. Absent: 0. */
+  readonly faultsFrom?: number;
   readonly faults: FaultWeights;
   /** How likely something befalls a node at the moment when it stands for election, or wins one. */
   readonly electionFaults: number;
