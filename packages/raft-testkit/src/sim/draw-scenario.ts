@@ -29,6 +29,7 @@ function withCommonOptions(scenario: Scenario, random: SimRandom): Scenario {
   const { faults, losses } = scenario;
   return {
     failover: random.chance(0.2),
+    ...(random.chance(0.3) && { explicitBootstrap: random.pick([1, scenario.nodes]) }),
     ...scenario,
     faults: { pauseAll: random.chance(0.2) ? 2 : 0, cutLink: random.chance(0.2) ? 2 : 0, ...faults },
     ...(losses && { losses: { ...losses, failedStarts: random.pick([0, 1, 2, 20]) } }),

@@ -90,8 +90,6 @@ export class SimNetwork {
   onSend: (from: Station, to: NodeId, envelope: PeerEnvelope) => void = () => undefined;
   /** @internal Called before `at` gives up its connection to `former` for another process with the same node id. */
   onDisplace: (at: Station, former: Station, next: Station) => void = () => undefined;
-  /** @internal Whether hosts refuse a copy of a store whose original responds, as real transports do. */
-  refusesCopies = false;
 
   constructor(kernel: Kernel, ids: readonly NodeId[], settings: NetworkSettings) {
     this.#kernel = kernel;
@@ -193,11 +191,14 @@ export class SimNetwork {
   #accepts(at: Station, next: Station): boolean {
     const { node, store } = next.identity;
     const home = this.#ids.indexOf(node);
+    if (next.isCopy === true) {
+      this.#refuseCopy(at, next, home);
+      return false;
+    }
     const key = this.#key(at.index, next.index === home ? this.otherAddress : home);
     const rival = this.#connections.get(key);
     const own = rival?.ends.find((end) => end.station === at);
     const former = rival?.ends.find((end) => end !== own)?.station;
-    if (next.isCopy === true && !this.#admitsCopy(at, next, home)) return false;
     if (rival === undefined || own === undefined || own.closed || former?.identity.node !== node) return true;
     if (rival.open) {
       const knows = ({ identity }: Station): boolean => at.handlers.knows?.(identity) === true;
@@ -210,18 +211,15 @@ export class SimNetwork {
   }
 
   /**
-   * No host can tell a copy from a restart while the original is silent, and nothing is promised then. So a copy
-   * reaches a host only while its original responds to that host.
+   * A host refuses a copy if the original responds, and tells the copy so. If the original is silent, no host can tell a
+   * copy from a restart, and nothing is promised. So the copy's dial then fails as if the link were cut.
    */
-  #admitsCopy(at: Station, copy: Station, home: number): boolean {
+  #refuseCopy(at: Station, copy: Station, home: number): void {
     const original = this.#stations[home];
-    if (original === undefined || original.process.blocked) return false;
-    if (this.isCut(at.index, home) || this.isCut(home, at.index)) return false;
-    if (!this.#isDialling(at, original) && this.#connections.get(this.#key(at.index, home))?.open !== true)
-      return false;
-    if (!this.refusesCopies) return true;
-    this.#notify(copy, () => copy.handlers.onOriginalRunning?.(at.identity.node));
-    return false;
+    if (original === undefined || original.process.blocked) return;
+    if (this.isCut(at.index, home) || this.isCut(home, at.index)) return;
+    if (this.#isDialling(at, original) || this.#connections.get(this.#key(at.index, home))?.open === true)
+      this.#notify(copy, () => copy.handlers.onOriginalRunning?.(at.identity.node));
   }
 
   #notify(station: Station, run: () => void): void {
