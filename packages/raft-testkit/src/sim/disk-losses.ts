@@ -68,7 +68,7 @@ export class DiskLosses {
     }
     if (isOld) node.putBackDisk();
     else node.loseDisk();
-    if (isOld) node.failingStarts = this.#settings.failedStarts ?? 0;
+    if (isOld) this.#failStarts(node);
     const { electionTimeoutMax } = this.#cluster.consensus;
     this.#later(this.#random.between(0, electionTimeoutMax), () => {
       node.start();
@@ -95,6 +95,14 @@ export class DiskLosses {
       }
       this.#replace(node, 0);
     });
+  }
+
+  /** The next starts fail: when the host is about to listen, or already after its storage was opened. */
+  #failStarts(node: SimNode): void {
+    const { failedStarts = 0 } = this.#settings;
+    if (failedStarts === 0) return;
+    if (this.#random.chance(0.5)) node.failingStarts = failedStarts;
+    else for (let i = 0; i < failedStarts; i++) node.disk.load();
   }
 
   /** The sole initial member runs with its usual options for a while, and then joins with another empty disk. */

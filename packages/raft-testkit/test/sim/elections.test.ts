@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { termOf } from '../../src/sim/copy-envelope.js';
 import { SimCluster, type CrashPoint } from '../../src/sim/index.js';
+import { bootstrapRecordOf } from '../../src/sim/new-groups.js';
 import { agreed, hold, leaderOf, onlyCandidate, othersOf, settled, split, stateOf, untilLeads } from './support.js';
 
 describe('stories of elections', () => {
@@ -32,8 +33,9 @@ describe('stories of elections', () => {
     // Whoever is refused would hear of the other's term, and ask for the next one.
     const refusals = hold(cluster, ['preVoteReply'], (_from, _to, m) => m.type === 'preVoteReply' && !m.granted);
     const requests = cluster.nodes.map((node) => hold(cluster, ['voteRequest'], (from) => from === node.id));
-    // One only votes: three candidates would have no winner.
-    hold(cluster, ['preVoteRequest'], (from) => from === 'n1');
+    // One only votes: three candidates would have no winner. The other two ask only it, or one would give way.
+    hold(cluster, ['preVoteRequest'], (_from, to) => to !== 'n1');
+    for (const node of cluster.nodes) node.bootstrapRecord = bootstrapRecordOf(cluster.nodes);
     cluster.startAll();
     const candidates = () =>
       cluster.nodes.filter((node) => node.group(0) !== undefined && stateOf(node).role === 'candidate');

@@ -1,11 +1,12 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { drawScenario, runScenario, SimRandom } from '../../src/sim/index.js';
+import { runScenario, SimRandom } from '../../src/sim/index.js';
+import { drawBasicScenario } from '../../src/sim/scenario.js';
 
 describe('groups that are stopped and started again while their host runs', () => {
   for (const seed of [4, 7, 9, 12])
     it(`lose nothing, and break no promise: seed ${seed}`, async () => {
-      const drawn = drawScenario(new SimRandom(seed));
+      const drawn = drawBasicScenario(new SimRandom(seed));
       const faults = { ...drawn.faults, restartGroup: 30 };
       const every = drawn.consensus.electionTimeoutMin;
       let restarts = 0;

@@ -2,7 +2,6 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
   decodeReplay,
-  drawScenario,
   encodeReplay,
   runScenario,
   runSeed,
@@ -10,6 +9,7 @@ import {
   SimRandom,
   type RunOptions,
 } from '../../src/sim/index.js';
+import { drawBasicScenario } from '../../src/sim/scenario.js';
 
 /** A rule that any crash breaks: something to look for. */
 const NO_CRASHES: RunOptions = {
@@ -31,12 +31,11 @@ const SHORT_MS = 10_000;
 async function firstFailure() {
   for (let seed = 1; ; seed++) {
     // Nobody crashes but by a fault at a random moment: not to run another build or lose a disk, or if somebody is elected.
-    const { nodes, groups, compaction, upgrades, membership, losses, electionFaults, duration } = drawScenario(
-      new SimRandom(seed),
-    );
+    const scenario = drawBasicScenario(new SimRandom(seed));
+    const { nodes, groups, compaction, upgrades, membership, losses, electionFaults, duration } = scenario;
     if ([upgrades, membership, losses].some((part) => part !== undefined) || electionFaults > 0) continue;
     if (nodes <= 2 || groups === 1 || compaction === undefined || duration > SHORT_MS) continue;
-    const result = await runSeed(seed, NO_CRASHES);
+    const result = await runScenario({ seed, scenario }, NO_CRASHES);
     if (result.violation?.rule === 'no crashes' && result.inputs <= FEW_INPUTS) return result;
   }
 }
