@@ -78,9 +78,11 @@ export class OutsideHost {
     );
   }
 
-  /** The groups that have started and have not stopped. */
+  /** The groups that take part. One that has stopped may still wait for its app before it reports a failure. */
   get running(): RaftGroup[] {
-    return [...(this.#host?.groups.values() ?? [])].filter(({ failure }) => failure === undefined);
+    return [...(this.#host?.groups.values() ?? [])].filter(
+      (group) => group.failure === undefined && !group.consensusState.stopped,
+    );
   }
 
   kill(): void {
