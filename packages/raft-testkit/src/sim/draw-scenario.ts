@@ -1,5 +1,7 @@
+import { QUIET_NETWORK } from './network-settings.js';
 import type { SimRandom } from './random.js';
 import { drawBasicScenario, type Scenario } from './scenario.js';
+import { QUICK_DISK } from './sim-disk.js';
 import { steadyScenario } from './steady-scenario.js';
 
 /** Changes a scenario so that several rare conditions meet. Independent draws would seldom combine them. */
@@ -120,7 +122,9 @@ function lateMemberAtFailover(scenario: Scenario, random: SimRandom): Scenario {
     ...plain,
     groups: 1,
     lateStart: { nodes: 1, delay: timeout * 60, atFailover: true },
-    network: { ...plain.network, noticeMax: 1, dialMax: timeout * random.pick([0.1, 0.3]) },
+    // The successor has to bind the late member before the former leader steps down.
+    network: QUIET_NETWORK,
+    disk: QUICK_DISK,
     duration: timeout * 28,
     // A majority waits ten election timeouts for the late member.
     faultsFrom: timeout * 18,

@@ -130,8 +130,24 @@ function startAtFailover(cluster: SimCluster, late: SimNode[]): void {
     for (const each of late.splice(0))
       cluster.kernel.after(0, () => {
         each.start();
+        connectOnceBound(cluster, each, group);
       });
   };
+}
+
+/** Heals the links of a late member as soon as it is bound, so that it meets a former leader that is still cut off. */
+function connectOnceBound(cluster: SimCluster, node: SimNode, group: number): void {
+  const { kernel, network, consensus } = cluster;
+  const deadline = kernel.now + consensus.electionTimeoutMax;
+  const look = (): void => {
+    if (node.group(group)?.consensusState.seated === true) {
+      for (const { index } of cluster.nodes) {
+        network.heal(node.index, index);
+        network.heal(index, node.index);
+      }
+    } else if (kernel.now < deadline) kernel.quietly(consensus.heartbeatInterval / 4, look);
+  };
+  look();
 }
 
 /** The checks that need a cluster without faults. */
