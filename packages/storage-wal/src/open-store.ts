@@ -76,8 +76,8 @@ export async function withLocked<T>(
   let file: IdentityFile | undefined;
   try {
     // Before anything is put into a directory that may be somebody else's.
-    await requireStore(directory, create);
-    lock = await DirectoryLock.acquire(directory.lock);
+    const heldStore = await requireStore(directory, create);
+    lock = await DirectoryLock.acquire(directory.lock, heldStore);
     const holdsStore = await requireStore(directory, create);
     file = holdsStore ? await readIdentityFile(directory.identityFile) : undefined;
     return await open({ directory, lock, file });
@@ -120,6 +120,8 @@ async function openFiles(
   { store }: IdentityFile,
   options: LogOptions,
 ): Promise<Pick<OpenStore, 'marks' | 'log' | 'torn'>> {
+  // A killed process may have renamed the identity file without a sync. A loss of power must not undo that later.
+  await syncDirectory(directory.root);
   const marks = await MarkFile.open(directory.markFile, store);
   try {
     const replayed = await replay(new SegmentFolder(directory.log, store), marks.mark);

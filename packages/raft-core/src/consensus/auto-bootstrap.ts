@@ -48,9 +48,9 @@ export function proposeWithAll(s: ConsensusState): Proposed | undefined {
  * refuses, or that runs in another cluster, is never left out.
  */
 export function proposeWithMajority(s: ConsensusState): Proposed | undefined {
-  if (!isPending(s) || s.role === 'candidate') return undefined;
+  if (!isPending(s) || s.role !== 'preCandidate') return undefined;
   const isRefused = [...s.votes.values()].includes(false) || s.inOtherCluster.some((id) => !s.votes.has(id));
-  const hasMajority = s.role === 'preCandidate' && !isRefused && tally(s.configuration, s.votes) === 'won';
+  const hasMajority = !isRefused && tally(s.configuration, s.votes) === 'won';
   s.majoritySince = hasMajority ? Math.min(s.majoritySince, s.now) : Infinity;
   if (s.now - s.majoritySince < WAIT_TIMEOUTS * s.options.electionTimeoutMin) return undefined;
   // The absent members may have the log of an earlier bootstrap. Entries of the two must differ in their terms.

@@ -13,10 +13,10 @@ import { areBothEmpty, isListening, type Proposed, proposeWithAll, proposeWithMa
 import { hasRecord, mayVoteFor } from './bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
-import { armElection, armRetry, electionDeadline } from './patience.js';
+import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './patience.js';
 import { ownSeat, peerSeat } from './seats.js';
-import { tally } from './quorum.js';
-import { isLeaderless, lookForLeader, noteSeeker } from './restart.js';
+import { isVoter, tally } from './quorum.js';
+import { comesFirst, isLeaderless, lookForLeader, noteSeeker } from './restart.js';
 import { VOTES, type ConsensusState } from './state.js';
 
 /** A live leader of this term was heard. Who rests because of it goes on doing so. */
@@ -108,7 +108,7 @@ export function onElectionTimeout(s: ConsensusState): void {
     waitForOlderCluster(s);
     return;
   }
-  if (s.role === 'candidate') s.silentCandidacies++;
+  if (s.role === 'candidate' && !isSplit(s)) s.silentCandidacies++;
   const proposed = proposeWithMajority(s);
   if (proposed === undefined) startPreVote(s);
   else campaign(s, false, proposed);
@@ -118,7 +118,16 @@ export function onElectionTimeout(s: ConsensusState): void {
 function waitForOlderCluster(s: ConsensusState): void {
   const { listenUntil } = s;
   s.electionAt = listenUntil + (s.isAlone ? 0 : s.random.between(0.5, 1) * s.options.electionTimeoutMin);
-  lookForLeader(s, listenUntil);
+  lookForLeader(s, listenUntil - s.now);
+}
+
+/**
+ * Whether this node waits for the responses of an election that it can win, with a timer that ends the wait.
+ * A pre-candidate without a bootstrap record only collects information, and may do so for a long time.
+ */
+export function isCampaigning(s: ConsensusState): boolean {
+  if (s.role === 'follower' || s.electionAt === Infinity || s.stopped || s.diskFull) return false;
+  return s.role === 'candidate' || hasRecord(s);
 }
 
 /** Whoever may not stand for election gives up a silent leader as others do: callers are told, and do not wait for the dead. */
@@ -217,7 +226,8 @@ function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?
 }
 
 /**
- * A pure question: nothing is written and nothing changes here (rule 8). Answered without the own configuration.
+ * A pure question: nothing is written, and neither term nor vote changes (rule 8). Answered without the own
+ * configuration.
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   noteSeeker(s, from);
@@ -226,6 +236,32 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
   // Older builds close the connection at a refusal in term 0.
   if (!granted && s.term === 0) return;
   s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
+  if (granted) giveWay(s, from, m);
+  else standInstead(s, from, m);
+}
+
+/**
+ * Two pre-candidates that grant each other's request would both stand, and split the vote. So the one with the older
+ * log, or else the later one in the order of the voters, ends its own pre-vote. The other one's request arrives before
+ * its grant, so this happens in time. Refusing instead would let a node that cannot win block one that can.
+ */
+function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+  if (s.role !== 'preCandidate') return;
+  const isTie = m.lastTerm === s.log.lastTerm && m.lastIndex === s.log.lastIndex;
+  if (isTie && !comesFirst(s, from)) return;
+  s.role = 'follower';
+  s.emitState();
+}
+
+/**
+ * A voter that has lost the leader is refused only because its log is older. It may not be able to win, so this node
+ * does not wait for its own timeout. A pre-candidate asks again only if that voter has refused it, while it still
+ * followed the leader.
+ */
+function standInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+  if (m.term <= s.term || isSticky(s, from) || isUpToDate(s, m.lastTerm, m.lastIndex)) return;
+  if (!s.isElectable() || !isVoter(s.configuration, from)) return;
+  if (s.role === 'follower' || (s.role === 'preCandidate' && s.votes.get(from) === false)) lookSoon(s, 0);
 }
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
@@ -265,6 +301,21 @@ export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): 
 export function onVoteReply(s: ConsensusState, from: NodeId, m: VoteReply): void {
   if (m.term < s.term || s.role !== 'candidate') return;
   countVote(s, from, m.granted);
+  // Another candidate may have won. It gets the time to say so.
+  if (isSplit(s)) lookSoon(s, s.options.heartbeatInterval / 2 + s.voteTime);
+}
+
+/**
+ * Whether a voter has refused this candidate, and the votes that can still be expected make no majority. None is
+ * expected from a voter that is not connected, or from the leader whose silence has caused the election.
+ */
+function isSplit(s: ConsensusState): boolean {
+  if (![...s.votes.values()].includes(false)) return false;
+  const votes = new Map(s.votes);
+  for (const { id } of s.others()) {
+    if (!votes.has(id) && (id === s.contactLeader || !s.peerStores.has(id))) votes.set(id, false);
+  }
+  return tally(s.configuration, votes) === 'lost';
 }
 
 /** Who looks for a leader is awake: if this is one, it is heard with the next heartbeats. */
@@ -279,17 +330,15 @@ function rouse(s: ConsensusState, from: NodeId): void {
 export function onLeaderConnectionClosed(s: ConsensusState): void {
   if (s.atRest) countLeadership(s, s.now);
   s.leaderLost = true;
-  s.atRest = false;
+  wake(s);
   // A learner has nothing to win by haste.
   if (s.role !== 'follower' || !s.isElectable()) return;
-  const { electionTimeoutMin } = s.options;
-  const promised = s.settings.leases ? (s.leaderContact ?? -Infinity) + electionTimeoutMin : -Infinity;
-  lookSoon(s, Math.max(s.now, promised));
+  lookSoon(s, 0);
 }
 
-function lookSoon(s: ConsensusState, from: number): void {
-  const { closedConnectionSpread } = s.options;
-  s.electionAt = Math.min(s.electionAt, from + s.random.between(0, closedConnectionSpread));
+/** Begins a pre-vote after `delay` and a random time, so that two nodes seldom begin together. */
+function lookSoon(s: ConsensusState, delay: number): void {
+  shortenElectionTimer(s, delay + s.random.between(0, s.options.closedConnectionSpread));
 }
 
 /**
@@ -297,9 +346,7 @@ function lookSoon(s: ConsensusState, from: number): void {
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
   countRest(s);
-  if (!s.atRest) return;
-  s.atRest = false;
-  lookSoon(s, s.now + s.options.heartbeatInterval);
+  if (s.atRest) lookSoon(s, s.options.heartbeatInterval);
 }
 
 /** The leader of this term wants this node to take over. A node without a state, or without room, leads nobody. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '../model/ids.js';
 import { isForeignStore } from './identity.js';
+import { shortenElectionTimer } from './patience.js';
 import { isVoter, tally } from './quorum.js';
 import { VOTES, type ConsensusState } from './state.js';
 
@@ -26,12 +27,11 @@ export function isLeaderless(s: ConsensusState): boolean {
  * Somebody is connected. A leader among them says so at once, and gets half a heartbeat interval for it. Then the voters ask one after
  * the other, in the order of the configuration, so that they do not split their votes.
  */
-export function lookForLeader(s: ConsensusState, from = s.now): void {
+export function lookForLeader(s: ConsensusState, delay = 0): void {
   const isNew = s.leaderContact === undefined && (s.role === 'follower' || s.role === 'preCandidate');
-  if (!isNew || s.settings.leases || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
+  if (!isNew || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
   const { heartbeatInterval, closedConnectionSpread } = s.options;
-  const wait = heartbeatInterval / 2 + closedConnectionSpread * votersBefore(s);
-  s.electionAt = Math.min(s.electionAt, from + wait);
+  shortenElectionTimer(s, delay + heartbeatInterval / 2 + closedConnectionSpread * votersBefore(s));
 }
 
 /**
@@ -55,15 +55,24 @@ function votersBefore(s: ConsensusState): number {
  * same first voter, half go on forwards from there and half backwards: if it dies, the others have as many each.
  */
 export function goesFirst(s: Readonly<ConsensusState>): boolean {
+  const { node } = s.identity;
+  return firstVoter(s, (id) => id === node || s.peerStores.has(id)) === node;
+}
+
+/** Whether `peer` comes before this node in the order of `goesFirst`. Nodes with equal logs agree on that. */
+export function comesFirst(s: ConsensusState, peer: NodeId): boolean {
+  return firstVoter(s, (id) => id === peer || id === s.identity.node) === peer;
+}
+
+function firstVoter(s: Readonly<ConsensusState>, matches: (id: NodeId) => boolean): NodeId | undefined {
   const { voters } = s.configuration;
-  const { node, precedence = 0 } = s.identity;
+  const { precedence = 0 } = s.identity;
   const step = Math.floor(precedence / voters.length) % 2 === 0 ? 1 : voters.length - 1;
   for (let i = 0; i < voters.length; i++) {
     const id = voters[(precedence + i * step) % voters.length]?.id;
-    if (id === node) return true;
-    if (id !== undefined && s.peerStores.has(id)) return false;
+    if (id !== undefined && matches(id)) return id;
   }
-  return false;
+  return undefined;
 }
 
 function hasMajority(s: ConsensusState, others: Iterable<NodeId>): boolean {

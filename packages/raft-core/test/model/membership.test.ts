@@ -28,11 +28,14 @@ const configuration = (part: Partial<Configuration> = {}): Configuration => ({
   ...part,
 });
 
+/** Members at the start share the first two. The others are free, so that most changes are possible. */
+const address = fc.constantFrom('mem:x', 'mem:y', 'mem:p', 'mem:q', 'mem:r', 'mem:s');
+
 const change: fc.Arbitrary<MemberChange> = fc.oneof(
   fc.record({
     type: fc.constant('add' as const),
     id: fc.constantFrom(...NAMES),
-    address: fc.constantFrom('mem:x', 'mem:y'),
+    address,
     role: fc.constantFrom('voter' as const, 'learner' as const),
   }),
   fc.record({
@@ -42,12 +45,12 @@ const change: fc.Arbitrary<MemberChange> = fc.oneof(
   fc.record({
     type: fc.constant('replace' as const),
     id: fc.constantFrom(...NAMES),
-    by: fc.record({ id: fc.constantFrom(...NAMES), address: fc.constantFrom('mem:x', 'mem:y') }),
+    by: fc.record({ id: fc.constantFrom(...NAMES), address }),
   }),
   fc.record({
     type: fc.constant('move' as const),
     id: fc.constantFrom(...NAMES),
-    address: fc.constantFrom('mem:x', 'mem:y'),
+    address,
   }),
   fc.record({
     type: fc.constant('prioritize' as const),
@@ -139,6 +142,10 @@ function model(from: Configuration, wishes: readonly MemberChange[]): Modelled |
   }
   if (![...members.values()].some(({ role }) => role === 'voter')) return undefined;
   if (from.voters.every(({ id }) => renewed.has(id))) return undefined;
+  for (const [id, { address }] of members) {
+    const isShared = [...members].some(([other, member]) => other !== id && member.address === address);
+    if (isShared && findMember(from, id)?.address !== address) return undefined;
+  }
   return { members, renewed };
 }
 
@@ -344,5 +351,47 @@ describe('membership', () => {
       expect(refused({ type: 'prioritize', id: nodeId('a'), priority })).to.match(/whole number/);
     expect(refused({ type: 'renew', id: nodeId('a') })).to.match(/bound to no data directory/);
     expect(refused({ type: 'move', id: nodeId('a'), address: 'mem:a' })).to.match(/as asked for already/);
+  });
+});
+
+describe('two members at one address', () => {
+  const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
+  const two: Configuration = {
+    voters: [a, b].map((id) => ({ id, address: `mem:${id}` })),
+    outgoing: [],
+    learners: [],
+    clusterVersion: 1,
+  };
+  const addresses = (from: Configuration, ...changes: MemberChange[]): string[] =>
+    goalOf(from, changes).configuration.voters.map(({ address }) => address);
+
+  it('are refused, with both ids', () => {
+    const cases: [MemberChange, string][] = [
+      [{ type: 'add', id: c, address: 'mem:a', role: 'voter' }, 'c and a'],
+      [{ type: 'add', id: c, address: 'mem:a', role: 'learner' }, 'c and a'],
+      [{ type: 'move', id: b, address: 'mem:a' }, 'b and a'],
+      [{ type: 'replace', id: b, by: { id: c, address: 'mem:a' } }, 'c and a'],
+    ];
+    for (const [change, ids] of cases)
+      expect(() => goalOf(two, [change])).to.throw(InvalidArgumentError, `${ids} would both be at mem:a`);
+  });
+
+  it('do not result from a swap, or from a replacement at the same address', () => {
+    expect(
+      addresses(two, { type: 'move', id: a, address: 'mem:b' }, { type: 'move', id: b, address: 'mem:a' }),
+    ).to.deep.equal(['mem:b', 'mem:a']);
+    expect(addresses(two, { type: 'replace', id: b, by: { id: c, address: 'mem:b' } })).to.deep.equal([
+      'mem:a',
+      'mem:b',
+    ]);
+  });
+
+  it('are accepted if the member was found there, and then block no other change', () => {
+    const shared = goalOf(two, [{ type: 'move', id: b, address: 'mem:a', found: true }]).configuration;
+    expect(addresses(shared, { type: 'add', id: c, address: 'mem:c', role: 'voter' })).to.deep.equal([
+      'mem:a',
+      'mem:a',
+      'mem:c',
+    ]);
   });
 });
