@@ -4,6 +4,7 @@ import type { NewGroups } from './new-groups.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 import { QUICK_DISK } from './sim-disk.js';
+import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
 import { QUIET_NETWORK } from './network-settings.js';
 
 /** Election timeouts after which a healed cluster must be whole again. */
@@ -19,7 +20,14 @@ const RETRY = 20;
  */
 export async function checkLiveness(cluster: SimCluster, isComplete: () => boolean = () => true): Promise<void> {
   cluster.network.settings = { ...QUIET_NETWORK, delayMax: 1, dialMax: 10 };
-  for (const node of cluster.nodes) node.disk.settings = QUICK_DISK;
+  for (const { disk, snapshots } of cluster.nodes) {
+    disk.settings = QUICK_DISK;
+    // A large snapshot in small chunks takes thousands of steps.
+    snapshots.settings = {
+      ...snapshots.settings,
+      stepMax: Math.min(snapshots.settings.stepMax, QUICK_SNAPSHOTS.stepMax),
+    };
+  }
   const patience = recoveryTime(cluster);
   const deadline = cluster.now + patience;
   const fail = (what: string): void => {

@@ -3,8 +3,8 @@
  * or of what the simulator draws, changes them: where that is meant, `lol-sim --seed N --trace` ends with the new one.
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
-  [1, '082ff097cc290d43'],
-  [5, '8e494d4f429f3bd8'],
-  [3, 'ff1a68ab2bd9e861'],
-  [11, '5fac2b42e498af0a'],
+  [1, '87a9b46ff7a5a7d6'],
+  [5, '98569741d3e9d6bb'],
+  [3, '36b6a8e9f7403fa1'],
+  [11, 'e92848c3c385a79a'],
 ]);
