@@ -115,7 +115,7 @@ function lateMembers(scenario: Scenario, random: SimRandom): Scenario {
 }
 
 /** A member starts just as a leader is replaced that is cut off, and does not know it yet. */
-function lateMemberAtFailover(scenario: Scenario, random: SimRandom): Scenario {
+function lateMemberAtFailover(scenario: Scenario): Scenario {
   const { settings: _, ...plain } = without(withNodes(scenario, 5), 'membership', 'upgrades', 'losses');
   const timeout = plain.consensus.electionTimeoutMin;
   return {
