@@ -28,12 +28,15 @@ export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
 }
 
 function withCommonOptions(scenario: Scenario, random: SimRandom): Scenario {
-  const { faults, losses } = scenario;
+  const { faults, losses, compaction, snapshotPadding } = scenario;
+  // A follower never catches up if a fetch takes longer than the interval of snapshots, and no log is kept for it.
+  const isFetchSlow = snapshotPadding > 0 && compaction?.fetchRate !== Infinity && compaction?.interval !== Infinity;
   return {
     failover: random.chance(0.2),
     ...(random.chance(0.3) && { explicitBootstrap: random.pick([1, scenario.nodes]) }),
     ...scenario,
     faults: { pauseAll: random.chance(0.2) ? 2 : 0, cutLink: random.chance(0.2) ? 2 : 0, ...faults },
+    ...(compaction && isFetchSlow && { compaction: { ...compaction, fetchingBytes: 1e9 } }),
     ...(losses && { losses: { ...losses, failedStarts: random.pick([0, 1, 2, 20]) } }),
   };
 }
