@@ -1,12 +1,17 @@
 import { Administrator } from './administrator.js';
 import { checkHistories } from './check-histories.js';
 import { DiskLosses } from './disk-losses.js';
-import { checkLiveness } from './liveness.js';
+import { drawScenario } from './draw-scenario.js';
+import { Duplicates } from './duplicates.js';
+import { Growth } from './growth.js';
+import { checkBootstrap, checkFailover, checkLiveness } from './liveness.js';
 import { Nemesis } from './nemesis.js';
+import { bootstrapRecordOf, NewGroups } from './new-groups.js';
 import { SimRandom } from './random.js';
-import { drawScenario, type Scenario } from './scenario.js';
+import type { Scenario } from './scenario.js';
 import type { Replay } from './scenario-json.js';
 import { SimCluster } from './sim-cluster.js';
+import type { SimNode } from './sim-node.js';
 import { Upgrader } from './upgrader.js';
 import type { Violation } from './kernel.js';
 import { Workload } from './workload.js';
@@ -49,34 +54,29 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   const cluster = new SimCluster({
     seed: seed + 0x5eed,
     ...scenario,
-    spares: scenario.membership?.spares ?? 0,
+    spares: (scenario.membership?.spares ?? 0) + (scenario.growth?.voters ?? 0) + (scenario.growth?.learners ?? 0),
     ...(onLine === undefined ? undefined : { onLine }),
   });
   onCluster?.(cluster);
-  for (const node of cluster.nodes) {
-    const clock = scenario.clocks[node.index];
-    if (clock !== undefined) node.settings = { ...node.settings, clock };
-    node.knowsRest = node.index >= (scenario.restless ?? 0);
-    const electionTimeoutMin = scenario.electionTimeouts?.[node.index];
-    if (electionTimeoutMin === undefined) continue;
-    node.settings = { ...node.settings, consensus: { ...node.settings.consensus, electionTimeoutMin } };
-  }
+  configureNodes(cluster, scenario);
   const upgrader = Upgrader.of(cluster, scenario);
-  cluster.startAll();
+  const late = startNodes(cluster, scenario);
   const workload = new Workload(cluster, scenario);
   const nemesis = new Nemesis(cluster, scenario);
+  if (scenario.lateStart?.atFailover === true) startAtFailover(cluster, late);
   const administrator = Administrator.of(cluster, scenario);
   const losses = DiskLosses.of(cluster, scenario);
+  const growth = new Growth(cluster, scenario);
+  const duplicates = Duplicates.of(cluster, scenario);
+  const newGroups = NewGroups.of(cluster, scenario);
   await cluster.kernel.run(() => false, scenario.duration);
-  workload.stop();
-  administrator?.stop();
-  losses?.stop();
-  upgrader?.stop();
+  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates]) actor?.stop();
   let undecided = 0;
   if (cluster.kernel.violation === undefined) {
     nemesis.stop();
     await checkLiveness(cluster, () => losses?.settled ?? true);
   }
+  await checkRecovered(cluster, scenario, newGroups);
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);
   if (cluster.kernel.violation === undefined) undecided = checkHistories(cluster);
   return {
@@ -90,6 +90,75 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
     calls: countCalls(cluster),
     undecided,
   };
+}
+
+function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
+  const { explicitBootstrap } = scenario;
+  const record = bootstrapRecordOf(nodes.slice(0, scenario.nodes));
+  for (const node of nodes) {
+    const clock = scenario.clocks[node.index];
+    if (clock !== undefined) node.settings = { ...node.settings, clock };
+    node.knowsRest = node.index >= (scenario.restless ?? 0);
+    if (explicitBootstrap !== undefined) {
+      node.bootstrapRecord = record;
+      if (node.index >= explicitBootstrap) node.begins = 'joins';
+    }
+    const electionTimeoutMin = scenario.electionTimeouts?.[node.index];
+    if (electionTimeoutMin === undefined) continue;
+    node.settings = { ...node.settings, consensus: { ...node.settings.consensus, electionTimeoutMin } };
+  }
+}
+
+/** Returns the nodes that start late. */
+function startNodes({ nodes, kernel }: SimCluster, { nodes: members, lateStart, duration }: Scenario): SimNode[] {
+  const late = nodes.slice(members - (lateStart?.nodes ?? 0), members);
+  for (const node of nodes) {
+    if (!late.includes(node)) node.start();
+    else
+      kernel.after(Math.min(duration, kernel.random.between(0.3, 1) * (lateStart?.delay ?? 0)), () => {
+        node.start();
+      });
+  }
+  return late;
+}
+
+function startAtFailover(cluster: SimCluster, late: SimNode[]): void {
+  const { onRole } = cluster;
+  cluster.onRole = (node, group, role, term) => {
+    onRole(node, group, role, term);
+    if (role !== 'leader' || cluster.ledger(group).committed === 0) return;
+    for (const each of late.splice(0))
+      cluster.kernel.after(0, () => {
+        each.start();
+        connectOnceBound(cluster, each, group);
+      });
+  };
+}
+
+/** Heals the links of a late member as soon as it is bound, so that it meets a former leader that is still cut off. */
+function connectOnceBound(cluster: SimCluster, node: SimNode, group: number): void {
+  const { kernel, network, consensus } = cluster;
+  const deadline = kernel.now + consensus.electionTimeoutMax;
+  const look = (): void => {
+    if (node.group(group)?.consensusState.seated === true) {
+      for (const { index } of cluster.nodes) {
+        network.heal(node.index, index);
+        network.heal(index, node.index);
+      }
+    } else if (kernel.now < deadline) kernel.quietly(consensus.heartbeatInterval / 4, look);
+  };
+  look();
+}
+
+/** The checks that need a cluster without faults. */
+async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: NewGroups | undefined): Promise<void> {
+  const isSound = (): boolean => cluster.kernel.violation === undefined;
+  const absent = scenario.newGroups?.absent;
+  if (groups !== undefined && absent !== undefined && isSound()) {
+    await checkBootstrap(cluster, groups, absent);
+    if (isSound()) await checkLiveness(cluster);
+  }
+  if (scenario.failover === true && isSound()) await checkFailover(cluster);
 }
 
 function countCalls(cluster: SimCluster): SeedResult['calls'] {
