@@ -86,7 +86,7 @@ for (const storage of STORAGE_NAMES)
         const lines = out.split('\n');
         expect(lines[0]).to.equal('group main:');
         expect(lines[1]).to.match(/^INDEX +TERM +KIND +TIME +BYTES +STATE$/);
-        expect(lines[2]).to.match(/^1 +\d+ +no-op +\d+ +52 +ok$/);
+        expect(lines[3]).to.match(/^2 +\d+ +no-op +\d+ +52 +ok$/);
         expect(out).to.match(/ configuration .* ok {2}voters n1, n2, n3/);
         const commands = (await dump('n1', '--payload')).filter(({ kind }) => kind === 'command');
         expect(commands.map(({ payload, ok }) => [payload, ok])).to.deep.equal([
@@ -167,9 +167,9 @@ for (const storage of STORAGE_NAMES)
         const [, index = ''] = /at index (\d+)/.exec(failure) ?? [];
         await stopAll();
 
-        const noop = await ctl('log', 'skip', cluster.directory('n1'), '1', '--yes');
+        const noop = await ctl('log', 'skip', cluster.directory('n1'), '2', '--yes');
         expect(noop.code).to.equal(2);
-        expect(noop.err).to.match(/entry 1 is a no-op: only a command can be skipped/);
+        expect(noop.err).to.match(/entry 2 is a no-op: only a command can be skipped/);
         const asked = testTerminal(['no']);
         expect(await cluster.ctl(['log', 'skip', cluster.directory('n1'), index], asked)).to.include({
           code: 1,

@@ -10,7 +10,7 @@ import { RocksStorage } from '@lolraft/storage-rocksdb';
 import { WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { ELECTION_MS } from './support/cluster.js';
+import { ELECTION_MS, until } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.url));
@@ -59,6 +59,7 @@ describe('the process raftctl', function () {
       storage: await RocksStorage.open(directory),
       snapshots: new FsSnapshots(path.join(directory, 'snapshots')),
     });
+    await until('the node leads', () => node.group('main').status().commitIndex > 0);
   });
   after(async () => {
     await node.close();

@@ -27,6 +27,7 @@ export async function initialize<Own extends object>(
   const { id, members, groups, clusterId } = settings;
   const found = await waitForInit({
     ...{ id, members, storage, clusterId, signal },
+    name: settings.clusterName.trim(),
     group: groups[0],
     // The transport of the host gives the same warnings.
     transport: () => openTransport(settings, secrets, (warning) => log.debug(warning)),

@@ -124,6 +124,27 @@ describe('the bootstrap of served nodes', () => {
     expect(await failed).to.include({ code: 'STORE_REFUSED', isOldCopy: true });
   });
 
+  it('refuses a directory that still waits for an automatic bootstrap, which would go on without init', async () => {
+    await start('n1', { members: membersOf(...IDS) });
+    await stop('n1');
+    const refusal = await start('n1', { members: membersOf(...IDS), bootstrap: 'manual' }).catch(
+      (error: unknown) => error,
+    );
+    expect(refusal).to.include({ code: 'IDENTITY_MISMATCH' });
+  });
+
+  it('creates no cluster with a member that waits for one of another name', async () => {
+    const end = new AbortController();
+    const manual = { members: membersOf('n1', 'n2'), bootstrap: 'manual' };
+    const started = [start('n1', manual, end.signal), start('n2', { ...manual, clusterName: 'other' }, end.signal)];
+    await until(() => logged('raftctl init --endpoints') === 2, 'both wait');
+    const connection = await new WsClientTransport().connect(address('n1'));
+    const refusal = await requestInit(connection, {}).catch((error: unknown) => error);
+    end.abort();
+    await Promise.allSettled([...started, connection.close()]);
+    expect(refusal).to.have.property('message').that.includes('waits for the cluster "other"');
+  });
+
   it('takes no manual bootstrap together with initial new', () => {
     const given = { id: 'n1', members: membersOf('n1'), bootstrap: 'manual', initial: 'new' };
     expect(() => checkSettings(PLAIN, given)).to.throw(/raftctl init/);

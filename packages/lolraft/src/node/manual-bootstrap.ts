@@ -36,7 +36,7 @@ export async function waitForCluster(
   const endpoint = members.some((member) => member.id === id) ? address : members[0]?.address;
   const command = `raftctl init --endpoints ${endpoint}`;
   const found = await waitForInit({
-    ...{ id, members, storage, clients, credential, restore, signal },
+    ...{ id, name, members, storage, clients, credential, restore, signal },
     transport: network.newTransport,
     onWaiting: () => log(`no member has a cluster yet, or none responds. For a new cluster, run once: ${command}`),
   });

@@ -73,10 +73,15 @@ function drawOf(incarnation: number): number {
   return incarnation % DRAWS;
 }
 
-/** Whether a store whose history has these `starts` has never had the start `seen`. An older one cannot be checked. */
+/**
+ * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told if the start
+ * has dropped out of a full history, or came before the store was trusted.
+ */
 export function lacksStart(starts: readonly number[], seen: number): boolean {
   const [oldest] = starts;
-  if (oldest === undefined || openedOf(seen) < openedOf(oldest)) return false;
+  if (oldest === undefined) return false;
+  const gap = openedOf(oldest) - openedOf(seen);
+  if (gap >= TRUST_GAP / 2 || (gap > 0 && starts.length >= MAX_HISTORY)) return false;
   return !starts.some((start) => drawOf(start) === drawOf(seen));
 }
 

@@ -37,8 +37,8 @@ export async function recordStart(
   const all = notesOf(stored);
   const former = newestHistory([...all.values()].map(({ history }) => history));
   const start = nextStart(stored.opened, former, random);
-  // A first history needs no write yet: peers ask for nothing that is older than its first start.
-  if (former === undefined) return { start, stored };
+  // A history that is not durable would get the store refused after a crash.
+  if (all.size === 0 || start.history === undefined) return { start: { ...start, history: undefined }, stored };
   return { start, stored: await rewrite(storage, stored, all, { history: start.history }) };
 }
 

@@ -43,6 +43,16 @@ describe('the history of starts', () => {
     }
   });
 
+  it('gives away a copy that has no history yet, also if its first starts have failed', () => {
+    const original = new Store(1);
+    original.opened = 5;
+    const copy = new Store(2, original);
+    const seen = original.start(true);
+    copy.opened += 3;
+    copy.start(false);
+    expect(copy.isRefusedAfter(seen)).to.equal(true);
+  });
+
   it('never gets the original refused, whichever of its starts a peer has met', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const random = new Random(seed);
