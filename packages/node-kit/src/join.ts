@@ -108,7 +108,7 @@ function reasons(error: unknown, members: readonly string[]): string {
 /** What a node that is no member yet waits for, and how somebody sees to it. */
 export function logWaiting(host: RaftHost, { join, members: named }: Settings, log: Logger): void {
   // The bootstrap record names this node, so nobody has to add it.
-  if (named.some(({ store }) => store !== undefined)) return;
+  if (named.some(({ initialStore }) => initialStore !== undefined)) return;
   const members = join ?? named.filter(({ id }) => id !== host.id).map(({ address }) => address);
   for (const { group, membership } of host.status()) {
     if (membership.members.length > 0) continue;

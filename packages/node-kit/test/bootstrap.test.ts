@@ -83,6 +83,17 @@ describe('the bootstrap of served nodes', () => {
     expect(logged('editing the list adds no node')).to.equal(1);
   });
 
+  it('stops a cluster that the added nodes have made while the old one was down, as soon as that is back', async () => {
+    const quick = { members: membersOf(...IDS), heartbeatInterval: 20, electionTimeoutMin: 200 };
+    await start('n1', { members: membersOf('n1') });
+    await leader();
+    await stop('n1');
+    const second = [await start('n2', quick), await start('n3', quick)];
+    await until(() => groups().every((group) => group.status().commitIndex > 0), 'the two have bootstrapped');
+    await start('n1', quick);
+    for (const { failed } of second) expect((await failed).message).to.include('second cluster');
+  });
+
   it('waits for raftctl init if it is manual, and finds its cluster again with any list of members', async () => {
     const manual = { members: membersOf(...IDS), bootstrap: 'manual' };
     const started = IDS.map((id) => start(id, manual));
@@ -115,6 +126,9 @@ describe('the bootstrap of served nodes', () => {
     for (const id of IDS) await start(id, usual);
     await leader();
     await stop('n3');
+    // Starts that fail before they listen must not use up the starts that get a random number.
+    for (let i = 0; i < 9; i++)
+      expect(await start('n3', { ...usual, listen: listen('n1') }).catch(() => 'failed')).to.equal('failed');
     cpSync(directory, copy, { recursive: true });
     await start('n3', usual);
     await until(isMet, 'all are connected');

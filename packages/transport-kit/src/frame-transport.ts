@@ -17,7 +17,7 @@ import {
 } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
-import type { Carrier, CarrierListener, OpeningEvents } from './carrier.js';
+import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import type { Channel } from './channel.js';
 import { ClientShare } from './client-share.js';
 import { CloseCode } from './close-codes.js';
@@ -29,6 +29,7 @@ import { piecewise, whole } from './framing.js';
 import {
   ENVELOPE_RESERVE,
   frameLimitsOf,
+  redialPeriod,
   resolveLimits,
   resolveTimings,
   tickPeriod,
@@ -40,6 +41,7 @@ import { listenWhenResolved } from './listen.js';
 import type { LinkContext } from './peer-link.js';
 import { PeerSession } from './peer-session.js';
 import { Peers } from './peers.js';
+import { openRepeatedly } from './repeated-opening.js';
 import { ServedClient } from './served-client.js';
 import { duplexAnswers } from './served-duplex.js';
 import type { AccessPolicy } from './security/access-policy.js';
@@ -138,7 +140,7 @@ export class FrameTransport implements Transport {
     const isDialled = this.#listen.port !== 0 || options.advertise !== undefined;
     this.capabilities = {
       maxMessageBytes: this.#limits.maxMessageBytes - ENVELOPE_RESERVE,
-      ...(isDialled ? { redialTime: this.#timings.reconnect.cap + REDIAL_MARGIN_MS } : undefined),
+      ...(isDialled ? { redialTime: redialPeriod(this.#timings) + REDIAL_MARGIN_MS } : undefined),
     };
     if (options.advertise !== undefined) this.#carrier.checkAddress(options.advertise);
     else if (isEveryInterface(this.#listen.host)) {
@@ -279,7 +281,7 @@ export class FrameTransport implements Transport {
       onPeerUp: (peer) => tell(() => handlers.onPeerUp(peer)),
       onPeerDown: (peer, reason) => tell(() => handlers.onPeerDown(peer, reason)),
       onFound: (node, address) => tell(() => handlers.onFound?.(node, address)),
-      onOtherCluster: (node, address) => tell(() => handlers.onOtherCluster?.(node, address)),
+      onOtherCluster: (node, address, cluster) => tell(() => handlers.onOtherCluster?.(node, address, cluster)),
       onOriginalRunning: (peer) => tell(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
       onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
@@ -310,17 +312,18 @@ export class FrameTransport implements Transport {
       onDropped: (peer, messages) => handlers.onDropped(peer, messages),
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
-      onOtherCluster: (peer, address) => handlers.onOtherCluster?.(peer, address),
+      onOtherCluster: (peer, address, cluster) => handlers.onOtherCluster?.(peer, address, cluster),
       onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
     };
   }
 
   #dial(address: string, hello: Hello, events: DialEvents): Dial {
     const dialler = hello.type === 'peer' ? `lol (node ${hello.identity.node})` : 'lol (is anybody there?)';
+    const open = (opening: OpeningEvents): Opening => this.#carrier.open(address, dialler, opening);
     const options = {
       ...this.#connectionOptions,
       handshakeTimeout: this.#timings.handshakeTimeout,
-      open: (opening: OpeningEvents) => this.#carrier.open(address, dialler, opening),
+      open: (opening: OpeningEvents) => openRepeatedly(open, redialPeriod(this.#timings), opening),
     };
     const dial = new Dial(hello, this.#turn, options, events);
     this.#track(dial.ended);

@@ -49,6 +49,11 @@ export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused
   return undefined;
 }
 
+/** The cluster of the node that has sent a `wrong_cluster` refusal. Every build names it last in the message. */
+export function clusterOfRefusal(message: string): string | undefined {
+  return /to cluster ([0-9a-f]{32})$/.exec(message)?.[1];
+}
+
 /** Why the node that answered our dial to `target` is not the one that we want, if so. */
 export function judgeReply(reply: PeerAccepted, target: NodeId, local: LocalIdentity): string | undefined {
   const { identity } = reply;

@@ -138,6 +138,11 @@ export function resolveTimings(given: TimingOptions = {}): TransportTimings {
   return all;
 }
 
+/** The longest time between two attempts to reach a peer. At most five attempts hang at once. */
+export function redialPeriod({ reconnect, handshakeTimeout }: TransportTimings): number {
+  return Math.max(reconnect.cap, handshakeTimeout / 5);
+}
+
 /** How often silence and lateness are looked at. */
 export function tickPeriod({ handshakeTimeout, keepAlive, clientKeepAlive, idleTimeout }: TransportTimings): number {
   const shortest = Math.min(

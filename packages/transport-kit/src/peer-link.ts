@@ -5,7 +5,7 @@ import { CloseCode } from './close-codes.js';
 import type { Connection } from './connection.js';
 import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from './dial.js';
-import { identityOf, judgeReply } from './handshake.js';
+import { clusterOfRefusal, identityOf, judgeReply } from './handshake.js';
 import type { TransportTimings } from './limits.js';
 import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
@@ -33,7 +33,7 @@ export interface LinkContext {
   /** The peer is where it says to be, and not where it was said to be. */
   onFound(peer: NodeId, address: string): void;
   /** See `TransportHandlers.onOtherCluster`. */
-  onOtherCluster?(peer: NodeId, address: string): void;
+  onOtherCluster?(peer: NodeId, address: string, cluster: string | undefined): void;
   /** See `TransportHandlers.onOriginalRunning`. */
   onOriginalRunning?(peer: NodeId): void;
 }
@@ -70,6 +70,7 @@ export class PeerLink implements PeerSessionEvents {
   /** The process that responded last to a dial of ours. */
   #responder: PeerIdentity | undefined;
   #dial: Dial | undefined;
+  #dialledAt = 0;
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
   #primary: PeerSession | undefined;
@@ -157,12 +158,13 @@ export class PeerLink implements PeerSessionEvents {
       ...(own === undefined ? undefined : { address: own }),
       ...(this.#addresses.isInstead(address) ? { dialledAddress: address } : undefined),
     };
+    this.#dialledAt = this.#context.now();
     try {
       this.#dial = this.#context.dial(address, hello, {
         onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
         onFailed: (reason, refused) => {
           this.#dial = undefined;
-          if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address);
+          if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address, clusterOfRefusal(reason));
           if (refused !== undefined && !MAY_WORK_SOON.has(refused)) this.#backoff.exhaust();
           this.#onDialFailed(`dialling ${this.id} failed: ${reason}`, address);
         },
@@ -177,17 +179,19 @@ export class PeerLink implements PeerSessionEvents {
     this.#context.onRefused(reason, address);
     if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason);
     if (this.#addresses.failed(address) && this.#needsDial) this.#connect();
-    else this.#connectLater();
+    else this.#connectLater(this.#context.now() - this.#dialledAt >= this.#context.timings.reconnect.cap);
     this.#advanceChecks();
   }
 
-  #connectLater(): void {
+  #connectLater(hasHung = false): void {
     if (this.#closed || this.#addresses.configured === undefined || this.#retry !== undefined || !this.#needsDial)
       return;
+    // A dial that has hung has waited long enough: a peer that is back must be dialled within the cap.
+    const pause = hasHung ? 0 : this.#backoff.next();
     this.#retry = setTimeout(() => {
       this.#retry = undefined;
       if (this.#needsDial) this.#connect();
-    }, this.#backoff.next());
+    }, pause);
   }
 
   /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
@@ -213,7 +217,8 @@ export class PeerLink implements PeerSessionEvents {
       this.#refuse(address, connection, 'it took us for a client');
       return;
     }
-    if (reply.identity.cluster !== this.#context.local.cluster) this.#context.onOtherCluster?.(this.id, address);
+    if (reply.identity.cluster !== this.#context.local.cluster)
+      this.#context.onOtherCluster?.(this.id, address, reply.identity.cluster);
     const problem =
       judgeReply(reply, this.id, this.#context.local) ?? this.#context.certificateProblem(reply.identity, connection);
     if (problem !== undefined) {

@@ -24,7 +24,14 @@ describe('in a browser', function () {
     script = outputFiles[0]?.text ?? '';
     const packages = new Set(Object.keys(metafile.inputs).map((file) => /packages\/([^/]+)\//.exec(file)?.[1]));
     packages.delete(undefined);
-    expect([...packages].sort()).to.deep.equal(['memory-kit', 'raft-core', 'raft-testkit', 'storage-memory']);
+    expect([...packages].sort()).to.deep.equal([
+      'memory-kit',
+      'proto-kit',
+      'raft-core',
+      'raft-testkit',
+      'raft-wire',
+      'storage-memory',
+    ]);
   });
 
   it('raft-core bundles without anything of Node', () => {

@@ -79,6 +79,20 @@ export const FOUNDING: readonly Mutant[] = [
     '',
   ),
   core(
+    'a-cluster-of-edited-members-runs-on',
+    'rule 21',
+    'consensus',
+    'input.isOlder === true && ',
+    'input.isOlder === false && ',
+  ),
+  core(
+    'a-blocked-loop-counts-as-listening',
+    'rule 21',
+    'election',
+    'if (late) prolongListening(s);',
+    'if (late && s.stopped) prolongListening(s);',
+  ),
+  core(
     'a-second-cluster-runs-on',
     'rule 21',
     'auto-bootstrap',
@@ -102,9 +116,9 @@ export const FOUNDING: readonly Mutant[] = [
   core(
     'a-deposed-leader-reports-a-loss',
     'rule 22',
-    'losses',
-    'if (term > s.term) {',
-    'if (term > s.term && s.stopped) {',
+    'consensus',
+    'm.term > s.term && this.#isMember(from, store)',
+    's.stopped && this.#isMember(from, store)',
   ),
   core(
     'an-old-copy-passes-for-a-new-start',

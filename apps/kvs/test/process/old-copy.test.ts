@@ -162,7 +162,7 @@ describe('a node whose directory was put back from an old copy', function () {
       twin.kill('SIGKILL');
     });
     expect(await twin.exited).to.deep.equal({ code: 1, signal: null });
-    expect(twin.logTail(1)[0]).to.match(/^kvs: this data directory .* is an old copy/);
+    expect(twin.logTail(1)[0]).to.match(/^kvs: this data directory .* is a copy: another process/);
     expect(existsSync(`${directory}.twin`), 'it is where it was').to.equal(true);
     await writes.many(SOME, 1);
     await processes.caughtUp(victim);

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli-kit';
-import { MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { MethodNotFoundError, type RaftError, UnavailableError } from '@lolraft/raft-core';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

@@ -88,7 +88,12 @@ export class ClusterIdentity {
 
   /** Whether the cluster `id` was bootstrapped automatically with this name, and with all or some of `members`. */
   followsFromOptions(id: string): boolean {
-    return id === this.#ownId || this.#firstMembersOf(id) !== undefined;
+    return id === this.#ownId || this.beganWithFewer(id);
+  }
+
+  /** Whether the cluster `id` began with some but not all of `members`. */
+  beganWithFewer(id: string): boolean {
+    return this.#firstMembersOf(id) !== undefined;
   }
 
   #checkRestoredBefore(file: string, stored: StoredState): void {

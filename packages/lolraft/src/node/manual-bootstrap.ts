@@ -42,7 +42,7 @@ export async function waitForCluster(
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
   // Only the members of a bootstrap record come with their stores.
-  if (found.members.every(({ store }) => store === undefined))
+  if (found.members.every(({ initialStore }) => initialStore === undefined))
     log(
       `this node has found its cluster, and waits to be added${restore === undefined ? '' : ', without the backup'}. ` +
         `For a new node, run: raftctl add ${id} ${address}. If ${id} has lost its folder, read ` +

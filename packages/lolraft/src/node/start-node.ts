@@ -103,6 +103,9 @@ export async function startNode<C, R, Q, A>(
     log(block.advice);
     if (block.mustStop) await shutdown.close();
   };
+  raft.events.on('otherCluster', ({ peer, cluster }) => {
+    if (identity.beganWithFewer(cluster)) raft.host.olderClusterAt(peer);
+  });
   raft.events.on('bootstrapBlocked', ({ peer }) => {
     onBlocked(peer).catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
   });

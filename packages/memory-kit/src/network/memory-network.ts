@@ -128,7 +128,7 @@ export class MemoryNetwork implements Exchange {
       return;
     }
     if (found.identity.cluster !== dialler.identity.cluster)
-      dialler.report((handlers) => handlers.onOtherCluster?.(peer, address));
+      dialler.report((handlers) => handlers.onOtherCluster?.(peer, address, found.identity.cluster));
     const mismatch = mismatchOf(dialler, peer, found);
     if (mismatch !== undefined) {
       dialler.refused(peer, mismatch);

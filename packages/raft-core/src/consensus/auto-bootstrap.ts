@@ -31,6 +31,13 @@ export function isListening(s: ConsensusState): boolean {
   return isPending(s) && s.now < s.listenUntil;
 }
 
+/** The event loop was blocked, so connections may wait unread. They get the time for a handshake, once. */
+export function prolongListening(s: ConsensusState): void {
+  if (!isPending(s) || s.listenUntil === 0 || s.now < s.listenUntil || s.excused) return;
+  s.excused = true;
+  s.listenUntil = s.now + s.options.electionTimeoutMin / 2;
+}
+
 /** Two nodes that may both bootstrap vote for each other. */
 export function areBothEmpty(s: ConsensusState, { standing = 'none' }: Acquaintance): boolean {
   return isPending(s) && standing === 'none';
@@ -72,6 +79,13 @@ export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
   if (!isPending(s) || s.inOtherCluster.includes(peer) || findMember(s.configuration, peer) === undefined) return;
   s.inOtherCluster = [...s.inOtherCluster, peer];
   s.emit({ type: 'bootstrapBlocked', peer });
+}
+
+/** Whether the group was bootstrapped without its initial member `peer`, and has never reached it. */
+export function hasLeftOut(s: ConsensusState, peer: NodeId): boolean {
+  const member = findMember(s.configuration, peer);
+  const isUnbound = member !== undefined && member.store === undefined;
+  return hasRecord(s) && isUnbound && s.identity.initialMembers?.includes(peer) === true;
 }
 
 /** Only a member of a bootstrapped cluster says this. */

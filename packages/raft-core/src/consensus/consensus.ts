@@ -5,6 +5,7 @@ import { invariant, UnknownEntryError } from '../model/errors.js';
 import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
 import {
+  hasLeftOut,
   isListening,
   isPending,
   isSecondCluster,
@@ -47,6 +48,7 @@ import { contradict, onContradiction } from './losses.js';
 import { advanceMembership, onChangeMembership } from './membership.js';
 import type { ConsensusOptions } from './options.js';
 import { armElection, electionDeadline, noteVoteTime } from './patience.js';
+import { isVoter } from './quorum.js';
 import { askAgain, failAskedReads, onRead, onReadIndexReply, onReadIndexRequest, releaseReads } from './reads.js';
 import { considerRemoval, dismissRemoved, onMemberRemoved } from './removal.js';
 import { onAppendReply, onHeartbeatReply, onLogRead, onPeerDown, onPeerUp, sentToAll } from './replication.js';
@@ -299,6 +301,7 @@ export class Consensus {
         return;
       case 'otherCluster':
         onOtherCluster(s, input.peer);
+        if (input.isOlder === true && hasLeftOut(s, input.peer)) stopForGood(s, 'secondCluster');
         return;
       case 'olderCluster':
         onOlderCluster(s, input.peer);
@@ -387,6 +390,12 @@ export class Consensus {
     onPeerUp(s, s.leadership, peer);
   }
 
+  /** Whether the store has a seat, or may have got a voter's seat from a later leader. */
+  #isMember(peer: NodeId, store: StoreId): boolean {
+    const s = this.#s;
+    return !isForeignStore(s, peer, store) && (isVoter(s.configuration, peer) || seatOf(s, peer, store) !== 'none');
+  }
+
   /**
    * Whether one of the two nodes may bootstrap, or have bootstrapped, beside the cluster of the other. A pre-vote
    * request and its response let it find out.
@@ -394,7 +403,8 @@ export class Consensus {
   #mayDifferInCluster(peer: NodeId, store: StoreId): boolean {
     const s = this.#s;
     if (s.seated) return isImpostor(s, peer, store);
-    return isListening(s) || (isPending(s) && s.majoritySince !== Infinity);
+    const isAboutToBootstrap = isListening(s) || (isPending(s) && s.majoritySince !== Infinity);
+    return isAboutToBootstrap && isVoter(s.configuration, peer);
   }
 
   /**
@@ -432,7 +442,9 @@ export class Consensus {
     }
     if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
-      if (s.leadership !== undefined) onContradiction(s, s.leadership, from, store, m);
+      // A deposed leader may lack what its successors have committed.
+      if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);
+      else if (s.leadership !== undefined) onContradiction(s, s.leadership, from, store, m);
       return;
     }
     if (!s.seated) watchForCluster(s, from, m);

@@ -9,7 +9,14 @@ import type {
   VoteReply,
   VoteRequest,
 } from '../model/messages.js';
-import { areBothEmpty, isListening, type Proposed, proposeWithAll, proposeWithMajority } from './auto-bootstrap.js';
+import {
+  areBothEmpty,
+  isListening,
+  prolongListening,
+  type Proposed,
+  proposeWithAll,
+  proposeWithMajority,
+} from './auto-bootstrap.js';
 import { hasRecord, mayVoteFor } from './bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
@@ -104,6 +111,7 @@ export function onElectionTimeout(s: ConsensusState): void {
     loseSightOfLeader(s);
     return;
   }
+  if (late) prolongListening(s);
   if (isListening(s)) {
     waitForOlderCluster(s);
     return;

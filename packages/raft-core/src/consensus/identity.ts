@@ -101,9 +101,10 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
   const trust = 'stop every other process of this node, run "raftctl trust DIRECTORY", and start it again';
   if (s.refusal === 'secondCluster')
     return new StoreRefusedError(
-      `${node} has bootstrapped a second cluster: an older one knows another data directory under this id. The older ` +
-        'cluster lacks the writes that were acknowledged here. Remove no directory, and read ' +
-        `docs/runbooks/damaged-directory.md. If this cluster is the one to keep: stop the other one, ${trust}`,
+      `${node} has met a cluster with the same members that does not know this data directory. Either the directory ` +
+        'was replaced while it was down: then it is not needed any more. Or it belongs to a second cluster, which was ' +
+        'bootstrapped while the older one was unreachable: then the older one lacks the writes that were acknowledged ' +
+        `here. Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: stop the older one, ${trust}`,
     );
   if (s.refusal === 'copy')
     return new StoreRefusedError(

@@ -1,7 +1,6 @@
 import { DataLossError } from '../model/errors.js';
 import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRejected } from '../model/messages.js';
-import { catchUpTerm } from './election.js';
 import { isForeignStore, refuseStore } from './identity.js';
 import { isVoter } from './quorum.js';
 import { seatOf } from './seats.js';
@@ -33,7 +32,7 @@ export function onContradiction(
   l: Leadership,
   from: NodeId,
   store: StoreId,
-  { term, hintIndex, hintTerm }: AppendRejected,
+  { hintIndex, hintTerm }: AppendRejected,
 ): void {
   if (isForeignStore(s, from, store)) {
     refuseStore(s, l, from);
@@ -48,11 +47,6 @@ export function onContradiction(
       why: 'its data directory was replaced, or belongs to a cluster that was founded apart',
     });
     refuseStore(s, l, from);
-    return;
-  }
-  // A deposed leader may lack what its successors have committed.
-  if (term > s.term) {
-    catchUpTerm(s, term);
     return;
   }
   const held = hintIndex < s.log.baseIndex || s.log.termAt(hintIndex) === hintTerm;

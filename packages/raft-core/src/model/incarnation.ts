@@ -52,6 +52,11 @@ export interface StartHistory {
   readonly skipped: number;
 }
 
+/** The first of the `starts` of a history that lacks the earlier ones. It is no incarnation. */
+const UNKNOWN = 0;
+
+export const INCOMPLETE_HISTORY: StartHistory = { starts: [UNKNOWN], unmet: 0, skipped: 0 };
+
 export interface Start {
   readonly incarnation: number;
   /** Undefined if the storage does not count its openings. */
@@ -74,14 +79,14 @@ function drawOf(incarnation: number): number {
 }
 
 /**
- * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told if the start
- * has dropped out of a full history, or came before the store was trusted.
+ * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told of a start
+ * before a history that is full, or that has lost its beginning.
  */
 export function lacksStart(starts: readonly number[], seen: number): boolean {
-  const [oldest] = starts;
+  const oldest = starts.find(isOrdered);
   if (oldest === undefined) return false;
-  const gap = openedOf(oldest) - openedOf(seen);
-  if (gap >= TRUST_GAP / 2 || (gap > 0 && starts.length >= MAX_HISTORY)) return false;
+  const isComplete = starts.length < MAX_HISTORY && starts[0] !== UNKNOWN;
+  if (!isComplete && openedOf(seen) < openedOf(oldest)) return false;
   return !starts.some((start) => drawOf(start) === drawOf(seen));
 }
 
@@ -97,5 +102,5 @@ export function newestHistory(histories: readonly (StartHistory | undefined)[]):
 
 /** A history whose next start is later than every start that a peer has met, and is checked against none. */
 export function trustedHistory(former: StartHistory | undefined): StartHistory {
-  return { starts: [], unmet: 0, skipped: (former?.skipped ?? 0) + TRUST_GAP };
+  return { ...INCOMPLETE_HISTORY, skipped: (former?.skipped ?? 0) + TRUST_GAP };
 }

@@ -15,7 +15,7 @@ export interface MemberOption {
    * The id of its data directory (`StoredState.store`), for every member or for none. Members with stores are a
    * bootstrap record: the group waits for no absent member, and a lost directory never bootstraps it again.
    */
-  readonly store?: string | undefined;
+  readonly initialStore?: string | undefined;
 }
 
 /** How a cluster is named: founders by what gives its id, a node that joins by the id itself too. */
@@ -41,7 +41,7 @@ export function clusterIdOf(cluster: ClusterName, members: readonly MemberOption
 
 /** Whether the members are a bootstrap record, and not the list of an automatic bootstrap. */
 export function isRecord(members: readonly MemberOption[]): boolean {
-  return members.some(({ store }) => store !== undefined);
+  return members.some(({ initialStore }) => initialStore !== undefined);
 }
 
 /** Of longer lists of members, not every subset is tried. */
@@ -64,15 +64,23 @@ export function initialMembersOf(
   return undefined;
 }
 
+/** Whether the cluster `id` has the name and token of these options, and began with some of their members. */
+export function beganWithFewer(
+  id: string,
+  { cluster, members }: Pick<IdentityOptions, 'cluster' | 'members'>,
+): boolean {
+  return !('id' in cluster) && initialMembersOf(id, members, (subset) => clusterIdOf(cluster, subset)) !== undefined;
+}
+
 /** The configuration of a new group: every founder is a voter. @throws {InvalidArgumentError} */
 export function foundingConfiguration(
   members: readonly MemberOption[],
   settings: Partial<FoundingSettings> = {},
 ): Configuration {
-  if (isRecord(members) && members.some(({ store }) => store === undefined))
-    throw new InvalidArgumentError('give the store of every initial member, or of none');
+  if (isRecord(members) && members.some(({ initialStore }) => initialStore === undefined))
+    throw new InvalidArgumentError('give initialStore for every initial member, or for none');
   return validateConfiguration({
-    voters: members.map(({ id, address, store }) => ({
+    voters: members.map(({ id, address, initialStore: store }) => ({
       id: nodeId(id),
       address,
       ...(store !== undefined && { store: storeId(store) }),
@@ -131,7 +139,7 @@ export async function establishIdentity(
   if (options.initial === 'existing') return joined(storage, identity?.cluster, options);
   if ('id' in named && !isRecord(options.members) && identity === undefined)
     throw new InvalidArgumentError(
-      "a cluster is founded by name and token: its id is for nodes with initial 'existing', or members with stores",
+      "a cluster is founded by name and token: its id is for nodes with initial 'existing', or members with initialStore",
     );
   if (!options.members.some((m) => m.id === options.id)) {
     throw new InvalidArgumentError(

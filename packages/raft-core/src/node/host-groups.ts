@@ -182,10 +182,16 @@ export class HostGroups {
     for (const driver of this.drivers.values()) driver.peerDown(peer);
   }
 
-  otherCluster(peer: NodeId): void {
+  otherCluster(peer: NodeId, isOlder: boolean): void {
     const now = this.#site.services.now();
     for (const driver of this.drivers.values())
-      if (isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer });
+      if (isOlder || isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer, isOlder });
+  }
+
+  /** The time until which a group listens before it elects this node as its only voter; 0 if none does. */
+  get soleVoterListensUntil(): number {
+    const states = [...this.drivers.values()].map(({ consensus }) => consensus.state);
+    return states.some((state) => state.isAlone && isPending(state)) ? this.#listenUntil : 0;
   }
 
   originalRunning(): void {

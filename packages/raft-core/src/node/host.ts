@@ -16,7 +16,7 @@ import { DiskWriter } from './disk-writer.js';
 import { Elections } from './elections.js';
 import { Events, type HostEvents } from './events.js';
 import type { GroupDriver } from './group-driver.js';
-import { establishIdentity } from './founding.js';
+import { beganWithFewer, establishIdentity } from './founding.js';
 import { Forwarder } from './forwarder.js';
 import { FoundMembers } from './found-members.js';
 import type { RaftGroup } from './group.js';
@@ -41,8 +41,9 @@ import type { PendingWrite } from './pending-write.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
 import { Slots } from './snapshots/slots.js';
-import { recordStart } from './start-history.js';
+import { type RecordedStart, recordStart } from './start-history.js';
 import { Turns } from './turns.js';
+import { waitFor } from './wait-for.js';
 
 /** What the groups begin with that this store does not know yet. */
 function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
@@ -141,6 +142,9 @@ export class RaftHost {
     this.events.on('state', ({ group, role }) => {
       if (role === 'leader') this.#found.consider(group);
     });
+    this.events.on('otherCluster', ({ peer, cluster }) => {
+      if (beganWithFewer(cluster, options)) this.olderClusterAt(peer);
+    });
     if (options.forward !== undefined) this.#forwarder = new Forwarder(options.forward, options.limits, options.clock);
     this.#service = new Service(
       (group) => this.group(group),
@@ -207,7 +211,10 @@ export class RaftHost {
       });
       const recorded = await recordStart(options.storage, stored, () => options.clock.random());
       host = new RaftHost(options, recorded.stored, cluster, build, recorded.start);
-      await host.#begin(recorded.stored, recorded.start, given.services);
+      await host.#begin(recorded, given.services);
+      // Programs rely on a sole voter leading right after its start. A clock of their own may not advance meanwhile.
+      const listening = host.#groups.soleVoterListensUntil - options.clock.now();
+      if (listening > 0 && given.clock === undefined) await waitFor(options.clock, listening);
       return host;
     } catch (error) {
       if (host !== undefined) await host.close();
@@ -220,25 +227,30 @@ export class RaftHost {
     }
   }
 
-  async #begin(stored: StoredState, { incarnation, history }: Start, mounting: Mounting<RaftHost> = []): Promise<void> {
+  async #begin({ stored, start, undo }: RecordedStart, mounting: Mounting<RaftHost> = []): Promise<void> {
+    const { incarnation, history } = start;
     const { store } = stored;
-    await this.#groups.load(stored);
-    this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
-    await this.#transport.start(
-      {
-        cluster: this.clusterId,
-        node: this.id,
-        store,
-        incarnation,
-        ...(history !== undefined && { history: history.starts }),
-        clusterVersionMin: this.#build.min,
-        clusterVersionMax: this.#build.max,
-        maxMessageBytes: this.#transport.capabilities.maxMessageBytes,
-        rests: true,
-        responds: true,
-      },
-      this.#handlers(),
-    );
+    const identity = {
+      cluster: this.clusterId,
+      node: this.id,
+      store,
+      incarnation,
+      ...(history !== undefined && { history: history.starts }),
+      clusterVersionMin: this.#build.min,
+      clusterVersionMax: this.#build.max,
+      maxMessageBytes: this.#transport.capabilities.maxMessageBytes,
+      rests: true,
+      responds: true,
+    };
+    try {
+      await this.#groups.load(stored);
+      this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
+      await this.#transport.start(identity, this.#handlers());
+    } catch (error) {
+      // If the storage fails too, the history keeps a start that no peer has met. That is harmless.
+      await undo().catch(() => undefined);
+      throw error;
+    }
     this.#groups.begin();
     this.#turns.ask();
   }
@@ -335,7 +347,10 @@ export class RaftHost {
         this.events.emit('memberFound', { node, address });
         this.#found.add(node, address);
       },
-      onOtherCluster: (node) => this.#groups.otherCluster(node),
+      onOtherCluster: (peer, _address, cluster) => {
+        this.#groups.otherCluster(peer, false);
+        if (cluster !== undefined) this.events.emit('otherCluster', { peer, cluster });
+      },
       onOriginalRunning: () => this.#groups.originalRunning(),
       onDropped: (peer, messages) => {
         this.events.emit('messagesDropped', { peer, messages });
@@ -450,6 +465,11 @@ export class RaftHost {
   /** Whether the storage has refused a write for lack of space and has not accepted one since. */
   get diskFull(): boolean {
     return this.#disk.full;
+  }
+
+  /** @internal The cluster at the address of `peer` began with some of this node's initial members. */
+  olderClusterAt(peer: NodeId): void {
+    this.#groups.otherCluster(peer, true);
   }
 
   /** @internal Without a snapshot store, no log is ever compacted. */

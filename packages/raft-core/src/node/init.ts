@@ -6,7 +6,7 @@ import {
   RaftError,
   UnavailableError,
 } from '../model/errors.js';
-import { type ClusterId, clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../model/ids.js';
+import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../model/ids.js';
 import { drawIncarnation } from '../model/incarnation.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../model/option-names.js';
 import { sha256Hex } from '../model/sha256.js';
@@ -15,7 +15,7 @@ import type { Clock } from '../ports/clock.js';
 import type { MountedService } from '../ports/mounted-service.js';
 import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../ports/transport.js';
-import { foundingConfiguration, isRecord, type MemberOption } from './founding.js';
+import { foundingConfiguration, type MemberOption } from './founding.js';
 import { checkAddresses } from './group-founding.js';
 import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
@@ -92,7 +92,9 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
 
 /** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
 function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredGroup): boolean {
-  return lastIndex === 0 && configuration.voters.length > 0 && !isRecord(configuration.voters);
+  return (
+    lastIndex === 0 && configuration.voters.length > 0 && configuration.voters.every(({ store }) => store === undefined)
+  );
 }
 
 /** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
@@ -194,8 +196,12 @@ class Waiting {
       if (response.type !== 'status' || response.status.id !== peer.id) return;
       const { clusterId: id, membership } = response.status;
       if (wanted !== undefined && id !== wanted) return;
-      const bound = membership.members.map(({ id: member, address, store }) => ({ id: member, address, store }));
-      const isBound = bound.some(({ store }) => store === this.#own.store);
+      const bound = membership.members.map(({ id: member, address, store }) => ({
+        id: member,
+        address,
+        initialStore: store,
+      }));
+      const isBound = bound.some(({ initialStore }) => initialStore === this.#own.store);
       this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
     } catch (error) {
       // The member is down, or waits too. `raftctl init` reports other causes.
@@ -212,11 +218,13 @@ class Waiting {
     const { id, restored } = this.#own;
     if (!this.#own.members.includes(id))
       throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
-    const nodes = await Promise.all(members.map((member) => (member.id === id ? this.#own : this.#describe(member))));
+    const nodes = await Promise.all(
+      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
+    );
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? sha256Hex(JSON.stringify(['lol cluster 2', stores, restored])).slice(0, 32);
-    const record = members.map((member, i) => ({ ...member, store: nodes[i]?.store }));
-    return { cluster: { id: cluster as ClusterId }, initial: 'new', members: record };
+    const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
+    return { cluster: { id: cluster }, initial: 'new', members: record };
   }
 
   async #describe(peer: MemberOption): Promise<WaitingNode> {

@@ -1,4 +1,4 @@
-import { type Start, nextStart, newestHistory, trustedHistory } from '../model/incarnation.js';
+import { INCOMPLETE_HISTORY, type Start, nextStart, newestHistory, trustedHistory } from '../model/incarnation.js';
 import { decodeNotes, encodeNotes, isReadable, type Notes } from '../model/notes.js';
 import type { RaftStorage, StoredGroup, StoredState } from '../ports/storage.js';
 
@@ -25,6 +25,14 @@ async function rewrite(
   return { ...stored, groups };
 }
 
+export interface RecordedStart {
+  readonly start: Start;
+  /** With the new notes. */
+  readonly stored: StoredState;
+  /** Takes the start out of the history. Only if the node has never listened, so that no peer can have met it. */
+  readonly undo: () => Promise<void>;
+}
+
 /**
  * Draws the incarnation of this start, and adds it to the store's history before any peer can meet it. Each group's
  * notes hold the history, since any group may be removed.
@@ -33,13 +41,19 @@ export async function recordStart(
   storage: RaftStorage,
   stored: StoredState,
   random: () => number,
-): Promise<{ readonly start: Start; readonly stored: StoredState }> {
+): Promise<RecordedStart> {
   const all = notesOf(stored);
-  const former = newestHistory([...all.values()].map(({ history }) => history));
-  const start = nextStart(stored.opened, former, random);
+  const kept = newestHistory([...all.values()].map(({ history }) => history));
+  const mayBeLost = kept === undefined && (stored.removed?.length ?? 0) > 0;
+  const start = nextStart(stored.opened, mayBeLost ? INCOMPLETE_HISTORY : kept, random);
   // A history that is not durable would get the store refused after a crash.
-  if (all.size === 0 || start.history === undefined) return { start: { ...start, history: undefined }, stored };
-  return { start, stored: await rewrite(storage, stored, all, { history: start.history }) };
+  if (all.size === 0 || start.history === undefined)
+    return { start: { ...start, history: undefined }, stored, undo: async () => undefined };
+  return {
+    start,
+    stored: await rewrite(storage, stored, all, { history: start.history }),
+    undo: async () => void (await rewrite(storage, stored, all, { history: kept })),
+  };
 }
 
 /**

@@ -100,7 +100,7 @@ export interface TransportHandlers {
    */
   onFound?(node: NodeId, address: string): void;
   /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
-  onOtherCluster?(node: NodeId, address: string): void;
+  onOtherCluster?(node: NodeId, address: string, cluster?: string): void;
   /**
    * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
    * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation

@@ -171,6 +171,38 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders(), 'the member itself runs there now').to.have.length(1);
   });
 
+  it('stops for good if a member that it has left out runs the cluster with fewer members', () => {
+    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
+    const meet = (id: string, peer: string, isOlder: boolean): void => {
+      net.step(id, { type: 'otherCluster', now: net.now, peer: nodeId(peer), isOlder });
+      net.settle();
+    };
+    net.crash('a');
+    net.advance(LONG);
+    meet('b', 'a', false);
+    meet('b', 'c', true);
+    expect(codesOf(net, 'b'), 'an unrelated cluster, and a member that has taken part').to.deep.equal([]);
+    meet('b', 'a', true);
+    expect(net.node('b').of('stop')[0]?.error.message).to.include('second cluster');
+  });
+
+  it('goes on listening if its event loop was blocked', () => {
+    const net = new Net(['a']);
+    net.step('a', { type: 'listening', now: 0, until: 1_000 });
+    net.now = 1_500;
+    net.advance(100);
+    expect(net.leaders()).to.have.length(0);
+    net.advance(500);
+    expect(net.leaders()).to.have.length(1);
+  });
+
+  it('asks no peer that is not a member, which may have a group of its own under the same name', () => {
+    const net = new Net(['a']);
+    net.step('a', { type: 'listening', now: 0, until: 1_000 });
+    net.join('x');
+    expect(net.messages('preVoteRequest', 'a')).to.have.length(0);
+  });
+
   it('never goes on without a member that has a record, even if that is not known to be committed', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold(({ message }) => message.type === 'appendReply');

@@ -373,7 +373,10 @@ describe('a quiescent member that is woken', () => {
       expect(hasLease()).to.equal(true);
       net.cut(['a'], ['b', 'c']);
       wake(net, 'b');
-      for (; hasLease(); net.advance(10)) expect(net.node('b').state.role).to.equal('follower');
+      while (hasLease()) {
+        expect(net.node('b').state.role).to.equal('follower');
+        net.advance(10);
+      }
       net.advance(1_500);
       expect(net.node('b').state.role).to.equal('preCandidate');
     });

@@ -2,7 +2,14 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Random } from '../../src/consensus/random.js';
 import { storeId } from '../../src/model/ids.js';
-import { hasGoneBack, lacksStart, nextStart, type StartHistory, trustedHistory } from '../../src/model/incarnation.js';
+import {
+  hasGoneBack,
+  INCOMPLETE_HISTORY,
+  lacksStart,
+  nextStart,
+  type StartHistory,
+  trustedHistory,
+} from '../../src/model/incarnation.js';
 import { decodeNotes, encodeNotes, MAX_NOTES_BYTES } from '../../src/model/notes.js';
 
 /** The count and the history of a data directory. */
@@ -65,6 +72,14 @@ describe('the history of starts', () => {
         earlier.push(start);
       }
     }
+  });
+
+  it('does not get a store refused that has lost its history with its last group', () => {
+    const store = new Store(1);
+    const seen = store.start(true);
+    store.history = INCOMPLETE_HISTORY;
+    store.start(true);
+    expect(store.isRefusedAfter(seen)).to.equal(false);
   });
 
   it('lets a trusted store pass, and gives its former rival away', () => {

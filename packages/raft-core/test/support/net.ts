@@ -29,6 +29,8 @@ export interface NetOptions {
   readonly seed?: number;
   /** Whether their builds know groups at rest; by default they are older. */
   readonly rests?: boolean;
+  /** Whether the nodes know their initial members, as the groups in the options of a host do. */
+  readonly knowsInitialMembers?: boolean;
 }
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
@@ -151,6 +153,7 @@ export class Net {
   readonly #options: ConsensusOptions;
   readonly #own: NonNullable<NetOptions['own']>;
   readonly #founding: Configuration;
+  readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
   /** Sees every message in the moment that it leaves. */
   onSend: ((wire: Wire, from: NetNode) => void) | undefined;
@@ -161,6 +164,7 @@ export class Net {
     this.#options = consensusOptions({ ...BASE, rest: given.rests === true, ...given.options });
     this.#own = given.own ?? {};
     this.#seed = given.seed ?? 1;
+    this.#initialMembers = given.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
     const configuration = given.configuration ?? voters(...ids);
     this.#founding = configuration;
     for (const name of ids) {
@@ -184,7 +188,7 @@ export class Net {
     remembered: { commitIndex?: number; notes?: Notes } = {},
   ): Consensus {
     return new Consensus(
-      { node: id, store, build },
+      { node: id, store, build, initialMembers: this.#initialMembers },
       { hardState, snapshot, base, ...remembered },
       consensusOptions(this.#own[id], this.#options),
       this.#seed++,

@@ -13,7 +13,7 @@ interface NewGroup {
 
 /** The members of a bootstrap record, each with its present store. */
 export function bootstrapRecordOf(nodes: readonly SimNode[]): MemberOption[] {
-  return nodes.map(({ id, disk: { store } }) => ({ id, address: `sim:${id}`, store }));
+  return nodes.map(({ id, disk: { store } }) => ({ id, address: `sim:${id}`, initialStore: store }));
 }
 
 /** Creates groups on running hosts, as a shard map does: each host in its own time, and only while it is up. */

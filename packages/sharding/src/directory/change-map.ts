@@ -152,7 +152,7 @@ function newGroup({ hosts }: ShardMap, ids: readonly string[]): ShardGroup {
   const founders = ids.map((id) => ({
     id,
     address: hosts[id]?.address ?? '',
-    ...(hasRecord && { store: hosts[id]?.store }),
+    ...(hasRecord && { initialStore: hosts[id]?.store }),
   }));
   return { founders, hosts: ids, left: [] };
 }

@@ -46,7 +46,7 @@ export class InitialGroups {
       return this.#listenForOlderService();
     }
     const stopListening = this.#joinOnRequest();
-    if (members.some(({ id, store }) => id === host.id && store === host.storeId)) {
+    if (members.some(({ id, initialStore }) => id === host.id && initialStore === host.storeId)) {
       await this.#create(DIRECTORY, undefined);
       await this.#create(first, undefined);
     } else {
@@ -69,8 +69,8 @@ export class InitialGroups {
     const base = this.#group(first)?.consensusState.snapshot;
     if (base?.configurationIndex !== 0 || this.#hasJoined() || !members.some(({ id }) => id === host.id))
       return undefined;
-    const { voters } = base.configuration;
-    return voters.some(({ id, store }) => id === host.id && store === host.storeId) ? voters : undefined;
+    const record = base.configuration.voters.map(({ id, address, store }) => ({ id, address, initialStore: store }));
+    return record.some(({ id, initialStore }) => id === host.id && initialStore === host.storeId) ? record : undefined;
   }
 
   /** The directory may need the vote of this host before any map can tell the host to create a replica. */

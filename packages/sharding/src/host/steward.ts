@@ -197,7 +197,7 @@ export class Steward {
     const ids = founders.map((member) => member.id);
     const move = map.moves.find((each) => groupOfEpoch(each.id) === id);
     if (move === undefined || !ids.includes(host.id) || !sameIds(ids, hosts)) return undefined;
-    if (founders.some(({ store }) => store !== undefined)) return founders;
+    if (founders.some(({ initialStore }) => initialStore !== undefined)) return founders;
     return (await standing(map, move.source)).last < move.id ? founders : undefined;
   }
 

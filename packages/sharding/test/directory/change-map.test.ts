@@ -34,7 +34,8 @@ describe('the map of shards', () => {
       change: { type: 'host', ...places[i]! },
       stores: { [places[i]!.id]: String(i).repeat(32) },
     });
-    const storesOf = ({ groups, moves }: ShardMap) => groups[moves[0]!.target]!.founders.map(({ store }) => store);
+    const storesOf = ({ groups, moves }: ShardMap) =>
+      groups[moves[0]!.target]!.founders.map(({ initialStore }) => initialStore);
     expect(storesOf(made(register(0), register(1), split))).to.deep.equal([undefined, undefined, undefined]);
     expect(storesOf(made(register(0), register(1), register(2), split))).to.deep.equal(
       ['0', '1', '2'].map((digit) => digit.repeat(32)),

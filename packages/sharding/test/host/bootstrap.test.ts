@@ -66,8 +66,8 @@ describe('the bootstrap of a shard', function () {
     await hosts.start(['h4']);
     const newer = await hosts.split('t', ['h2', 'h3', 'h4']);
     const { groups } = await hosts.admin.map();
-    expect(groups[older]?.founders.filter(({ store }) => store !== undefined)).to.have.length(0);
-    expect(groups[newer]?.founders.filter(({ store }) => store !== undefined)).to.have.length(3);
+    expect(groups[older]?.founders.filter(({ initialStore }) => initialStore !== undefined)).to.have.length(0);
+    expect(groups[newer]?.founders.filter(({ initialStore }) => initialStore !== undefined)).to.have.length(3);
   });
 
   it('leaves an upgraded service its way back, and has records once the version is raised', async () => {

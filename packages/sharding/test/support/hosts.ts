@@ -92,7 +92,9 @@ export class Hosts implements AsyncDisposable {
 
   /** The initial members with their present stores. */
   record(): Promise<MemberOption[]> {
-    return Promise.all(this.#members.map(async (member) => ({ ...member, store: await this.storeOf(member.id) })));
+    return Promise.all(
+      this.#members.map(async (member) => ({ ...member, initialStore: await this.storeOf(member.id) })),
+    );
   }
 
   async stop(...ids: readonly string[]): Promise<void> {
