@@ -81,6 +81,15 @@ describe('raftctl init', () => {
     expect(await said).to.include({ code: 0 });
   });
 
+  it('creates nothing at a node with an empty directory if another endpoint has a cluster', async () => {
+    await Promise.all([start('n1', { ids: ['n1'] }), start('n2', { ids: ['n2'] })]);
+    cluster.pointTo('n2');
+    await cluster.json(['init']);
+    cluster.pointTo('n1', 'n2');
+    expect(await cluster.json(['init'])).to.include({ created: false });
+    expect([...cluster.nodes.keys()]).to.deep.equal(['n2']);
+  });
+
   it('refuses members with different lists', async () => {
     await Promise.all([startAll('n1', 'n2'), start('n3', { ids: ['n1', 'n3'] })]);
     const { code, err } = await cluster.ctl(['init']);

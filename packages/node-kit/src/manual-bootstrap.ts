@@ -36,7 +36,8 @@ export async function initialize<Own extends object>(
     onWaiting: () => {
       const endpoint = members.find((member) => member.id === id)?.address ?? members[0]?.address;
       log.info(
-        `no member has a cluster yet, or none responds. For a new cluster, run once: raftctl init --endpoints ${endpoint}`,
+        'no member has a cluster yet, or none responds. If this node has lost its data, read ' +
+          `docs/runbooks/damaged-directory.md. Only for a new cluster, run once: raftctl init --endpoints ${endpoint}`,
       );
     },
   });

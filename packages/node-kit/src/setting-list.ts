@@ -156,7 +156,8 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'restore',
     flag: '--restore <file>',
-    description: 'start a new cluster from this saved snapshot; same file on each member, ignored later',
+    description:
+      'start a new cluster from this saved snapshot; same file on each member unless bootstrap is manual; ignored later',
   },
   {
     key: 'restoreIndex',

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openStorage } from '@lolraft/data-directory';
-import { nodeId } from '@lolraft/raft-core';
+import { nodeId, UnavailableError } from '@lolraft/raft-core';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -108,6 +108,40 @@ describe('the bootstrap of served nodes', () => {
     await leader();
     rmSync(path.join(folder, 'n2'), { recursive: true });
     expect(await (await start('n2', manual)).failed).to.include({ code: 'STORE_REFUSED' });
+  });
+
+  it('finds a cluster that has grown beyond its manual members, and creates no second one', async () => {
+    const manual = { members: membersOf('n1'), bootstrap: 'manual' };
+    const init = async (): Promise<unknown> => {
+      const connection = await new WsClientTransport().connect(address('n1'));
+      return await requestInit(connection, {}).finally(() => connection.close());
+    };
+    const first = start('n1', manual);
+    await until(() => logged('raftctl init --endpoints') === 1, 'it waits');
+    const cluster = await init();
+    await first;
+    const group = await leader();
+    for (const id of ['n2', 'n3']) {
+      await start(id, { join: address('n1'), listen: listen(id) });
+      await group.changeMembership([{ type: 'add', id: nodeId(id), address: address(id), role: 'voter' }]);
+    }
+    await stop('n1');
+    rmSync(path.join(folder, 'n1'), { recursive: true });
+    const second = start('n1', manual);
+    const isRefused = (error: unknown): boolean => !(error instanceof UnavailableError);
+    await until(() => init().then(() => true, isRefused), 'the node has responded to init');
+    const { host, failed } = await second;
+    expect(host.clusterId).to.equal(cluster);
+    expect(await failed).to.include({ code: 'STORE_REFUSED' });
+  });
+
+  it('does not take the cluster id of a member that was started without the manual bootstrap', async () => {
+    const end = new AbortController();
+    await start('n2', { members: membersOf('n1', 'n2') });
+    const started = start('n1', { members: membersOf('n1', 'n2'), bootstrap: 'manual' }, end.signal);
+    await until(() => logged('raftctl init --endpoints') === 1, 'it has asked, and waits');
+    end.abort();
+    expect(await started.catch((error: unknown) => error)).to.include({ code: 'ABORTED' });
   });
 
   it('ends the wait at a signal, and releases the directory and the port', async () => {

@@ -244,6 +244,8 @@ export class WalStorage implements RaftStorage {
       await this.#inTurn(change);
       // What was done in the background may have failed meanwhile: then nothing is known to be written.
       this.#failure.check();
+    } catch (error) {
+      throw isRefusal(error) ? error : this.#failure.note(error);
     } finally {
       this.#isChanging = false;
     }
@@ -251,16 +253,14 @@ export class WalStorage implements RaftStorage {
 
   /** Runs a change after the one before it. Any failure but a refusal stops the store before the next change begins. */
   #inTurn(change: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(async () => {
-      try {
-        await this.#store.lock.verify();
-        this.#failure.check();
-        await change();
-      } catch (error) {
-        throw isRefusal(error) ? error : this.#failure.note(error);
-      }
+    const begin = (): Promise<void> => {
+      this.#failure.check();
+      return change();
+    };
+    const done = this.#turn.then(() => this.#store.lock.verify()?.then(begin) ?? begin());
+    this.#turn = done.catch((error: unknown) => {
+      if (!isRefusal(error)) this.#failure.note(error);
     });
-    this.#turn = done.catch(() => undefined);
     return done;
   }
 

@@ -24,6 +24,8 @@ export interface EntranceEvents {
   onPeer(connection: Connection, peer: PeerIdentity, hello: PeerHello): void;
   onClient(connection: Connection): void;
   onRefused(reason: string, remote: string): void;
+  /** A node of another cluster has meant to reach this one. */
+  onOtherCluster?(hello: PeerHello): void;
 }
 
 /** Owns a connection that came in until it has said who it is. */
@@ -66,6 +68,8 @@ export class Entrance implements ConnectionOwner {
       const problem = this.#events.certificateProblem(hello.identity, connection);
       if (problem !== undefined) return refusal('unauthenticated', problem);
       const refused = judgeHello(hello, this.#events.local);
+      const isMeant = hello.target === this.#events.local.node;
+      if (refused?.reason === 'wrong_cluster' && isMeant) this.#events.onOtherCluster?.(hello);
       if (refused !== undefined) return refused;
     }
     const full = this.#events.admit(hello.type);

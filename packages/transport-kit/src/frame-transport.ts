@@ -282,6 +282,7 @@ export class FrameTransport implements Transport {
       onPeerDown: (peer, reason) => tell(() => handlers.onPeerDown(peer, reason)),
       onFound: (node, address) => tell(() => handlers.onFound?.(node, address)),
       onOtherCluster: (node, address, cluster) => tell(() => handlers.onOtherCluster?.(node, address, cluster)),
+      onDialledByOtherCluster: (peer, address) => tell(() => handlers.onDialledByOtherCluster?.(peer, address)),
       onOriginalRunning: (peer) => tell(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
       onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
@@ -351,6 +352,7 @@ export class FrameTransport implements Transport {
       },
       onClient: (from) => void this.#serve(from, guarded(handlers, visitor, channel.remote)),
       onRefused: (reason) => handlers.onRefused(reason, channel.remote),
+      onOtherCluster: ({ identity, address }) => handlers.onDialledByOtherCluster?.(identity.node, address),
     });
     this.#track(connection.ended);
     if (this.#isClosing()) connection.close(CloseCode.GoingAway, 'closing');

@@ -148,7 +148,7 @@ export const REST: readonly Mutant[] = [
     'a-group-that-waits-for-its-bootstrap-holds-a-slot',
     'a host with many groups goes on electing',
     'consensus/election',
-    "return s.role === 'candidate' || mayStand(s);",
+    "return s.role === 'candidate' || hasRecord(s);",
     'return true;',
   ),
 ];

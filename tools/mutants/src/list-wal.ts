@@ -156,8 +156,8 @@ export const WAL: readonly Mutant[] = [
     'wal-a-change-that-waited-follows-a-failure',
     'rule 17, D4',
     'wal-storage',
-    'this.#failure.check();\n        await change();',
-    'await change();',
+    'this.#failure.check();\n      return change();',
+    'return change();',
   ),
   wal(
     'wal-a-write-follows-failed-zeros',
@@ -205,7 +205,7 @@ export const WAL: readonly Mutant[] = [
     'wal-a-holder-writes-without-its-lock',
     'port: a store belongs to one process',
     'wal-storage',
-    'await this.#store.lock.verify();\n        this.#failure.check();',
-    'this.#failure.check();',
+    'this.#store.lock.verify()?.then(begin) ?? begin()',
+    'begin()',
   ),
 ];

@@ -38,7 +38,11 @@ export async function waitForCluster(
   const found = await waitForInit({
     ...{ id, name, members, storage, clients, credential, restore, signal },
     transport: network.newTransport,
-    onWaiting: () => log(`no member has a cluster yet, or none responds. For a new cluster, run once: ${command}`),
+    onWaiting: () =>
+      log(
+        'no member has a cluster yet, or none responds. If this node has lost its data, read ' +
+          `docs/runbooks/damaged-directory.md. Only for a new cluster, run once: ${command}`,
+      ),
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
   // Only the members of a bootstrap record come with their stores.

@@ -10,6 +10,8 @@ export interface WaitingNode {
   readonly store: string;
   /** The name of the cluster in its options; empty without one. */
   readonly name: string;
+  /** The group by which it finds its cluster. */
+  readonly group: string;
   /** The ids of the initial members in its options, sorted. */
   readonly members: readonly string[];
   /** The digest of the backup that it would begin with; empty without one. */
@@ -25,12 +27,12 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 /** @throws {ProtocolError} */
 function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   try {
-    const { id, store, name, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
+    const { id, store, name, group, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
       string,
       unknown
     >;
-    if (isText(id) && isText(store) && isText(name) && isText(restored) && Array.isArray(members))
-      return { id, store, name, members: members.map(String), restored };
+    if (isText(id) && isText(store) && isText(name) && isText(group) && isText(restored) && Array.isArray(members))
+      return { id, store, name, group, members: members.map(String), restored };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
   }

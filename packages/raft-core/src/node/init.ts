@@ -26,6 +26,9 @@ import { waitFor } from './wait-for.js';
 /** Milliseconds between two searches for the cluster, and that a member has for a response. */
 const SEARCH_INTERVAL = 250;
 const CALL_TIMEOUT = 2_000;
+/** Milliseconds for which a node of another cluster that has dialled this one counts, and how many of them do. */
+const CALLER_TTL = 5_000;
+const MAX_CALLERS = 16;
 /** The cluster id of a node that has none yet. */
 const NO_CLUSTER = '0'.repeat(32);
 
@@ -86,7 +89,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
-  const own = { id, store, name, members: members.map((member) => member.id).sort(), restored };
+  const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   return await new Waiting(options, clock, own).run(store);
 }
 
@@ -104,6 +107,10 @@ class Waiting {
   readonly #own: WaitingNode;
   readonly #peers: readonly MemberOption[];
   readonly #end = new AbortController();
+  /** Nodes outside `members` that have dialled this one. The cluster may have grown beyond that list. */
+  readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
+  /** By then, the nodes of a cluster that knows this address have dialled it. */
+  #listenUntil = Infinity;
   #result: Initialized | undefined;
 
   constructor(options: InitOptions, clock: Clock, own: WaitingNode) {
@@ -117,16 +124,20 @@ class Waiting {
     const { signal, members, onWaiting } = this.#options;
     const abort = (): void => this.#end.abort();
     const transport = await this.#options.transport();
-    const ended = new Promise((resolve) => this.#end.signal.addEventListener('abort', resolve));
+    const ended = new Promise<void>((resolve) => this.#end.signal.addEventListener('abort', () => resolve()));
     signal?.addEventListener('abort', abort);
     try {
       checkAddresses(this.#own.id, members, transport);
       // The start may wait long for a host name. Closing the transport ends it.
       if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
+      this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
         if (searches === 1) onWaiting?.();
-        await Promise.all(this.#peers.map((peer) => this.#search(peer)));
+        const callers = this.#recentCallers().flatMap(([id, { address }]) =>
+          address === undefined ? [] : { id, address },
+        );
+        await Promise.all([...this.#peers, ...callers].map((peer) => this.#search(peer)));
         await waitFor(this.#clock, SEARCH_INTERVAL, this.#end.signal);
       }
       // The response to `Init` leaves first.
@@ -139,6 +150,16 @@ class Waiting {
     }
   }
 
+  #dialledBy(id: string, address: string | undefined): void {
+    const hasRoom = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
+    if (hasRoom && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
+  }
+
+  #recentCallers(): [string, { readonly address: string | undefined }][] {
+    for (const [id, { at }] of this.#callers) if (this.#clock.now() - at > CALLER_TTL) this.#callers.delete(id);
+    return [...this.#callers];
+  }
+
   #finish(result: Initialized): Initialized {
     this.#result ??= result;
     this.#end.abort();
@@ -149,7 +170,11 @@ class Waiting {
     const { id } = this.#own;
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError =>
-      new UnavailableError(`${id} has no cluster yet: to create one, run "raftctl init"`, 'not_applied');
+      new UnavailableError(
+        `${id} has no cluster yet. If it has lost its data, read docs/runbooks/damaged-directory.md. ` +
+          'Only for a new cluster, run "raftctl init"',
+        'not_applied',
+      );
     const ignore = (): void => undefined;
     return transport.start(
       {
@@ -162,7 +187,9 @@ class Waiting {
       },
       {
         services: mounts.services,
-        ...{ onMessages: ignore, onPeerUp: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
+        ...{ onMessages: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
+        onPeerUp: ({ node }) => this.#dialledBy(node, undefined),
+        onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
         onCall: (request, context) =>
           request.type === 'invoke' && request.service === INIT_SERVICE
             ? mounts.call(request, context)
@@ -174,7 +201,11 @@ class Waiting {
 
   #service(): MountedService {
     const init = async (): Promise<Uint8Array> => {
-      const { cluster } = this.#result ?? this.#finish(await this.#record());
+      const listening = this.#listenUntil - this.#clock.now();
+      if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
+      if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
+      const { cluster, initial } = this.#result ?? this.#finish(await this.#record());
+      if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
       return new TextEncoder().encode(cluster.id);
     };
     return {
@@ -195,7 +226,8 @@ class Waiting {
       );
       if (response.type !== 'status' || response.status.id !== peer.id) return;
       const { clusterId: id, membership } = response.status;
-      if (wanted !== undefined && id !== wanted) return;
+      // A member that still waits for an automatic bootstrap has a cluster id, but no cluster.
+      if ((wanted ?? id) !== id || membership.members.every(({ store }) => store === undefined)) return;
       const bound = membership.members.map(({ id: member, address, store }) => ({
         id: member,
         address,
@@ -218,6 +250,12 @@ class Waiting {
     const { id, restored } = this.#own;
     if (!this.#own.members.includes(id))
       throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
+    const [caller] = this.#recentCallers();
+    if (caller !== undefined)
+      throw new IdentityMismatchError(
+        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. If ${id} has lost its data, read ` +
+          'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
+      );
     const nodes = await Promise.all(
       members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
     );
@@ -242,6 +280,10 @@ class Waiting {
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
       throw new InvalidArgumentError(`${peer.address} waits for the cluster "${node.name}", not for "${own.name}"`);
+    if (node.group !== own.group)
+      throw new InvalidArgumentError(
+        `${own.id} begins with the group ${own.group}, and ${peer.id} with ${node.group}: give all the same groups or shards`,
+      );
     if (node.members.join() !== own.members.join())
       throw new InvalidArgumentError(
         `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: give all the same`,

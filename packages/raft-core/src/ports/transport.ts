@@ -102,6 +102,11 @@ export interface TransportHandlers {
   /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
   onOtherCluster?(node: NodeId, address: string, cluster?: string): void;
   /**
+   * Optional to call: `peer` belongs to another cluster, and has dialled this node by its id. Only after the checks of
+   * certificates. `address` is the one that the peer states.
+   */
+  onDialledByOtherCluster?(peer: NodeId, address: string | undefined): void;
+  /**
    * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
    * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation
    * is in the other one's `history`. May be called again at each dial.

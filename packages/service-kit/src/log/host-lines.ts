@@ -62,7 +62,7 @@ export const HOST_LINES = [
     'error',
     'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
       'directory, which has no data, start it with --join, and run "raftctl add". For a new cluster, give all members ' +
-      'empty directories and the same name, token and members',
+      'empty directories and the same name, token, members and bootstrap',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),

@@ -18,6 +18,7 @@ import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.
 import { DirectoryClient, type DirectoryClientOptions } from './directory-client.js';
 import { CrossShardError } from './errors.js';
 import { GroupClients, type GroupClientOptions } from './group-clients.js';
+import { MovedHosts } from './moved-hosts.js';
 
 export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryClientOptions, 'directory'> {
   /** Addresses of hosts of the service. Those of the groups come with the map. */
@@ -50,6 +51,8 @@ export interface PartAnswer extends Answer {
 const PAUSE = { first: 2, last: 100 };
 /** Milliseconds after which the map is read again beside the calls. So clients of groups that are gone end. */
 const STALE_AFTER = 30_000;
+/** Milliseconds between two readings of the map because a host cannot be reached. */
+const FAILURE_REFRESH_INTERVAL = 1_000;
 
 /** The group is not where the map had it. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
@@ -71,15 +74,18 @@ interface Pending {
 export class ShardClient implements AsyncDisposable {
   readonly #directory: DirectoryClient;
   readonly #groups: GroupClients;
+  readonly #hosts: MovedHosts;
   readonly #clock: Clock;
   readonly #timeout: number;
   #readAt = -Infinity;
+  #failedAt = -Infinity;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor({ endpoints, directory, ...options }: ShardClientOptions) {
     const { transport, timeout = 10_000, credential, clock = systemClock() } = options;
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
-    this.#groups = new GroupClients({ ...options, clock });
+    this.#hosts = new MovedHosts(transport, () => this.#refreshAfterFailure());
+    this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock });
     this.#clock = clock;
     this.#timeout = timeout;
   }
@@ -216,8 +222,16 @@ export class ShardClient implements AsyncDisposable {
     }
   }
 
+  #refreshAfterFailure(): void {
+    const now = this.#clock.now();
+    if (now - this.#failedAt < FAILURE_REFRESH_INTERVAL) return;
+    this.#failedAt = now;
+    this.#directory.refresh().then((map) => this.#learn(map), ignore);
+  }
+
   #learn(map: ShardMap): ShardMap {
     this.#readAt = this.#clock.now();
+    this.#hosts.learn(map);
     this.#groups.retain(map);
     return map;
   }

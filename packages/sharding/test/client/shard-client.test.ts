@@ -2,12 +2,15 @@ import {
   type CallOptions,
   type ClientConnection,
   type ClientTransport,
+  groupId,
   type ServiceRequest,
   type ServiceResponse,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { MovedHosts } from '../../src/client/moved-hosts.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { ShardClient, SharedConnections } from '../../src/index.js';
 import { mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
@@ -56,6 +59,20 @@ describe('a client of shards', function () {
     const error = await client.write('a', append).catch((thrown: unknown) => thrown);
     expect(error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
     expect(await service.get('a')).to.equal('xx');
+  });
+
+  it('follows a host to its new address if the map has had a dead one', async () => {
+    await using service = await new MapService(['h1']).start();
+    const inner = service.network.client();
+    const transport: MovedHosts = new MovedHosts(inner, () => transport.learn(at('mem:h1')));
+    const at = (address: string) => ({ ...EMPTY_MAP, hosts: { h1: { address } } });
+    transport.learn(at('mem:dead'));
+    const connection = await transport.connect('mem:dead');
+    expect(await connection.call({ type: 'status', group: groupId('main') })).to.have.nested.property(
+      'status.id',
+      'h1',
+    );
+    await connection.close();
   });
 
   it('gives up when the time of the caller is over, and says that nothing was done', async () => {

@@ -111,14 +111,20 @@ export class DirectoryLock {
 
   /**
    * Call it before each change of the directory. Without the socket, another process can take the directory.
-   * @throws {LockRemovedError}
+   * @returns Undefined if the socket was seen a moment ago, as it mostly is. Rejects with `LockRemovedError`.
    */
-  async verify(): Promise<void> {
+  verify(): Promise<void> | undefined {
     const now = performance.now();
-    if (now - this.#verifiedAt < VERIFIED_MS / 2) return;
-    // Early, so that a busy store never waits for it. If it fails, it is repeated below when the time is up.
-    this.#refresh().catch(() => undefined);
-    while (now - this.#verifiedAt >= VERIFIED_MS) await this.#refresh();
+    if (now - this.#verifiedAt >= VERIFIED_MS) return this.#refresh().then(() => this.#verifySince(now));
+    // Early, so that a busy store never waits for it. If it fails, it is repeated above when the time is up.
+    if (now - this.#verifiedAt >= VERIFIED_MS / 2 && this.#verifying === undefined)
+      this.#refresh().catch(() => undefined);
+    return undefined;
+  }
+
+  /** The check that has just ended may have begun long before `time`. */
+  #verifySince(time: number): Promise<void> | undefined {
+    return time - this.#verifiedAt >= VERIFIED_MS ? this.#refresh() : undefined;
   }
 
   async release(): Promise<void> {

@@ -119,10 +119,11 @@ export class SegmentedLog {
   }
 
   /** Writes changes as a whole, and applies them once they are durable. */
-  async write(changes: readonly StoredChange[]): Promise<void> {
-    if (this.#end.offset >= this.#limit) await this.beginSegment();
+  write(changes: readonly StoredChange[]): Promise<void> {
+    if (this.#end.offset >= this.#limit) return this.beginSegment().then(() => this.write(changes));
     this.#isReclaimed = false;
-    await this.#write(await this.#takeMoved(changes), changes);
+    if (this.#mover === undefined) return this.#write([], changes);
+    return this.#takeMoved(changes).then((moved) => this.#write(moved, changes));
   }
 
   /** The length at which the next segment begins. Most of a segment is for new writes, however many groups exist. */
