@@ -17,7 +17,18 @@ export function statusTable({ answers, best }: Survey): string {
   const refused = oldCopies(answers);
   const rows = table([HEADER, ...answers.map((answer) => row(answer, membership, refused))]);
   const lines = membership === undefined ? [] : membershipLines(membership);
-  return [rows, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
+  const clusters = clustersOf(answers);
+  const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
+  const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
+  return [rows, ...warning, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
+}
+
+/** The nodes that have responded, by their cluster. */
+function clustersOf(answers: readonly NodeAnswer[]): Map<string, NodeId[]> {
+  const clusters = new Map<string, NodeId[]>();
+  for (const { id, clusterId } of answers.flatMap((answer) => ('status' in answer ? answer.status : [])))
+    clusters.set(clusterId, [...(clusters.get(clusterId) ?? []), id]);
+  return clusters;
 }
 
 /** Members whose data directories the others refuse. They stop at once, so that others have to say why. */
@@ -79,11 +90,13 @@ export function plainAnswer(answer: NodeAnswer): object {
   return { endpoint, id, error: { code: error.code, message: error.message } };
 }
 
-/** Whether there is a leader, and every node responds, runs and reports no divergence. */
+/** Whether there is a leader, and every node responds, runs in the same cluster and reports no divergence. */
 export function isHealthy(answers: readonly NodeAnswer[]): boolean {
   return (
+    clustersOf(answers).size === 1 &&
     answers.every(
       (answer) => 'status' in answer && (answer.status.failure ?? answer.status.divergence) === undefined,
-    ) && answers.some((answer) => 'status' in answer && answer.status.role === 'leader')
+    ) &&
+    answers.some((answer) => 'status' in answer && answer.status.role === 'leader')
   );
 }

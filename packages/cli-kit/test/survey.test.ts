@@ -157,6 +157,13 @@ describe('asking every node', () => {
     expect(isHealthy(found.answers)).to.equal(false);
   });
 
+  it('is not healthy if the nodes belong to different clusters', async () => {
+    const other = status('n2', { clusterId: 'cd'.repeat(16) });
+    const found = await survey(client({ ...ALL, 'ws://n2:1': other }), ['ws://n1:1']);
+    expect(statusTable(found)).to.match(/^the nodes belong to different clusters: n1, n3 to abab\w+; n2 to cdcd/m);
+    expect(isHealthy(found.answers)).to.equal(false);
+  });
+
   it('shows what is wrong with the files of a node, which runs all the same', async () => {
     const settings = [{ name: 'files', value: 'line 3 of the access file is not valid' }];
     const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { settings }) }), ['ws://n2:1']);
