@@ -106,9 +106,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
   const joins = cluster !== undefined || join !== undefined;
   const bootstrap = choice(given, 'bootstrap', 'auto', ['auto', 'manual']);
   const initial = choice(given, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
-  if (bootstrap === 'manual' && initial === 'new')
-    throw new InvalidArgumentError('initial new does not go with bootstrap manual, which waits for "raftctl init"');
-  if (cluster !== undefined && initial === 'new')
+  if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
     throw new InvalidArgumentError('clusterId is for nodes that join: a cluster is founded by name, token and members');
   const dataDir = pathOf(given, 'dataDir') ?? `data/${id}`;
   const storage =

@@ -1,5 +1,5 @@
 import { AnyClientTransport } from '@lolraft/cli-kit';
-import { DEFAULT_GROUP, type RaftStorage, waitForInit } from '@lolraft/raft-core';
+import { type RaftStorage, waitForInit } from '@lolraft/raft-core';
 import type { Logger } from 'pino';
 import { restoreSource } from './backup/restore-source.js';
 import type { NodeApp } from './node-app.js';
@@ -41,17 +41,13 @@ export async function initialize<Own extends object>(
       );
     },
   });
-  const initial = (await getsDirectory(app, settings, storage)) ? 'new' : found.initial;
-  return { ...settings, clusterId: found.cluster.id, initial, members: found.members };
-}
-
-/** Whether a store with data is started with shards for the first time. Its members then create the directory group. */
-async function getsDirectory<Own extends object>(
-  app: NodeApp<Own>,
-  settings: Settings & Own,
-  storage: RaftStorage,
-): Promise<boolean> {
-  if (app.directory?.(settings) === undefined || !settings.members.some(({ id }) => id === settings.id)) return false;
-  const [only, ...others] = (await storage.load()).groups;
-  return only?.group === DEFAULT_GROUP && only.lastIndex > 0 && others.length === 0;
+  // A node with data cannot tell whether a group that it lacks exists elsewhere. So only `initial: 'new'` creates one.
+  const mayAddGroups =
+    settings.initial === 'new' && (await storage.load()).groups.some(({ lastIndex }) => lastIndex > 0);
+  return {
+    ...settings,
+    clusterId: found.cluster.id,
+    initial: mayAddGroups ? 'new' : found.initial,
+    members: found.members,
+  };
 }

@@ -193,8 +193,18 @@ describe('the bootstrap of served nodes', () => {
     expect(refusal).to.have.property('message').that.includes('waits for the cluster "other"');
   });
 
-  it('takes no manual bootstrap together with initial new', () => {
-    const given = { id: 'n1', members: membersOf('n1'), bootstrap: 'manual', initial: 'new' };
-    expect(() => checkSettings(PLAIN, given)).to.throw(/raftctl init/);
+  it('adds groups to a manual cluster only with initial new, which bootstraps no empty directory', async () => {
+    const manual = { members: membersOf('n1'), bootstrap: 'manual' };
+    const started = start('n1', { ...manual, initial: 'new' });
+    await until(() => logged('raftctl init --endpoints') === 1, 'it waits');
+    const connection = await new WsClientTransport().connect(address('n1'));
+    await requestInit(connection, {}).finally(() => connection.close());
+    await started;
+    await leader();
+    await stop('n1');
+    const more = { ...manual, groups: 'main,other' };
+    expect(await start('n1', more).catch((error: unknown) => error)).to.include({ code: 'GROUP_NOT_FOUND' });
+    const { host } = await start('n1', { ...more, initial: 'new' });
+    await until(() => host.group('other').status().role === 'leader', 'the new group has a leader');
   });
 });

@@ -82,8 +82,8 @@ export const FOUNDING: readonly Mutant[] = [
     'a-cluster-of-edited-members-runs-on',
     'rule 21',
     'consensus',
-    'input.isOlder === true && ',
-    'input.isOlder === false && ',
+    'input.isOlder === true',
+    'input.isOlder === false',
   ),
   core(
     'a-blocked-loop-counts-as-listening',

@@ -1,4 +1,5 @@
-import { bindStore, type Configuration, findMember, membersOf } from '../model/configuration.js';
+import { bindStore, type Configuration, findMember, isJoint, memberIn, membersOf } from '../model/configuration.js';
+import { IdentityMismatchError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { Acquaintance, ConsensusMessage } from '../model/messages.js';
 import { hasEntries, hasRecord } from './bootstrap.js';
@@ -81,11 +82,21 @@ export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
   s.emit({ type: 'bootstrapBlocked', peer });
 }
 
-/** Whether the group was bootstrapped without its initial member `peer`, and has never reached it. */
-export function hasLeftOut(s: ConsensusState, peer: NodeId): boolean {
-  const member = findMember(s.configuration, peer);
-  const isUnbound = member !== undefined && member.store === undefined;
-  return hasRecord(s) && isUnbound && s.identity.initialMembers?.includes(peer) === true;
+/**
+ * The cluster at the address of `peer` began with some of the same members. If this group was bootstrapped without
+ * `peer`, it is likely to be the second one, and stops. Not for good: `peer` may only have been started wrongly.
+ */
+export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
+  // A member that is being renewed is unbound too, but it is no voter then.
+  const voter = memberIn(s.configuration.voters, peer);
+  const isLeftOut = voter !== undefined && voter.store === undefined && !isJoint(s.configuration);
+  if (!hasRecord(s) || !isLeftOut || s.identity.initialMembers?.includes(peer) !== true) return;
+  const error = new IdentityMismatchError(
+    `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. If the members ` +
+      `were edited, ${peer} has the older data and this is a second cluster: remove no directory, and read ` +
+      `docs/runbooks/damaged-directory.md. If ${peer} was started wrongly: stop it, and start this node again`,
+  );
+  s.stop(error, s.appliedIndex);
 }
 
 /** Only a member of a bootstrapped cluster says this. */

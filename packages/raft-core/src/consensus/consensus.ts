@@ -5,12 +5,12 @@ import { invariant, UnknownEntryError } from '../model/errors.js';
 import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
 import {
-  hasLeftOut,
   isListening,
   isPending,
   isSecondCluster,
   onOlderCluster,
   onOtherCluster,
+  onSmallerCluster,
   watchForCluster,
 } from './auto-bootstrap.js';
 import { advanceCommit } from './commit.js';
@@ -301,7 +301,7 @@ export class Consensus {
         return;
       case 'otherCluster':
         onOtherCluster(s, input.peer);
-        if (input.isOlder === true && hasLeftOut(s, input.peer)) stopForGood(s, 'secondCluster');
+        if (input.isOlder === true) onSmallerCluster(s, input.peer);
         return;
       case 'olderCluster':
         onOlderCluster(s, input.peer);

@@ -150,8 +150,9 @@ export async function establishIdentity(
     'id' in named ? clusterId(named.id) : clusterIdOf(named, members, options.restored);
   const cluster = idOf(options.members);
   if (identity !== undefined && identity.cluster !== cluster) {
-    // The node runs on, so that the members which were added to the list find it, and bootstrap nothing.
-    if (initialMembersOf(identity.cluster, options.members, idOf) !== undefined) return identity.cluster;
+    // An initial member runs on, so that the members which were added to the list find it, and bootstrap nothing.
+    const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
+    if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw new IdentityMismatchError(
       `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id`,
     );

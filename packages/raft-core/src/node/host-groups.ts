@@ -43,6 +43,8 @@ export interface HostedGroup {
 export interface GroupCallOptions {
   /** Ends the call before its next step. What is done by then stays, and `RaftHost.listGroups` tells how far it is. */
   readonly signal?: AbortSignal;
+  /** @internal `createGroup` resolves while a sole voter still listens for an older cluster. */
+  readonly whileListening?: boolean;
 }
 
 /** What the groups need of their host. */

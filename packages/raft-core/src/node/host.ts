@@ -95,6 +95,7 @@ export class RaftHost {
   readonly #receives = new Map<NodeId, number>();
   #maxMessageBytes: number;
   #peersChanged = false;
+  #hasSystemClock = false;
   #closing: Promise<void> | undefined;
   #shuttingDown: Promise<void> | undefined;
   #closed = false;
@@ -212,9 +213,8 @@ export class RaftHost {
       const recorded = await recordStart(options.storage, stored, () => options.clock.random());
       host = new RaftHost(options, recorded.stored, cluster, build, recorded.start);
       await host.#begin(recorded, given.services);
-      // Programs rely on a sole voter leading right after its start. A clock of their own may not advance meanwhile.
-      const listening = host.#groups.soleVoterListensUntil - options.clock.now();
-      if (listening > 0 && given.clock === undefined) await waitFor(options.clock, listening);
+      host.#hasSystemClock = given.clock === undefined;
+      await host.#awaitListening();
       return host;
     } catch (error) {
       if (host !== undefined) await host.close();
@@ -253,6 +253,12 @@ export class RaftHost {
     }
     this.#groups.begin();
     this.#turns.ask();
+  }
+
+  /** Programs rely on a sole voter leading right after its start. A clock of their own may not advance meanwhile. */
+  async #awaitListening(): Promise<void> {
+    const listening = this.#groups.soleVoterListensUntil - this.#clock.now();
+    if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening);
   }
 
   #services(options: CheckedHostOptions): HostServices {
@@ -426,7 +432,12 @@ export class RaftHost {
    * @throws {StorageFullError | InvalidArgumentError} Nothing was done.
    */
   createGroup(id: GroupId | string, options: NewGroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
-    return this.#groups.create(id, options, call);
+    const created = this.#groups.create(id, options, call);
+    if (!this.#hasSystemClock || call.whileListening === true || options.members?.length !== 1) return created;
+    return created.then(async (group) => {
+      await this.#awaitListening();
+      return group;
+    });
   }
 
   /**

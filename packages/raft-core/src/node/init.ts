@@ -168,6 +168,7 @@ class Waiting {
 
   #listen(transport: Transport, store: StoreId): Promise<void> {
     const { id } = this.#own;
+    const { clusterId: wanted, members } = this.#options;
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError =>
       new UnavailableError(
@@ -178,7 +179,7 @@ class Waiting {
     const ignore = (): void => undefined;
     return transport.start(
       {
-        cluster: clusterId(this.#options.clusterId ?? NO_CLUSTER),
+        cluster: clusterId(wanted ?? NO_CLUSTER),
         node: nodeId(id),
         store,
         incarnation: drawIncarnation(undefined, () => this.#clock.random()),
@@ -188,7 +189,10 @@ class Waiting {
       {
         services: mounts.services,
         ...{ onMessages: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
-        onPeerUp: ({ node }) => this.#dialledBy(node, undefined),
+        // Only a node of the cluster with the wanted id passes the handshake. Waiting nodes dial no peer.
+        onPeerUp: () => {
+          if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
+        },
         onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
         onCall: (request, context) =>
           request.type === 'invoke' && request.service === INIT_SERVICE

@@ -171,7 +171,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders(), 'the member itself runs there now').to.have.length(1);
   });
 
-  it('stops for good if a member that it has left out runs the cluster with fewer members', () => {
+  it('stops if a member that it has left out runs the cluster with fewer members', () => {
     const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
     const meet = (id: string, peer: string, isOlder: boolean): void => {
       net.step(id, { type: 'otherCluster', now: net.now, peer: nodeId(peer), isOlder });
@@ -184,6 +184,21 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(codesOf(net, 'b'), 'an unrelated cluster, and a member that has taken part').to.deep.equal([]);
     meet('b', 'a', true);
     expect(net.node('b').of('stop')[0]?.error.message).to.include('second cluster');
+    net.crash('b');
+    net.restart('b');
+    expect(codesOf(net, 'b'), 'the member may have been started wrongly').to.have.length(1);
+  });
+
+  it('is not stopped by a member that is being renewed, and was started as a cluster of its own', () => {
+    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
+    net.elect('a');
+    net.crash('c');
+    const changes = [{ type: 'renew', id: nodeId('c') } as const];
+    net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
+    net.advance(1_000);
+    expect(findMember(net.node('a').state.configuration, nodeId('c'))?.store).to.equal(undefined);
+    net.step('a', { type: 'otherCluster', now: net.now, peer: nodeId('c'), isOlder: true });
+    expect(codesOf(net, 'a')).to.deep.equal([]);
   });
 
   it('goes on listening if its event loop was blocked', () => {

@@ -125,10 +125,9 @@ export async function createReplica(
   members: readonly MemberOption[] | undefined,
 ): Promise<void> {
   try {
-    await host.createGroup(id, {
-      ...options,
-      ...(members === undefined ? { initial: 'existing' } : { initial: 'new', members }),
-    });
+    const beginning =
+      members === undefined ? ({ initial: 'existing' } as const) : ({ initial: 'new', members } as const);
+    await host.createGroup(id, { ...options, ...beginning }, { whileListening: true });
   } catch (error) {
     if (!(error instanceof RaftError) || !['GROUP_REMOVED', 'GROUP_EXISTS'].includes(error.code)) throw error;
   }
