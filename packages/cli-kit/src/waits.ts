@@ -69,15 +69,22 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
     'status' in answer && answer.status.failure === undefined ? [answer.status] : [],
   );
   if (running.some(({ role }) => role === 'leader')) return undefined;
-  const there = new Set(running.map(({ id }) => id));
   const voters = best.membership.members.filter(({ role }) => role !== 'learner');
+  if (voters.length === 0) return 'no node that responds is a member of a cluster yet';
+  // A node with another data directory than the one that the cluster knows has no vote.
+  const lost = running.filter(
+    ({ id, storeId }) => (voters.find((voter) => voter.id === id)?.store ?? storeId) !== storeId,
+  );
+  const there = new Set(running.filter((status) => !lost.includes(status)).map(({ id }) => id));
   const missing = voters.filter(({ id }) => !there.has(id));
   const lacksMajority = (['incoming', 'outgoing'] as const).some((other) => {
     const half = voters.filter(({ role }) => role !== other);
     return half.filter(({ id }) => there.has(id)).length <= half.length / 2;
   });
   if (!lacksMajority) return 'no node leads yet; a majority is there, and will elect one';
-  return `there is no majority: of ${voters.length} voters, ${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
+  const reason = `there is no majority: of ${voters.length} voters, ${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
+  if (lost.length === 0) return reason;
+  return `${reason}. The data directory of ${lost.map(({ id }) => id).join(' and ')} is lost: see docs/runbooks/damaged-directory.md`;
 }
 
 function nameOf({ id, address }: MemberStatus): string {

@@ -164,6 +164,16 @@ describe('asking every node', () => {
     expect(isHealthy(found.answers)).to.equal(false);
   });
 
+  it('promises no election if a voter runs with another data directory', async () => {
+    const members = MEMBERS.map((member) => ({ ...member, store: `store of ${member.id}` }));
+    const leaderless = { leader: undefined, membership: { ...status('n1').membership, members } };
+    const nodes = {
+      'ws://n1:1': status('n1', leaderless),
+      'ws://n2:1': status('n2', { ...leaderless, storeId: 'empty' }),
+    };
+    expect(waitingFor(await survey(client(nodes), ['ws://n1:1']))).to.include('data directory of n2 is lost');
+  });
+
   it('shows what is wrong with the files of a node, which runs all the same', async () => {
     const settings = [{ name: 'files', value: 'line 3 of the access file is not valid' }];
     const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { settings }) }), ['ws://n2:1']);

@@ -53,7 +53,9 @@ export async function clusterToJoin({ identity }: StoredState, options: JoinOpti
     const { cluster, address } = await askMembers({ ...options, timeout: KNOWN_MS });
     if (cluster !== identity.cluster)
       throw new IdentityMismatchError(
-        `the data directory belongs to cluster ${identity.cluster}, and ${address} to cluster ${cluster}: join with a new directory, or name members of the former`,
+        `the data directory belongs to cluster ${identity.cluster}, and ${address} to cluster ${cluster}: ` +
+          'name members of the former, or join with a new directory. Keep this one until you know which cluster has ' +
+          'the data (docs/runbooks/damaged-directory.md)',
       );
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;

@@ -46,7 +46,9 @@ export function openRepeatedly(
     throw error;
   }
   return {
-    ended: over.then(async () => void (await Promise.all(attempts.map(({ ended }) => ended)))),
+    ended: over.then(async () => {
+      await Promise.all(attempts.map(({ ended }) => ended));
+    }),
     terminate: () => end(),
   };
 }

@@ -42,7 +42,7 @@ describe('kvs serve --join', function () {
     const { exited } = await other.launch('n2');
     expect(await exited).to.deep.equal({ code: 1, signal: null });
     expect(other.log('n2')).to.match(
-      /kvs: the data directory belongs to cluster [0-9a-f]{32}, and ws:\S+ to cluster [0-9a-f]{32}: join with a new directory/,
+      /kvs: the data directory belongs to cluster [0-9a-f]{32}, and ws:\S+ to cluster [0-9a-f]{32}: name members of the former, or join with a new directory/,
     );
   });
 

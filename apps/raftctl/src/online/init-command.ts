@@ -90,10 +90,10 @@ async function statusWithLeader(
     const isStarting = created && error instanceof RaftError && ['GROUP_NOT_FOUND', 'CLOSED'].includes(error.code);
     throw isStarting ? new UnavailableError(error.message, 'not_applied') : error;
   });
-  if (status.leader !== undefined) return status;
+  if (status.leader !== undefined && status.membership.members.length > 0) return status;
   const problem = created
     ? `cluster ${status.clusterId} is created, and has no leader yet: a majority of its members must run`
-    : `${status.id} does not wait for this command: it has the cluster ${status.clusterId}, without a leader. For a ` +
+    : `${status.id} does not wait for this command: it has the cluster ${status.clusterId}, but no leader or no part in it. For a ` +
       'new cluster, start every member with an empty directory and the manual bootstrap. If directories were lost, ' +
       'read docs/runbooks/damaged-directory.md';
   throw new UnavailableError(problem, 'not_applied');

@@ -101,10 +101,9 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
   const trust = 'stop every other process of this node, run "raftctl trust DIRECTORY", and start it again';
   if (s.refusal === 'secondCluster')
     return new StoreRefusedError(
-      `${node} has met a cluster with the same members that does not know this data directory. Either the directory ` +
-        'was replaced while it was down: then it is not needed any more. Or it belongs to a second cluster, which was ' +
-        'bootstrapped while the older one was unreachable: then the older one lacks the writes that were acknowledged ' +
-        `here. Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: stop the older one, ${trust}`,
+      `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
+        'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
+        `Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: stop the older one, ${trust}`,
     );
   if (s.refusal === 'copy')
     return new StoreRefusedError(
@@ -124,8 +123,9 @@ function refused({ identity: { node } }: ConsensusState, why: string, isOldCopy 
   return new StoreRefusedError(
     `${why}. If other nodes have lost their directories too, remove nothing, and read docs/runbooks/damaged-directory.md. ` +
       `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, start ${node} with an empty directory ` +
-      `and --join (in an app, join: true). If the command has ended before, start ${node} and run it again ` +
-      '(for a voter, with --voter)',
+      `and --join in place of --members (in an app, join: true; with the manual bootstrap, its usual command). If ` +
+      `the command has ended before, start ${node} and run it again (for a voter, with --voter). Each group needs its ` +
+      'own command, with --group: with shards, that is every shard of this node and "directory"',
     isOldCopy,
   );
 }

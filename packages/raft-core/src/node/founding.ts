@@ -154,7 +154,7 @@ export async function establishIdentity(
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id`,
+      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
     );
   }
   await storage.bind({ cluster, node: options.id });

@@ -208,6 +208,8 @@ class Waiting {
       const listening = this.#listenUntil - this.#clock.now();
       if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
       if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
+      // A member may have got the command a moment ago.
+      await Promise.all(this.#peers.map((peer) => this.#search(peer)));
       const { cluster, initial } = this.#result ?? this.#finish(await this.#record());
       if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
       return new TextEncoder().encode(cluster.id);

@@ -52,7 +52,9 @@ export async function recordStart(
   return {
     start,
     stored: await rewrite(storage, stored, all, { history: start.history }),
-    undo: async () => void (await rewrite(storage, stored, all, { history: kept })),
+    undo: async () => {
+      await rewrite(storage, stored, all, { history: kept });
+    },
   };
 }
 
