@@ -93,6 +93,20 @@ export const FOUNDING: readonly Mutant[] = [
     'if (late && s.stopped) prolongListening(s);',
   ),
   core(
+    'a-renewed-node-campaigns-as-its-lost-store',
+    'rule 19',
+    'state',
+    'if (bindsAnother(this.configuration, node, store)) return false;',
+    '',
+  ),
+  core(
+    'a-copy-from-before-the-growth-runs-on',
+    'rule 22',
+    'identity',
+    'outdated === true && findMember(',
+    'outdated === true && s.stopped && findMember(',
+  ),
+  core(
     'a-second-cluster-runs-on',
     'rule 21',
     'auto-bootstrap',
@@ -188,8 +202,8 @@ export const FOUNDING: readonly Mutant[] = [
     'another-cluster-refuses-a-store',
     'rule 22',
     'identity',
-    "if (s.seated && seatOf(s, from, store) !== 'taken') {",
-    "if (s.seated && seatOf(s, from, store) === 'offered') {",
+    "s.seated && seatOf(s, from, store) !== 'taken' &&",
+    "s.seated && seatOf(s, from, store) === 'offered' &&",
   ),
   core(
     'an-old-copy-is-heard',

@@ -159,8 +159,8 @@ const CHANGES: readonly Mutant[] = [
     'not-electable-without-a-seat-in-the-newest',
     'rule 7',
     'state',
-    'return this.configurations.possibleFrom(this.commitIndex).some((each) => isVoter(each.configuration, node));',
-    'return false;',
+    'isVoter(configuration, node) && !bindsAnother(configuration, node, store));',
+    'isVoter(configuration, node) && bindsAnother(configuration, node, store));',
   ),
   core(
     'who-gets-a-vote-watches-nobody',

@@ -70,7 +70,9 @@ export function onStoreRefused(
   { term, outdated }: StoreRefused,
 ): void {
   if (outdated !== true && term < s.term) return;
-  if (s.seated && seatOf(s, from, store) !== 'taken') {
+  // A copy from before the cluster grew does not know the nodes that have met its later starts.
+  const isNewerMember = outdated === true && findMember(s.configuration, from) === undefined;
+  if (s.seated && seatOf(s, from, store) !== 'taken' && !isNewerMember) {
     // Another cluster has nodes of these names too.
     s.emit({ type: 'peerFault', peer: from, why: 'refuses this data directory, which does not know its own' });
     return;

@@ -9,7 +9,7 @@ import type { StartHistory } from '../model/incarnation.js';
 import type { MembershipGoal } from '../model/membership.js';
 import type { ConsensusMessage } from '../model/messages.js';
 import { encodeNotes, NO_NOTES, type Notes } from '../model/notes.js';
-import type { Seat } from '../model/seat.js';
+import { bindsAnother, type Seat } from '../model/seat.js';
 import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';
@@ -396,9 +396,13 @@ export class ConsensusState {
    * committed, since nobody else may have that entry and its vote be needed for any other (thesis §4.2.2).
    */
   isElectable(): boolean {
-    const { node } = this.identity;
+    const { node, store } = this.identity;
+    // A renewed node replays configurations in which its id, perhaps as the only voter, stands for the lost store.
+    if (bindsAnother(this.configuration, node, store)) return false;
     if (isVoter(this.configuration, node)) return true;
-    return this.configurations.possibleFrom(this.commitIndex).some((each) => isVoter(each.configuration, node));
+    return this.configurations
+      .possibleFrom(this.commitIndex)
+      .some(({ configuration }) => isVoter(configuration, node) && !bindsAnother(configuration, node, store));
   }
 
   /** The app has no state: it can answer nobody, until it has loaded one. */

@@ -130,6 +130,27 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
       expect(net.leaders().filter(({ state }) => !state.stopped)).to.have.length(1);
     });
 
+  it('does not let the renewed node elect itself while it replays the entries in which it was the only voter', () => {
+    const net = grown();
+    const [first] = net.node('a').disk;
+    if (first === undefined) throw new Error('no entry');
+    net.crash('a');
+    net.cut(['a'], ['b', 'c']);
+    net.wipe('a', 1, 'joins');
+    Object.assign(net.node('a'), { disk: [first], hardState: { term: 1, votedFor: undefined } });
+    net.restart('a');
+    expect(net.node('a').state.configuration.voters).to.have.length(1);
+    net.advance(LONG);
+    expect(net.node('a').state).to.include({ role: 'follower', term: 1 });
+  });
+
+  it('stops a copy from before the growth, although that does not know the node that refuses it', () => {
+    const net = cluster('a');
+    tell(net, 'a', 'b', { type: 'storeRefused', term: 3, outdated: true });
+    net.settle();
+    expect(net.node('a').of('stop')[0]?.error).to.include({ isOldCopy: true });
+  });
+
   it('does not stop the older cluster for a node that it has never heard of', () => {
     const net = grown();
     tell(net, 'b', 'x', { type: 'storeRefused', term: 50 });

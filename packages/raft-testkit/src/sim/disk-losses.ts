@@ -198,7 +198,8 @@ export class DiskLosses {
   /** Whether every other node remembers this start of it: then an old copy is found out, whoever is asked first. */
   #isKnown(node: SimNode): boolean {
     const { disk, process } = node;
-    if (process === undefined || !disk.hasCopy) return false;
+    // The copy of a sole voter leads before any node can refuse it: see docs/guarantees.md.
+    if (process === undefined || !disk.hasCopy || node.hasStartedAlone) return false;
     return this.#cluster.ledgers.every(({ group }) =>
       this.#cluster.nodes.every((other) => {
         const { starts } = decodeNotes(other.disk.group(groupId(group))?.state?.notes);

@@ -11,6 +11,8 @@ import { QUIET_NETWORK } from './network-settings.js';
 const PATIENCE = 30;
 /** And so many milliseconds for each entry that a node may have to catch up with, one message at a time. */
 const PER_ENTRY = 8;
+/** Enough for the largest state of a scenario. */
+const STATE_CHECK_WRITES = 4;
 /** Milliseconds before another try. */
 const RETRY = 20;
 
@@ -43,7 +45,12 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
   const whole = (): boolean => isComplete() && cluster.ledgers.every((_, group) => isWhole(cluster, group));
   if (!(await cluster.kernel.run(whole, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
   const repaired = (): boolean => cluster.ledgers.every((_, group) => isRepairedOrDisputed(cluster, group));
-  if (!repaired() && !(await cluster.kernel.run(() => repaired() && whole(), deadline)))
+  // Writes pay for the digest of a large state, so a group that has had few of them gets some more.
+  for (let writes = 0; writes < STATE_CHECK_WRITES && !repaired(); writes++) {
+    if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + patience / 20))) break;
+    for (const [group] of cluster.ledgers.entries()) await serve(cluster, group, deadline);
+  }
+  if (!(repaired() && whole()) && !(await cluster.kernel.run(() => repaired() && whole(), deadline)))
     fail(`a corrupt replica is not repaired: ${describe(cluster)}`);
   for (const [group] of cluster.ledgers.entries()) checkSessions(cluster, group);
   // Reads that wait at a node settle by their own time limit.

@@ -96,6 +96,8 @@ export class SimNode {
   lost = false;
   /** Its disk was put back from a copy. */
   hasOldCopy = false;
+  /** @internal Whether it was the only voter of a group at its last start. */
+  hasStartedAlone = false;
   readonly disk: SimDisk;
   readonly snapshots: SimSnapshotPlace;
   settings: NodeSettings;
@@ -211,6 +213,7 @@ export class SimNode {
     ).then(
       (host) => {
         if (!process.alive) return;
+        this.hasStartedAlone = [...host.groups.values()].some(({ consensusState }) => consensusState.isAlone);
         this.#started(life, host, build);
       },
       (error: unknown) => {
