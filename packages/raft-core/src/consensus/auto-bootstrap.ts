@@ -44,11 +44,13 @@ export function areBothEmpty(s: ConsensusState, { standing = 'none' }: Acquainta
   return isPending(s) && standing === 'none';
 }
 
-/** The record, as soon as every member has granted the pre-vote. A node with entries waits for no more than a majority. */
+/** The record, as soon as every member has granted the pre-vote. A node with entries needs only a majority. */
 export function proposeWithAll(s: ConsensusState): Proposed | undefined {
   if (hasRecord(s)) return undefined;
   const areAllEmpty = membersOf(s.configuration).every(({ id }) => s.votes.get(id) === true);
-  return hasEntries(s) || (!s.late && areAllEmpty) ? propose(s, s.term + 1) : undefined;
+  // A renewed node may replay an older build's log up to a point at which its lost store was the only voter.
+  const mayPropose = s.late ? hasEntries(s) && !s.isAlone : hasEntries(s) || areAllEmpty;
+  return mayPropose ? propose(s, s.term + 1) : undefined;
 }
 
 /**
@@ -104,8 +106,14 @@ function provesCluster(m: ConsensusMessage): boolean {
   return m.type === 'storeRefused' ? m.outdated !== true : 'standing' in m && m.standing === 'taken';
 }
 
+/** Whether a leader whose record does not bind this store shows that its cluster is past the bootstrap. */
+function leadsOlderCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
+  if ((m.type !== 'append' && m.type !== 'heartbeat' && m.type !== 'snapshotOffer') || m.seat !== 'none') return false;
+  return m.type === 'snapshotOffer' || m.commit > s.snapshot.index || findMember(s.configuration, from) === undefined;
+}
+
 export function watchForCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): void {
-  if (provesCluster(m)) onOlderCluster(s, from);
+  if (provesCluster(m) || leadsOlderCluster(s, from, m)) onOlderCluster(s, from);
 }
 
 /** A node that has met a bootstrapped cluster never bootstraps one, not even after a restart. */

@@ -71,7 +71,8 @@ export function onStoreRefused(
 ): void {
   if (outdated !== true && term < s.term) return;
   // A copy from before the cluster grew does not know the nodes that have met its later starts.
-  const isNewerMember = outdated === true && findMember(s.configuration, from) === undefined;
+  const isUnknown = findMember(s.configuration, from) === undefined && !s.configurations.current.removed.has(from);
+  const isNewerMember = outdated === true && isUnknown;
   if (s.seated && seatOf(s, from, store) !== 'taken' && !isNewerMember) {
     // Another cluster has nodes of these names too.
     s.emit({ type: 'peerFault', peer: from, why: 'refuses this data directory, which does not know its own' });

@@ -1,10 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type Configuration, findMember } from '../../src/model/configuration.js';
+import { EntryBatch } from '../../src/model/entry-batch.js';
 import { decodeNotes } from '../../src/model/notes.js';
 import { nodeId } from '../../src/model/ids.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
-import { Net, storeOf, voters, type Wire } from '../support/net.js';
+import { command, Net, storeOf, voters, type Wire } from '../support/net.js';
 
 /** Electing takes no longer than this, whoever has to be waited for. */
 const LONG = 60_000;
@@ -142,6 +143,23 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
     expect(net.node('a').state.configuration.voters).to.have.length(1);
     net.advance(LONG);
     expect(net.node('a').state).to.include({ role: 'follower', term: 1 });
+  });
+
+  it('never bootstraps once it has followed a leader of the older cluster, even without an entry of it', () => {
+    const net = new Net(['a']);
+    net.step('a', { type: 'listening', now: 0, until: 1_000 });
+    tell(net, 'a', 'b', { type: 'heartbeat', term: 2, commit: 0, round: 1, seat: 'none' });
+    net.advance(LONG);
+    expect(net.leaders()).to.have.length(0);
+  });
+
+  it('does not let a renewed node lead with the entries that an older build wrote before the record', () => {
+    const net = new Net(['a']);
+    net.step('a', { type: 'listening', now: 0, until: 1_000 });
+    const entries = EntryBatch.pack(1, 1, 0, [command('x')]);
+    tell(net, 'a', 'b', { type: 'append', term: 2, prevIndex: 0, prevTerm: 0, commit: 0, entries, seat: 'none' });
+    net.advance(LONG);
+    expect([net.node('a').log, net.leaders().length]).to.deep.equal(['x', 0]);
   });
 
   it('stops a copy from before the growth, although that does not know the node that refuses it', () => {
