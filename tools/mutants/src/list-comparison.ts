@@ -12,6 +12,14 @@ export const COMPARISON: readonly Mutant[] = [
     ' || this.#needsStateCheck(digests)',
     '',
   ),
+  core(
+    'a-check-disturbs-a-fetching-follower',
+    RULE,
+    'node/comparison/check-writer',
+    'lastContact > heardSince',
+    'lastContact > heardSince + Infinity',
+  ),
+  core('a-check-waits-for-a-dead-follower', RULE, 'node/comparison/check-writer', '> heardSince', '> heardSince - 1e9'),
   core('unconfirmed-results-are-not-checked-again', RULE, 'node/comparison/check-writer', " || !has('majority')", ''),
   core(
     'any-replay-ends-a-repair',

@@ -147,8 +147,21 @@ export class CheckWriter {
     if (this.#flush === undefined && this.#deps.host.now() < this.#dueAt) return;
     const { round, firstUnmarked } = this.#digests;
     if (round?.isReported === false) void this.#report(round);
-    else if (firstUnmarked !== Infinity || this.#isStateWanted) this.#append(this.#nextMark());
-    else this.#dueAt = Infinity;
+    else if (firstUnmarked !== Infinity) this.#append(this.#nextMark());
+    else if (!this.#isStateWanted) this.#dueAt = Infinity;
+    else if (this.#isFollowerFetching) this.#dueAt = this.#deps.host.now() + this.#interval;
+    else this.#append(this.#nextMark());
+  }
+
+  /**
+   * A follower asks for a check after each snapshot that it installs. The entries of that check could make the leader
+   * compact what another follower needs after its own snapshot, and so on for ever. So an idle group waits.
+   */
+  get #isFollowerFetching(): boolean {
+    const { leadership, options } = this.#deps.consensus.state;
+    const heardSince = this.#deps.host.now() - options.electionTimeoutMax;
+    const followers = [...(leadership?.peers.values() ?? [])];
+    return followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > heardSince);
   }
 
   #nextMark(): Check {

@@ -128,6 +128,23 @@ describe('the comparison of replicas', () => {
     expect([snapshotIndex, appOf(odd).installs]).to.deep.equal([lastIndex, [undefined, lastIndex]]);
   });
 
+  it('puts the check of an idle group off while a follower fetches a snapshot, but not for a dead one', async () => {
+    const [leader, restarted, late] = await three();
+    await cluster.stop(late.id);
+    leader.group.tuneCompaction({ trailingEntries: 0 });
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(5_000);
+    await end(leader.group.takeSnapshot());
+    const { lastIndex } = leader.group.status();
+    loseOffers();
+    await start(late.id);
+    await restart(restarted, {});
+    await cluster.clock.advance(10_000);
+    expect(leader.group.status().lastIndex).to.equal(lastIndex);
+    await cluster.stop(late.id);
+    await cluster.until('the mark and its report', () => leader.group.status().lastIndex === lastIndex + 2);
+  });
+
   it('rule 23: serves no read, snapshot or backup until the repair', async () => {
     const [leader, odd] = await three();
     loseOffers();
