@@ -1,6 +1,7 @@
-import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { DirectoryFormat } from '@lolraft/raft-core';
+import { syncDirectory } from './sync-directory.js';
 
 /** Storages refuse a directory that has this folder and no store, and name the command that goes on. */
 const FOLDER = 'conversion';
@@ -45,16 +46,16 @@ export class FileSwap {
   /** Removes what is left of one that was not decided, or is finished. Only for who has locked the store. */
   async abandon(): Promise<void> {
     await rm(this.#folder, { recursive: true, force: true });
-    await syncFolder(this.#root);
+    await syncDirectory(this.#root);
   }
 
   /** Gives up the old store. Only for who has locked it, and once the new one is whole and durable. */
   async decide({ files: [first] }: DirectoryFormat): Promise<void> {
-    await syncFolder(this.#folder);
-    await syncFolder(this.#root);
+    await syncDirectory(this.#folder);
+    await syncDirectory(this.#root);
     await rename(path.join(this.#root, first), path.join(this.#old, first));
-    await syncFolder(this.#old);
-    await syncFolder(this.#root);
+    await syncDirectory(this.#old);
+    await syncDirectory(this.#root);
   }
 
   /** Puts each file in its place, and removes the old ones. May be done again, and by two at once. */
@@ -62,10 +63,10 @@ export class FileSwap {
     for (const file of from.files) await move(file, this.#root, this.#old);
     const [first, ...others] = to.files;
     for (const file of others) await move(file, this.draft, this.#root);
-    await syncFolder(this.#root);
+    await syncDirectory(this.#root);
     // From here on a node may start.
     const isOurs = await move(first, this.draft, this.#root);
-    await syncFolder(this.#root);
+    await syncDirectory(this.#root);
     if (isOurs) await this.abandon();
   }
 }
@@ -93,15 +94,4 @@ async function isThere(file: string): Promise<boolean> {
 
 function isMissing(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT';
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  // Windows knows no sync of a folder.
-  if (process.platform === 'win32') return;
-  const handle = await open(folder, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { lstat, mkdir, open, readdir, readFile, readlink, realpath, rename, rm, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile, readlink, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { LocalFileError } from '@lolraft/cli-kit';
+import { syncDirectory } from '@lolraft/data-directory';
 import { InvalidArgumentError, type RaftError, StoreRefusedError } from '@lolraft/raft-core';
 import type { Logger } from 'pino';
 import { LostSeat } from './lost-seat.js';
@@ -46,14 +47,14 @@ export async function leaveOldCopy<S extends Settings>(
     const aside = freeName(directory);
     undo = () => rm(path.join(directory, PLAN), { force: true });
     await writeFile(path.join(directory, PLAN), JSON.stringify(plan), { flush: true });
-    await syncFolder(directory);
+    await syncDirectory(directory);
     await dropPlans(directory);
     // Before anything that concerns others: a volume that is mounted there cannot be moved.
     await rename(directory, aside);
     undo = () => rename(aside, directory);
     // A symbolic link needs its target.
     await mkdir(directory, { mode: 0o700 });
-    await syncFolder(path.dirname(directory));
+    await syncDirectory(path.dirname(directory));
     await Promise.all(seats.map((seat) => seat.renew()));
     log.warn(
       { dataDir, aside },
@@ -181,15 +182,4 @@ async function unfinishedCopies(directory: string): Promise<string[]> {
     .filter((name) => name.startsWith(prefix))
     .map((name) => path.join(parent, name))
     .filter((aside) => existsSync(path.join(aside, PLAN)));
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  // Windows has no sync of a folder.
-  if (process.platform === 'win32') return;
-  const handle = await open(folder, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { lstat, mkdir, open, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli-kit';
-import { existingFormat } from '@lolraft/data-directory';
+import { existingFormat, syncDirectory } from '@lolraft/data-directory';
 import {
   BUILD_VERSIONS,
   checkVersion,
@@ -128,7 +128,7 @@ export async function recover(
       }
       await target.close();
       await rename(draft, into);
-      await syncFolder(path.dirname(into));
+      await syncDirectory(path.dirname(into));
       const { missing, problems } = survivor;
       return { cluster, formerCluster, node, store, groups: recovered, missing, problems };
     } finally {
@@ -236,13 +236,4 @@ function withMembers(batch: EntryBatch, configuration: Configuration): EntryBatc
   }
   if (next <= batch.lastIndex) pieces.push(batch.slice(next));
   return pieces;
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }
