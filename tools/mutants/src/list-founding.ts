@@ -82,8 +82,8 @@ export const FOUNDING: readonly Mutant[] = [
     'a-cluster-of-edited-members-runs-on',
     'rule 21',
     'consensus',
-    'input.isOlder === true',
-    'input.isOlder === false',
+    'onSmallerCluster(s, input.peer);',
+    'if (s.stopped) onSmallerCluster(s, input.peer);',
   ),
   core(
     'a-blocked-loop-counts-as-listening',

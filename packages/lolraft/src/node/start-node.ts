@@ -104,7 +104,7 @@ export async function startNode<C, R, Q, A>(
     if (block.mustStop) await shutdown.close();
   };
   raft.events.on('otherCluster', ({ peer, cluster }) => {
-    if (identity.beganWithFewer(cluster)) raft.host.olderClusterAt(peer);
+    if (identity.beganWithFewer(cluster)) raft.host.smallerClusterAt(peer);
   });
   raft.events.on('bootstrapBlocked', ({ peer }) => {
     onBlocked(peer).catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));

@@ -301,7 +301,9 @@ export class Consensus {
         return;
       case 'otherCluster':
         onOtherCluster(s, input.peer);
-        if (input.isOlder === true) onSmallerCluster(s, input.peer);
+        return;
+      case 'smallerCluster':
+        onSmallerCluster(s, input.peer);
         return;
       case 'olderCluster':
         onOlderCluster(s, input.peer);

@@ -83,8 +83,10 @@ export type Input =
     }
   /** Peers that know this node's address will have dialled it by `until`. */
   | { readonly type: 'listening'; readonly now: number; readonly until: number }
-  /** A node of another cluster runs at the address of `peer`. `isOlder`: it began with some of the same members. */
-  | { readonly type: 'otherCluster'; readonly now: number; readonly peer: NodeId; readonly isOlder?: boolean }
+  /** A node of another cluster runs at the address of `peer`. */
+  | { readonly type: 'otherCluster'; readonly now: number; readonly peer: NodeId }
+  /** That other cluster began with some of this node's initial members. */
+  | { readonly type: 'smallerCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt from `peer`, outside this group, that the group has been bootstrapped. */
   | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
   /** A peer has found another process that runs with this node's store. */

@@ -184,10 +184,15 @@ export class HostGroups {
     for (const driver of this.drivers.values()) driver.peerDown(peer);
   }
 
-  otherCluster(peer: NodeId, isOlder: boolean): void {
+  otherCluster(peer: NodeId): void {
     const now = this.#site.services.now();
     for (const driver of this.drivers.values())
-      if (isOlder || isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer, isOlder });
+      if (isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer });
+  }
+
+  smallerCluster(peer: NodeId): void {
+    const now = this.#site.services.now();
+    for (const driver of this.drivers.values()) driver.step({ type: 'smallerCluster', now, peer });
   }
 
   /** The time until which a group listens before it elects this node as its only voter; 0 if none does. */

@@ -144,7 +144,7 @@ export class RaftHost {
       if (role === 'leader') this.#found.consider(group);
     });
     this.events.on('otherCluster', ({ peer, cluster }) => {
-      if (beganWithFewer(cluster, options)) this.olderClusterAt(peer);
+      if (beganWithFewer(cluster, options)) this.smallerClusterAt(peer);
     });
     if (options.forward !== undefined) this.#forwarder = new Forwarder(options.forward, options.limits, options.clock);
     this.#service = new Service(
@@ -256,9 +256,9 @@ export class RaftHost {
   }
 
   /** Programs rely on a sole voter leading right after its start. A clock of their own may not advance meanwhile. */
-  async #awaitListening(): Promise<void> {
+  async #awaitListening(signal?: AbortSignal): Promise<void> {
     const listening = this.#groups.soleVoterListensUntil - this.#clock.now();
-    if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening);
+    if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening, signal);
   }
 
   #services(options: CheckedHostOptions): HostServices {
@@ -354,7 +354,7 @@ export class RaftHost {
         this.#found.add(node, address);
       },
       onOtherCluster: (peer, _address, cluster) => {
-        this.#groups.otherCluster(peer, false);
+        this.#groups.otherCluster(peer);
         if (cluster !== undefined) this.events.emit('otherCluster', { peer, cluster });
       },
       onOriginalRunning: () => this.#groups.originalRunning(),
@@ -435,7 +435,7 @@ export class RaftHost {
     const created = this.#groups.create(id, options, call);
     if (!this.#hasSystemClock || call.whileListening === true || options.members?.length !== 1) return created;
     return created.then(async (group) => {
-      await this.#awaitListening();
+      await this.#awaitListening(call.signal);
       return group;
     });
   }
@@ -479,8 +479,8 @@ export class RaftHost {
   }
 
   /** @internal The cluster at the address of `peer` began with some of this node's initial members. */
-  olderClusterAt(peer: NodeId): void {
-    this.#groups.otherCluster(peer, true);
+  smallerClusterAt(peer: NodeId): void {
+    this.#groups.smallerCluster(peer);
   }
 
   /** @internal Without a snapshot store, no log is ever compacted. */

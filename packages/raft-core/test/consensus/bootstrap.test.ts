@@ -212,16 +212,16 @@ describe('the automatic bootstrap (rule 21)', () => {
 
   it('stops if a member that it has left out runs the cluster with fewer members', () => {
     const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
-    const meet = (id: string, peer: string, isOlder: boolean): void => {
-      net.step(id, { type: 'otherCluster', now: net.now, peer: nodeId(peer), isOlder });
+    const meet = (id: string, peer: string, type: 'otherCluster' | 'smallerCluster'): void => {
+      net.step(id, { type, now: net.now, peer: nodeId(peer) });
       net.settle();
     };
     net.crash('a');
     net.advance(LONG);
-    meet('b', 'a', false);
-    meet('b', 'c', true);
+    meet('b', 'a', 'otherCluster');
+    meet('b', 'c', 'smallerCluster');
     expect(codesOf(net, 'b'), 'an unrelated cluster, and a member that has taken part').to.deep.equal([]);
-    meet('b', 'a', true);
+    meet('b', 'a', 'smallerCluster');
     expect(net.node('b').of('stop')[0]?.error.message).to.include('second cluster');
     net.crash('b');
     net.restart('b');
@@ -236,7 +236,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
     net.advance(1_000);
     expect(findMember(net.node('a').state.configuration, nodeId('c'))?.store).to.equal(undefined);
-    net.step('a', { type: 'otherCluster', now: net.now, peer: nodeId('c'), isOlder: true });
+    net.step('a', { type: 'smallerCluster', now: net.now, peer: nodeId('c') });
     expect(codesOf(net, 'a')).to.deep.equal([]);
   });
 
