@@ -412,6 +412,12 @@ describe('commands against a cluster', function () {
       expect(await roles()).to.include({ n4: 'voter' });
     });
 
+    it('add says at its timeout which address it waits for', async () => {
+      const { code, err } = await cluster.ctl(['add', 'n4', 'mem:wrong', '--timeout', '2000']);
+      expect(code).not.to.equal(0);
+      expect(err).to.include('waits for n4 at mem:wrong').and.to.include('raftctl move');
+    });
+
     it('add and move refuse the address of another member', async () => {
       for (const args of [
         ['add', 'n4', 'mem:n1'],

@@ -3,6 +3,7 @@ import { EXIT, wholeNumber } from '@lolraft/cli-kit';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   type Configuration,
+  DeadlineExceededError,
   goalOf,
   type MemberChange,
   type NodeId,
@@ -93,10 +94,20 @@ export async function makeChange(
       () => ({ index }),
     );
     return EXIT.ok;
-  } finally {
+  } catch (error) {
     watching.abort();
     await watch;
+    if (error instanceof DeadlineExceededError) await explainTimeout(call, changes);
+    throw error;
   }
+}
+
+/** The error of a timeout does not say what the change waits for. */
+async function explainTimeout({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
+  const line = await progress(client, changes);
+  if (line === undefined) return;
+  terminal.note(`raftctl: the change is not finished: ${line}`);
+  terminal.note('raftctl: if an address is wrong, correct it with "raftctl move ID ADDRESS". Then repeat this command');
 }
 
 async function showProgress(
@@ -117,10 +128,10 @@ async function showProgress(
 async function progress(
   client: RaftClient,
   changes: readonly MemberChange[],
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<string | undefined> {
   try {
-    return progressLine(await client.status(undefined, { signal, timeout: 2_000 }), changes);
+    return progressLine(await client.status(undefined, { ...(signal && { signal }), timeout: 2_000 }), changes);
   } catch (error) {
     if (error instanceof RaftError) return undefined;
     throw error;
