@@ -2,15 +2,20 @@ import type { GroupWrite } from '@lolraft/raft-core';
 import type { GroupImage } from '../disk-image.js';
 import type { Ledger } from './ledger.js';
 
-/** Before a write takes effect: a committed entry never leaves a log that has it (rule 6). */
+/**
+ * Before a write takes effect: a committed entry never leaves a log that has it (rule 6), from the term of its commit
+ * on. A node in an earlier term was not in the majority of that commit, and may still follow a deposed leader that
+ * lacks the entry (Raft §5.4.3).
+ */
 export function checkTruncation(ledger: Ledger, node: string, image: GroupImage, write: GroupWrite): void {
   const { truncateFrom, snapshot } = write;
   if (truncateFrom === undefined) return;
   // What the snapshot of the same write stands for is not lost.
   const from = Math.max(truncateFrom, (snapshot?.index ?? 0) + 1);
   if (from > image.lastIndex) return;
-  // Where the first one goes by right, so do those behind it, by log matching.
-  if (from <= ledger.committed && image.termAt(from) === ledger.committedTerm(from))
+  const term = (write.hardState ?? image.state?.hardState)?.term ?? Infinity;
+  // If the first one may go, so may those behind it, by log matching.
+  if (from <= ledger.committedBefore(term + 1) && image.termAt(from) === ledger.committedTerm(from))
     ledger.violate('durability', `${node} removes committed entry ${from} from its disk`);
 }
 
