@@ -66,9 +66,11 @@ export class InitialGroups {
   /** The bootstrap record of the first group, if it binds this store and a crash came before the directory. */
   #interruptedRecord(): readonly MemberOption[] | undefined {
     const { host, members, first } = this.#options;
-    const base = this.#group(first)?.consensusState.snapshot;
-    if (base?.configurationIndex !== 0 || this.#hasJoined() || !members.some(({ id }) => id === host.id))
-      return undefined;
+    const state = this.#group(first)?.consensusState;
+    if (state === undefined || this.#hasJoined() || !members.some(({ id }) => id === host.id)) return undefined;
+    const base = state.snapshot;
+    // The record is the first entry. A later configuration shows a store that has run without shards.
+    if (base.configurationIndex !== 0 || state.configurations.current.index > base.index + 1) return undefined;
     const record = base.configuration.voters.map(({ id, address, store }) => ({ id, address, initialStore: store }));
     return record.some(({ id, initialStore }) => id === host.id && initialStore === host.storeId) ? record : undefined;
   }
