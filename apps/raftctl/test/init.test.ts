@@ -29,9 +29,15 @@ describe('raftctl init', () => {
   });
 
   /** Starts a node with an empty storage. Resolves when it waits or runs. */
-  function start(id: string, { ids = IDS, restore }: { ids?: string[]; restore?: RestoreSource } = {}): Promise<void> {
+  function start(
+    id: string,
+    {
+      ids = IDS,
+      restore,
+      storage = new MemoryStorage(),
+    }: { ids?: string[]; restore?: RestoreSource; storage?: MemoryStorage } = {},
+  ): Promise<void> {
     const { network, nodes } = cluster;
-    const storage = new MemoryStorage();
     const transport = () => network.transport(`mem:${id}`);
     const members = ids.map((each) => ({ id: each, address: `mem:${each}` }));
     return new Promise((onWaiting) => {
@@ -95,6 +101,14 @@ describe('raftctl init', () => {
     const { code, err } = await cluster.ctl(['init']);
     expect([code, cluster.nodes.size]).to.deep.equal([2, 0]);
     expect(err).to.include('n3 has n1, n3');
+  });
+
+  it('refuses members whose directories are copies of one image', async () => {
+    const storage = new MemoryStorage();
+    await Promise.all([start('n1'), start('n2', { storage }), start('n3', { storage })]);
+    const { code, err } = await cluster.ctl(['init']);
+    expect([code, cluster.nodes.size]).to.deep.equal([2, 0]);
+    expect(err).to.include('n2 and n3 have copies of one data directory');
   });
 
   it('gives a new cluster another id, and a node that has lost its directory no cluster of its own', async () => {

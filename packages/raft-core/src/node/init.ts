@@ -265,6 +265,11 @@ class Waiting {
     const nodes = await Promise.all(
       members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
     );
+    const twins = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
+    if (twins.length > 0)
+      throw new InvalidArgumentError(
+        `${twins.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
+      );
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? sha256Hex(JSON.stringify(['lol cluster 2', stores, restored])).slice(0, 32);
     const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
