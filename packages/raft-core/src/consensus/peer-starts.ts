@@ -20,8 +20,9 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   isOldCopy(store: StoreId, incarnation: number, history: readonly number[] | undefined): boolean {
     const seen = this.starts.get(store);
     if (seen === undefined) return false;
+    if (hasGoneBack(seen, incarnation)) return true;
     // A start under an older build is in no history.
-    return hasGoneBack(seen, incarnation) || (this.withHistory.has(store) && lacksStart(history ?? [], seen));
+    return this.withHistory.has(store) && history !== undefined && lacksStart(history, seen);
   }
 
   /** Returns whether the start is new. */

@@ -150,7 +150,7 @@ export class HostGroups {
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
       const configuration =
         options.initial === 'existing' ? BLANK_CONFIGURATION : foundingConfiguration(options.members, group.settings);
-      begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options));
+      begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options, this.#site.history));
     }
     if (begun.length > 0) await options.storage.write(begun.map(({ write }) => write));
     for (const { stored: group } of begun) stored.set(group.group, group);
@@ -243,7 +243,7 @@ export class HostGroups {
       this.#refuseRemoved(id);
       if (this.running.has(id) || this.#stopped.has(id))
         throw new GroupExistsError(`group ${id} is on this host already: if it does not run, start it`);
-      const { write, stored } = await beginGroup(this.#ownerOf(id), configuration, group, options);
+      const { write, stored } = await beginGroup(this.#ownerOf(id), configuration, group, options, this.#site.history);
       this.#checkWanted(call);
       await this.#foundings.write(write);
       this.#stopped.set(id, stored);

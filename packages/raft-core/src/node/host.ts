@@ -210,7 +210,9 @@ export class RaftHost {
         restored: restores.size === 0 ? undefined : await restoreDigest(options.clock, restores),
         foundedFromSnapshots: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
       });
-      const recorded = await recordStart(options.storage, stored, () => options.clock.random());
+      const recorded = await recordStart(options.storage, stored, options.groups.size > 0, () =>
+        options.clock.random(),
+      );
       host = new RaftHost(options, recorded.stored, cluster, build, recorded.start);
       await host.#begin(recorded, given.services);
       host.#hasSystemClock = given.clock === undefined;
@@ -227,15 +229,15 @@ export class RaftHost {
     }
   }
 
-  async #begin({ stored, start, undo }: RecordedStart, mounting: Mounting<RaftHost> = []): Promise<void> {
-    const { incarnation, history } = start;
+  async #begin({ stored, start, shown, undo }: RecordedStart, mounting: Mounting<RaftHost> = []): Promise<void> {
+    const { incarnation } = start;
     const { store } = stored;
     const identity = {
       cluster: this.clusterId,
       node: this.id,
       store,
       incarnation,
-      ...(history !== undefined && { history: history.starts }),
+      ...(shown !== undefined && { history: shown }),
       clusterVersionMin: this.#build.min,
       clusterVersionMax: this.#build.max,
       maxMessageBytes: this.#transport.capabilities.maxMessageBytes,

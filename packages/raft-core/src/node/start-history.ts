@@ -27,6 +27,8 @@ async function rewrite(
 
 export interface RecordedStart {
   readonly start: Start;
+  /** The `history` of the node's handshakes. */
+  readonly shown: readonly number[] | undefined;
   /** With the new notes. */
   readonly stored: StoredState;
   /** Takes the start out of the history. Only if the node has never listened, so that no peer can have met it. */
@@ -35,23 +37,29 @@ export interface RecordedStart {
 
 /**
  * Draws the incarnation of this start, and adds it to the store's history before any peer can meet it. Each group's
- * notes hold the history, since any group may be removed.
+ * notes hold the history from the group's first write on, since any group may be removed.
+ * @param startsWithGroups Whether the host creates its missing groups before it listens, and has at least one then.
  */
 export async function recordStart(
   storage: RaftStorage,
   stored: StoredState,
+  startsWithGroups: boolean,
   random: () => number,
 ): Promise<RecordedStart> {
   const all = notesOf(stored);
   const kept = newestHistory([...all.values()].map(({ history }) => history));
-  const mayBeLost = kept === undefined && (stored.removed?.length ?? 0) > 0;
-  const start = nextStart(stored.opened, mayBeLost ? INCOMPLETE_HISTORY : kept, random);
-  // A history that is not durable would get the store refused after a crash.
-  if (all.size === 0 || start.history === undefined)
-    return { start: { ...start, history: undefined }, stored, undo: async () => undefined };
+  const isUnused = stored.groups.length === 0 && stored.removed?.length === 0;
+  // The history has gone with the last group.
+  const isLost = all.size === 0 && !isUnused;
+  const start = nextStart(stored.opened, isLost ? INCOMPLETE_HISTORY : kept, random);
+  const { history } = start;
+  if (history === undefined) return { start, shown: undefined, stored, undo: async () => undefined };
+  // A start that is shown but not durable would get the store refused after a crash.
+  const isDurable = all.size > 0 || startsWithGroups;
   return {
     start,
-    stored: await rewrite(storage, stored, all, { history: start.history }),
+    shown: isDurable ? history.starts : isUnused ? [] : undefined,
+    stored: await rewrite(storage, stored, all, { history }),
     undo: async () => {
       await rewrite(storage, stored, all, { history: kept });
     },
