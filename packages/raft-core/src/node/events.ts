@@ -17,7 +17,16 @@ export interface HostEvents {
    * A peer has a message for a group that does not run here. `state` says why; undefined: it was never here. Told once for each group and
    * connection. A group that is to have a member here can be created then, with `initial: 'existing'`.
    */
-  groupMissing: { readonly group: GroupId; readonly peer: NodeId; readonly state: 'stopped' | 'removed' | undefined };
+  groupMissing: {
+    readonly group: GroupId;
+    readonly peer: NodeId;
+    readonly state: 'stopped' | 'removed' | undefined;
+    /**
+     * The peer has yet to bootstrap the group automatically. A replica with `initial: 'existing'` would never vote for
+     * that. The event comes once more when the peer has the group's bootstrap record.
+     */
+    readonly isBootstrapping?: true;
+  };
   peerUp: { readonly peer: NodeId };
   peerDown: { readonly peer: NodeId; readonly reason: string };
   /** A member, or this node, did not answer at the address that the configuration has, and did at this one. */

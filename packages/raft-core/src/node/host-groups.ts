@@ -11,6 +11,7 @@ import {
 import { crc32c } from '../model/crc32c.js';
 import type { StartHistory } from '../model/incarnation.js';
 import { DEFAULT_GROUP, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
+import type { ReceivedEnvelope } from '../model/messages.js';
 import { isRemoving, REMOVAL_NOTES } from '../model/notes.js';
 import type { PeerBuild, VersionRange } from '../model/versions.js';
 import type { SnapshotOwner } from '../ports/snapshots.js';
@@ -207,8 +208,8 @@ export class HostGroups {
   }
 
   /** A message for a group that does not run here. It has no effect. */
-  missed(group: GroupId, from: NodeId): void {
-    this.#missing.asked(group, from);
+  missed(group: GroupId, from: NodeId, message: ReceivedEnvelope['message']): void {
+    this.#missing.asked(group, from, message);
   }
 
   list(): HostedGroup[] {

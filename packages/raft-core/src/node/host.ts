@@ -385,7 +385,7 @@ export class RaftHost {
         this.#requests.received(from.node, message);
         return;
       default:
-        if (driver === undefined) this.#groups.missed(group, from.node);
+        if (driver === undefined) this.#groups.missed(group, from.node, message);
         else driver.received(from, this.#liveness.admit(from, message));
     }
   }

@@ -1,4 +1,5 @@
 import type { GroupId, NodeId } from '../model/ids.js';
+import type { ReceivedEnvelope } from '../model/messages.js';
 import type { Events, HostEvents } from './events.js';
 
 /** Groups of one peer that are remembered: who names more of them is told of no more. */
@@ -8,18 +9,21 @@ const MAX_TOLD = 1024;
 export class MissingGroups {
   readonly #events: Events<HostEvents>;
   readonly #stateOf: (group: GroupId) => HostEvents['groupMissing']['state'];
-  readonly #told = new Map<NodeId, Set<GroupId>>();
+  readonly #told = new Map<NodeId, Map<GroupId, { readonly isBootstrapping: boolean }>>();
 
   constructor(events: Events<HostEvents>, stateOf: (group: GroupId) => HostEvents['groupMissing']['state']) {
     this.#events = events;
     this.#stateOf = stateOf;
   }
 
-  asked(group: GroupId, peer: NodeId): void {
-    const told = this.#told.get(peer) ?? new Set<GroupId>();
-    if (told.has(group) || told.size >= MAX_TOLD) return;
-    this.#told.set(peer, told.add(group));
-    this.#events.emit('groupMissing', { group, peer, state: this.#stateOf(group) });
+  asked(group: GroupId, peer: NodeId, message: ReceivedEnvelope['message']): void {
+    const isBootstrapping = 'standing' in message && message.standing === 'none';
+    const told = this.#told.get(peer) ?? new Map<GroupId, { readonly isBootstrapping: boolean }>();
+    const former = told.get(group);
+    if (former === undefined ? told.size >= MAX_TOLD : isBootstrapping || !former.isBootstrapping) return;
+    this.#told.set(peer, told.set(group, { isBootstrapping }));
+    const state = this.#stateOf(group);
+    this.#events.emit('groupMissing', { group, peer, state, ...(isBootstrapping && { isBootstrapping }) });
   }
 
   /** It runs here now. */

@@ -78,7 +78,9 @@ export class InitialGroups {
   /** The directory may need the vote of this host before any map can tell the host to create a replica. */
   #joinOnRequest(): () => void {
     const { host, first, onTrouble } = this.#options;
-    return host.events.on('groupMissing', ({ group, state }) => {
+    return host.events.on('groupMissing', ({ group, state, isBootstrapping }) => {
+      // A blank replica could not vote for that peer, nor bootstrap later when its host is started as an initial member.
+      if (isBootstrapping === true) return;
       if (state !== undefined || (group !== DIRECTORY && group !== first)) return;
       this.#create(group, undefined).catch((error: unknown) => onTrouble?.(`group ${group} of this host`, error));
     });
