@@ -199,7 +199,7 @@ export class DiskLosses {
   #isKnown(node: SimNode): boolean {
     const { disk, process } = node;
     // The copy of a sole voter leads before any node can refuse it: see docs/guarantees.md.
-    if (process === undefined || !disk.hasCopy || node.hasStartedAlone) return false;
+    if (process === undefined || disk.opened === 0 || !disk.hasCopy || node.hasStartedAlone) return false;
     return this.#cluster.ledgers.every(({ group }) =>
       this.#cluster.nodes.every((other) => {
         const { starts } = decodeNotes(other.disk.group(groupId(group))?.state?.notes);

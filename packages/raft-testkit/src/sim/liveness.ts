@@ -46,8 +46,10 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
   if (!(await cluster.kernel.run(whole, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
   const repaired = (): boolean => cluster.ledgers.every((_, group) => isRepairedOrDisputed(cluster, group));
   // Writes pay for the digest of a large state, so a group that has had few of them gets some more.
+  // Writes within one interval share a check.
+  const pause = cluster.consensus.electionTimeoutMin / 2 + (cluster.consensus.checkInterval ?? 0);
   for (let writes = 0; writes < STATE_CHECK_WRITES && !repaired(); writes++) {
-    if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + patience / 20))) break;
+    if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + Math.max(pause, patience / 20)))) break;
     for (const [group] of cluster.ledgers.entries()) await serve(cluster, group, deadline);
   }
   if (!(repaired() && whole()) && !(await cluster.kernel.run(() => repaired() && whole(), deadline)))
