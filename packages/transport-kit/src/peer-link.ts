@@ -117,8 +117,8 @@ export class PeerLink implements PeerSessionEvents {
     addresses.configure(address);
     // The peer was found at this address before the configuration named it.
     if (hasMoved && address !== undefined && address === reached) return;
-    // An earlier process may have stated it.
-    addresses.stated = undefined;
+    // An earlier process may have stated it. But a new member is dialled by its leader before it has a configuration.
+    if (hasMoved || this.#primary?.outgoing !== false) addresses.stated = undefined;
     this.#responder = undefined;
     clearTimeout(this.#retry);
     this.#retry = undefined;
@@ -128,7 +128,7 @@ export class PeerLink implements PeerSessionEvents {
     if (this.#primary === undefined) this.#goDown('the address has changed');
     if (address === undefined) return;
     if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.GoingAway, 'the address has changed');
-    else if (this.#primary === undefined || hasMoved) this.#connect();
+    else if (this.#primary === undefined || hasMoved || this.#isAstray) this.#connect();
   }
 
   /** @returns how many were dropped; where that is because there is no connection, nobody else reports it. */

@@ -247,10 +247,12 @@ describe('peers', () => {
       ['a', 'b'],
       ['d', 'c'],
     ] as const) {
-      const [a, b] = [await start(id), await start(other)];
+      const [a, free] = [await start(id), await start('x')];
+      const [first, second, listen] = [await proxy(free), await proxy(free), free.port];
+      await free.close();
+      const b = await start(other, { timings: QUICK, listen, advertise: first.address });
       b.setPeers([a.id, a.address]);
       await until('it is up', () => a.up.has(b.id) && b.up.has(a.id));
-      const [first, second] = [await proxy(b), await proxy(b)];
       a.setPeers([b.id, first.address]);
       a.setPeers([b.id, first.address]);
       await until('both hear each other', () => {
@@ -352,6 +354,16 @@ describe('peers', () => {
     await until('both addresses have failed', () => a.refused.some((reason) => reason.includes(`:${String(port)}`)));
     others.push(await Proxy.start(listen, port));
     await until('it is found', () => a.found.includes(`b at ${to}`), 30_000);
+  });
+
+  it('that have moved are found although they dialled before their former address was known', async () => {
+    const [a, b, former] = [await start('a'), await start('b'), await start('x')];
+    b.setPeers([a.id, a.address]);
+    await until('b is up', () => a.up.has(b.id));
+    const from = former.address;
+    await former.close();
+    a.setPeers([b.id, from]);
+    await until('it is found', () => a.found.includes(`b at ${b.address}`));
   });
 
   it('have dialled within the redial time, if they can know the address', () => {
