@@ -35,10 +35,11 @@ describe('raftctl init', () => {
       ids = IDS,
       restore,
       storage = new MemoryStorage(),
-    }: { ids?: string[]; restore?: RestoreSource; storage?: MemoryStorage } = {},
+      listen = id,
+    }: { ids?: string[]; restore?: RestoreSource; storage?: MemoryStorage; listen?: string } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
-    const transport = () => network.transport(`mem:${id}`);
+    const transport = () => network.transport(`mem:${listen}`);
     const members = ids.map((each) => ({ id: each, address: `mem:${each}` }));
     return new Promise((onWaiting) => {
       const options = { id, members, storage, transport, clients: network.client(), restore, signal: end.signal };
@@ -94,6 +95,13 @@ describe('raftctl init', () => {
     cluster.pointTo('n1', 'n2');
     expect(await cluster.json(['init'])).to.include({ created: false });
     expect([...cluster.nodes.keys()]).to.deep.equal(['n2']);
+  });
+
+  it('creates nothing if the node that gets it does not listen at its own address', async () => {
+    await Promise.all([start('n1', { listen: 'elsewhere' }), startAll('n2', 'n3')]);
+    const { code, err } = await cluster.ctl(['init', '--endpoints', 'mem:elsewhere', '--timeout', '2000']);
+    expect([code, cluster.nodes.size]).to.deep.equal([1, 0]);
+    expect(err).to.include('n1 does not respond at its own address in the members, mem:n1');
   });
 
   it('refuses members with different lists', async () => {

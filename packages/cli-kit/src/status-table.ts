@@ -15,7 +15,7 @@ const STORE_DIGITS = 8;
 export function statusTable({ answers, best }: Survey): string {
   const membership = best?.membership;
   const refused = oldCopies(answers);
-  const rows = table([HEADER, ...answers.map((answer) => row(answer, membership, refused))]);
+  const rows = table([HEADER, ...answers.map((answer) => row(answer, best, refused))]);
   const lines = membership === undefined ? [] : membershipLines(membership);
   const clusters = clustersOf(answers);
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
@@ -37,7 +37,14 @@ function oldCopies(answers: readonly NodeAnswer[]): ReadonlySet<NodeId> {
   return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
 }
 
-function row(answer: NodeAnswer, membership: MembershipStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
+function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined): string {
+  // `replace` needs a leader.
+  const advice = best?.role !== 'leader' ? 'read docs/runbooks/damaged-directory.md' : `run "raftctl replace ${id}"`;
+  return `its data directory is an old copy: ${advice}`;
+}
+
+function row(answer: NodeAnswer, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
+  const membership = best?.membership;
   if ('error' in answer) {
     const member = membership?.members.find(({ id }) => id === answer.id);
     const known = [answer.id ?? '?', answer.endpoint, member?.role ?? '', member?.store?.slice(0, STORE_DIGITS) ?? ''];
@@ -45,7 +52,7 @@ function row(answer: NodeAnswer, membership: MembershipStatus | undefined, refus
     const isRefused = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
     const isOldCopy = answer.id !== undefined && refused.has(answer.id);
     const note = isOldCopy
-      ? `its data directory is an old copy: run "raftctl replace ${answer.id}"`
+      ? oldCopyNote(answer.id, best)
       : code === 'UNAUTHENTICATED'
         ? `${message}: show a token (--token-file)`
         : message;

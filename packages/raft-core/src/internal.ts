@@ -6,4 +6,4 @@ export { digestState } from './node/comparison/state-digest.js';
 export { judgeBatch } from './node/judge-batch.js';
 export { initialMembersOf } from './node/founding.js';
 export { trustStore } from './node/start-history.js';
-export { requestInit } from './node/init-service.js';
+export { NO_CLUSTER, requestInit } from './node/init-service.js';

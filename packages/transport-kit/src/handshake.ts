@@ -1,4 +1,5 @@
 import type { LocalIdentity, NodeId, PeerIdentity } from '@lolraft/raft-core';
+import { NO_CLUSTER } from '@lolraft/raft-core/internal';
 import {
   chooseProtocol,
   type Hello,
@@ -35,6 +36,7 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
  */
 export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
+  if (local.cluster === NO_CLUSTER) return refusal('wrong_cluster', `${local.node} has no cluster yet`);
   if (identity.cluster !== local.cluster) {
     return refusal(
       'wrong_cluster',

@@ -32,6 +32,16 @@ describe('who is taken for a peer', () => {
   const reply = (identity: LocalIdentity, target = 'n2') =>
     judgeReply({ type: 'peer', protocol: PROTOCOL_MAX, identity }, nodeId(target), local);
 
+  it('of a node that waits for its bootstrap: nobody, and it names no cluster', () => {
+    const waiting = { ...local, cluster: '0'.repeat(32) as LocalIdentity['cluster'] };
+    const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
+    const refusal = judgeHello(
+      { type: 'peer', ...versions, identity: peer, target: undefined, token: undefined },
+      waiting,
+    );
+    expect(refusal).to.include({ reason: 'wrong_cluster', message: 'n1 has no cluster yet' });
+  });
+
   it('of those that dial: another node of the same cluster that means this one', () => {
     expect(hello(peer)).to.equal(undefined);
     expect(hello(peer, 'n1')).to.equal(undefined);

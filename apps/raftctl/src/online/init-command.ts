@@ -14,7 +14,7 @@ const ELECTION_TIME = 5_000;
 const HELP = `
 Start every initial member with an empty data directory, the same members, and the manual bootstrap (--bootstrap manual,
 or the option bootstrap of an app). Then send this command to one of them. It waits for members that are still starting.
-If the cluster exists already, it changes nothing. Without --timeout it waits for 30 seconds.
+If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster.
 `;

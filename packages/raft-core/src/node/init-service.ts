@@ -4,6 +4,9 @@ import type { ClientConnection, CallOptions } from '../ports/transport.js';
 /** The service of a node that waits for `raftctl init`. A node that has a cluster does not have it. */
 export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
 
+/** The cluster id in the handshakes of a waiting node. */
+export const NO_CLUSTER = '0'.repeat(32);
+
 /** What a waiting node says of itself. On the wire it is JSON in UTF-8. */
 export interface WaitingNode {
   readonly id: string;

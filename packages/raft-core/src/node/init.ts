@@ -17,7 +17,7 @@ import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../ports/transport.js';
 import { foundingConfiguration, type MemberOption } from './founding.js';
 import { checkAddresses } from './group-founding.js';
-import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, type WaitingNode } from './init-service.js';
+import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
 import { systemClock } from './system-clock.js';
@@ -29,8 +29,6 @@ const CALL_TIMEOUT = 2_000;
 /** Milliseconds for which a node of another cluster that has dialled this one counts, and how many of them do. */
 const CALLER_TTL = 5_000;
 const MAX_CALLERS = 16;
-/** The cluster id of a node that has none yet. */
-const NO_CLUSTER = '0'.repeat(32);
 
 export interface InitOptions {
   readonly id: string;
@@ -262,9 +260,8 @@ class Waiting {
         `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. If ${id} has lost its data, read ` +
           'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
       );
-    const nodes = await Promise.all(
-      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
-    );
+    // The node asks itself too: the other members will find the cluster at its address.
+    const nodes = members.length === 1 ? [this.#own] : await Promise.all(members.map((each) => this.#describe(each)));
     const twins = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
     if (twins.length > 0)
       throw new InvalidArgumentError(
@@ -285,8 +282,11 @@ class Waiting {
             'member with an empty directory and the manual bootstrap',
         );
       if (!(error instanceof RaftError)) throw error;
-      const why = `every initial member must run, and ${own.id} cannot ask ${peer.id}: ${error.message}`;
-      throw new UnavailableError(why, 'not_applied', error);
+      const why =
+        peer.id === own.id
+          ? `${own.id} does not respond at its own address in the members, ${peer.address}`
+          : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
+      throw new UnavailableError(`${why}: ${error.message}`, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
