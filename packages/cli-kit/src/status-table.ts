@@ -1,4 +1,4 @@
-import type { MembershipStatus, NodeId, NodeStatus } from '@lolraft/raft-core';
+import type { NodeId, NodeStatus } from '@lolraft/raft-core';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
 import type { NodeAnswer, Survey } from './survey.js';

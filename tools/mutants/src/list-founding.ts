@@ -156,25 +156,25 @@ export const FOUNDING: readonly Mutant[] = [
     's.refusal = refusal;',
   ),
   core('starts-are-only-counted', 'rule 22', 'peer-starts', 'lacksStart(history, seen)', 'lacksStart([0], seen)'),
-  core('a-copy-without-groups-passes', 'rule 22', 'model/incarnation', 'return starts.length === 0;', 'return false;'),
-  core(
+  model('a-copy-without-groups-passes', 'rule 22', 'incarnation', 'return starts.length === 0;', 'return false;'),
+  driver(
     'a-first-run-shows-no-history',
     'rule 22',
-    'node/start-history',
+    'start-history',
     'all.size > 0 || startsWithGroups',
     'all.size > 0',
   ),
-  core(
+  driver(
     'a-removed-group-excuses-a-copy',
     'rule 22',
-    'node/start-history',
+    'start-history',
     'all.size === 0 && !isUnused',
     'kept === undefined && (stored.removed?.length ?? 0) > 0',
   ),
-  core(
+  driver(
     'a-new-group-lacks-the-history',
     'rule 22',
-    'node/group-founding',
+    'group-founding',
     'encodeNotes({ ...NO_NOTES, history })',
     'encodeNotes({ ...NO_NOTES })',
   ),
