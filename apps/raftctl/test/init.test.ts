@@ -101,7 +101,7 @@ describe('raftctl init', () => {
     await Promise.all([start('n1', { listen: 'elsewhere' }), startAll('n2', 'n3')]);
     const { code, err } = await cluster.ctl(['init', '--endpoints', 'mem:elsewhere', '--timeout', '2000']);
     expect([code, cluster.nodes.size]).to.deep.equal([1, 0]);
-    expect(err).to.include('n1 does not respond at its own address in the members, mem:n1');
+    expect(err).to.include('does not reach n1 at mem:n1');
   });
 
   it('refuses members with different lists', async () => {

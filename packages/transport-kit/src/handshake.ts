@@ -36,8 +36,8 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
  */
 export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
-  if (local.cluster === NO_CLUSTER) return refusal('wrong_cluster', `${local.node} has no cluster yet`);
   if (identity.cluster !== local.cluster) {
+    if (local.cluster === NO_CLUSTER) return refusal('wrong_cluster', `${local.node} has no cluster yet`);
     return refusal(
       'wrong_cluster',
       `${identity.node} belongs to cluster ${identity.cluster}, ${local.node} to cluster ${local.cluster}`,

@@ -42,16 +42,28 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   throw new ProtocolError('a node that waits for its bootstrap gave a description that cannot be read');
 }
 
-async function invoke(connection: ClientConnection, method: string, options: CallOptions): Promise<Uint8Array> {
-  const request = { type: 'invoke', service: INIT_SERVICE, method, payload: new Uint8Array(0) } as const;
+async function invoke(
+  connection: ClientConnection,
+  method: string,
+  options: CallOptions,
+  text = '',
+): Promise<Uint8Array> {
+  const request = { type: 'invoke', service: INIT_SERVICE, method, payload: new TextEncoder().encode(text) } as const;
   const response = await connection.call(request, options);
   if (response.type !== 'invoke') throw new ProtocolError(`a node gave another response than that of ${method}`);
   return response.value;
 }
 
-/** @throws {MethodNotFoundError} if the node does not wait for its bootstrap. */
-export async function describeWaitingNode(connection: ClientConnection, options: CallOptions): Promise<WaitingNode> {
-  return decodeWaitingNode(await invoke(connection, 'Describe', options));
+/**
+ * @param caller The id of a member that the node must be able to reach.
+ * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
+ */
+export async function describeWaitingNode(
+  connection: ClientConnection,
+  options: CallOptions,
+  caller?: string,
+): Promise<WaitingNode> {
+  return decodeWaitingNode(await invoke(connection, 'Describe', options, caller));
 }
 
 /**

@@ -215,10 +215,31 @@ class Waiting {
     return {
       name: INIT_SERVICE,
       methods: {
-        Describe: { kind: 'unary', role: 'read', handle: async () => encodeWaitingNode(this.#own) },
+        Describe: {
+          kind: 'unary',
+          role: 'read',
+          handle: (request) => this.#describeOwn(new TextDecoder().decode(request)),
+        },
         Init: { kind: 'unary', role: 'admin', handle: init },
       },
     };
+  }
+
+  /** @param caller The member that has the command. This node must reach it, to find the cluster there afterwards. */
+  async #describeOwn(caller: string): Promise<Uint8Array> {
+    const member = this.#peers.find(({ id }) => id === caller);
+    if (member !== undefined) {
+      const problem = await this.#call(member, describeWaitingNode).then(
+        ({ id }) => (id === caller ? undefined : `that is ${id}`),
+        (error: unknown) => (error instanceof Error ? error.message : String(error)),
+      );
+      if (problem !== undefined)
+        throw new UnavailableError(
+          `${this.#own.id} does not reach ${caller} at ${member.address}: ${problem}`,
+          'not_applied',
+        );
+    }
+    return encodeWaitingNode(this.#own);
   }
 
   /** Joins the cluster of a member, if that has one. */
@@ -260,8 +281,9 @@ class Waiting {
         `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. If ${id} has lost its data, read ` +
           'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
       );
-    // The node asks itself too: the other members will find the cluster at its address.
-    const nodes = members.length === 1 ? [this.#own] : await Promise.all(members.map((each) => this.#describe(each)));
+    const nodes = await Promise.all(
+      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
+    );
     const twins = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
     if (twins.length > 0)
       throw new InvalidArgumentError(
@@ -275,18 +297,17 @@ class Waiting {
 
   async #describe(peer: MemberOption): Promise<WaitingNode> {
     const own = this.#own;
-    const node = await this.#call(peer, describeWaitingNode).catch((error: unknown) => {
+    const node = await this.#call(peer, (connection, options) =>
+      describeWaitingNode(connection, options, own.id),
+    ).catch((error: unknown) => {
       if (error instanceof MethodNotFoundError)
         throw new IdentityMismatchError(
           `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
             'member with an empty directory and the manual bootstrap',
         );
       if (!(error instanceof RaftError)) throw error;
-      const why =
-        peer.id === own.id
-          ? `${own.id} does not respond at its own address in the members, ${peer.address}`
-          : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
-      throw new UnavailableError(`${why}: ${error.message}`, 'not_applied', error);
+      const why = `every initial member must run, and ${own.id} cannot ask ${peer.id}: ${error.message}`;
+      throw new UnavailableError(why, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
