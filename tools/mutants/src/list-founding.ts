@@ -156,6 +156,8 @@ export const FOUNDING: readonly Mutant[] = [
     's.refusal = refusal;',
   ),
   core('starts-are-only-counted', 'rule 22', 'peer-starts', 'lacksStart(history, seen)', 'lacksStart([0], seen)'),
+  core('a-message-proves-no-history', 'rule 22', 'consensus', 's.noteMessage(store);', ''),
+  core('a-first-run-is-refused-when-it-connects-again', 'rule 22', 'peer-starts', ' || seen === incarnation', ''),
   model('a-copy-without-groups-passes', 'rule 22', 'incarnation', 'return starts.length === 0;', 'return false;'),
   driver(
     'a-first-run-shows-no-history',

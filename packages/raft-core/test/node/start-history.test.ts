@@ -47,6 +47,16 @@ describe('the history that a start shows (rule 22)', () => {
     expect(isRefused(await start(openedOften(UNUSED), 'main'), first), 'with its own group').to.equal(true);
   });
 
+  it('gives away such a copy of a host that creates its groups while it runs, once one of them has spoken', async () => {
+    const first = await start(UNUSED);
+    const copy = await start(openedOften(UNUSED));
+    const peer = new PeerStarts(NO_NOTES);
+    peer.note(STORE, first.incarnation, first.shown);
+    expect([peer.heard(STORE), peer.heard(STORE)], 'the notes are written once').to.deep.equal([true, false]);
+    expect(peer.isOldCopy(STORE, copy.incarnation, copy.shown)).to.equal(true);
+    expect(peer.isOldCopy(STORE, first.incarnation, first.shown), 'the original connects again').to.equal(false);
+  });
+
   it('gives away a copy of an older build that has removed a group', async () => {
     const groups = (await start(UNUSED, 'main')).stored.groups.map(({ notes: _notes, ...group }) => group);
     const old = { ...UNUSED, groups, removed: [groupId('other')] };
