@@ -1,7 +1,14 @@
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type RaftError, RaftHost, type RestoreSource, waitForInit } from '@lolraft/raft-core';
+import {
+  type ClientTransport,
+  type RaftError,
+  RaftHost,
+  type RestoreSource,
+  UnauthenticatedError,
+  waitForInit,
+} from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
@@ -36,13 +43,20 @@ describe('raftctl init', () => {
       restore,
       storage = new MemoryStorage(),
       listen = id,
-    }: { ids?: string[]; restore?: RestoreSource; storage?: MemoryStorage; listen?: string } = {},
+      clients = cluster.network.client(),
+    }: {
+      ids?: string[];
+      restore?: RestoreSource;
+      storage?: MemoryStorage;
+      listen?: string;
+      clients?: ClientTransport;
+    } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
     const transport = () => network.transport(`mem:${listen}`);
     const members = ids.map((each) => ({ id: each, address: `mem:${each}` }));
     return new Promise((onWaiting) => {
-      const options = { id, members, storage, transport, clients: network.client(), restore, signal: end.signal };
+      const options = { id, members, storage, transport, clients, restore, signal: end.signal };
       const started = waitForInit({ ...options, onWaiting }).then(async (found) => {
         const groups = { main: { app: listApp(), ...(restore && { restore }) } };
         const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
@@ -102,6 +116,14 @@ describe('raftctl init', () => {
     const { code, err } = await cluster.ctl(['init', '--endpoints', 'mem:elsewhere', '--timeout', '2000']);
     expect([code, cluster.nodes.size]).to.deep.equal([1, 0]);
     expect(err).to.include('does not reach n1 at mem:n1');
+  });
+
+  it('says that nodes need certificates if a member does not let the node read', async () => {
+    const clients = { connect: () => Promise.reject(new UnauthenticatedError('no token')) };
+    await Promise.all([start('n1', { clients }), startAll('n2', 'n3')]);
+    const { code, err } = await cluster.ctl(['init']);
+    expect([code, cluster.nodes.size]).to.deep.equal([2, 0]);
+    expect(err).to.include('nodes need certificates');
   });
 
   it('refuses members with different lists', async () => {

@@ -306,6 +306,11 @@ class Waiting {
             'member with an empty directory and the manual bootstrap',
         );
       if (!(error instanceof RaftError)) throw error;
+      if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
+        throw new InvalidArgumentError(
+          `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
+            'that have the role read (docs/membership.md)',
+        );
       const why = `every initial member must run, and ${own.id} cannot ask ${peer.id}: ${error.message}`;
       throw new UnavailableError(why, 'not_applied', error);
     });
