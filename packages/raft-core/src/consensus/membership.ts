@@ -94,7 +94,9 @@ function answersRollCall(s: ConsensusState, l: Leadership, change: Change, confi
   change.rollCall ??= { round: sendHeartbeats(s, l), since: s.now };
   const { round, since } = change.rollCall;
   const { voters } = configuration;
-  const count = countVoters(s, configuration, (id) => (l.peers.get(id)?.ackedRound ?? 0) >= round);
+  // A voter may have responded and died, while the change waited for another one.
+  const isThere = (id: NodeId): boolean => s.peerStores.has(id) && (l.peers.get(id)?.ackedRound ?? 0) >= round;
+  const count = countVoters(s, configuration, isThere);
   if (count >= majority(voters.length)) {
     change.rollCall = undefined;
     return true;

@@ -11,8 +11,6 @@ const FLAGS = new SharedMaps<StoreId, boolean>();
 export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   starts = STARTS.empty;
   withHistory = FLAGS.empty;
-  /** Stores that had no group at their handshake, so that their start was not durable yet. */
-  #unused = FLAGS.empty;
 
   constructor({ starts, withHistory }: Notes) {
     for (const [store, incarnation] of starts) this.#set(store, incarnation, withHistory?.has(store) === true);
@@ -21,27 +19,15 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   /** Whether the store cannot be the one that this node has met. */
   isOldCopy(store: StoreId, incarnation: number, history: readonly number[] | undefined): boolean {
     const seen = this.starts.get(store);
-    if (seen === undefined || seen === incarnation) return false;
-    if (hasGoneBack(seen, incarnation)) return true;
+    if (seen === undefined) return false;
     // A start under an older build is in no history.
-    return this.withHistory.has(store) && history !== undefined && lacksStart(history, seen);
+    return hasGoneBack(seen, incarnation) || (this.withHistory.has(store) && lacksStart(history ?? [], seen));
   }
 
   /** Returns whether the start is new. */
   note(store: StoreId, incarnation: number, history: readonly number[] | undefined): boolean {
-    if (!isOrdered(incarnation)) return false;
-    this.#unused = history?.length === 0 ? FLAGS.with(this.#unused, store, true) : FLAGS.without(this.#unused, store);
-    if (this.starts.get(store) === incarnation) return false;
+    if (this.starts.get(store) === incarnation || !isOrdered(incarnation)) return false;
     this.#set(store, incarnation, history !== undefined && history.length > 0);
-    return true;
-  }
-
-  /** A group of the store has sent a message, so its history holds the start. Returns whether that is new. */
-  heard(store: StoreId): boolean {
-    if (!this.#unused.has(store)) return false;
-    this.#unused = FLAGS.without(this.#unused, store);
-    if (this.withHistory.has(store)) return false;
-    this.withHistory = FLAGS.with(this.withHistory, store, true);
     return true;
   }
 

@@ -576,18 +576,9 @@ export class ConsensusState {
     const isFirstPeer = own !== undefined && own.unmet > 0;
     if (isFirstPeer) this.#history = { ...own, unmet: 0 };
     if (!this.#starts.note(store, incarnation, history) && !isFirstPeer) return false;
-    this.#startsChanged();
-    return false;
-  }
-
-  /** @internal A peer's store, which is no old copy, has sent a message. */
-  noteMessage(store: StoreId): void {
-    if (this.#starts.heard(store)) this.#startsChanged();
-  }
-
-  #startsChanged(): void {
     if (this.term === 0 && !this.late) this.#owesNotes = true;
     else this.writeNotes();
+    return false;
   }
 
   noteOutdated(store: StoreId, isOutdated: boolean): void {

@@ -80,11 +80,11 @@ function drawOf(incarnation: number): number {
 
 /**
  * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told of a start
- * before a history that is full, or that has lost its beginning. A store with an empty history has never had a group.
+ * before a history that is full, or that has lost its beginning.
  */
 export function lacksStart(starts: readonly number[], seen: number): boolean {
   const oldest = starts.find(isOrdered);
-  if (oldest === undefined) return starts.length === 0;
+  if (oldest === undefined) return false;
   const isComplete = starts.length < MAX_HISTORY && starts[0] !== UNKNOWN;
   if (!isComplete && openedOf(seen) < openedOf(oldest)) return false;
   return !starts.some((start) => drawOf(start) === drawOf(seen));

@@ -1,7 +1,5 @@
 import { BLANK_CONFIGURATION, type Configuration } from '../model/configuration.js';
 import { InvalidArgumentError } from '../model/errors.js';
-import type { StartHistory } from '../model/incarnation.js';
-import { encodeNotes, NO_NOTES } from '../model/notes.js';
 import { bindsAnother } from '../model/seat.js';
 import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
@@ -24,7 +22,6 @@ export async function beginGroup(
   initial: Configuration,
   { restore }: GroupOptions,
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
-  history: StartHistory | undefined,
 ): Promise<NewGroup> {
   const { group, node, store } = owner;
   // The record is of a directory that this node has lost.
@@ -35,10 +32,9 @@ export async function beginGroup(
       : await importSnapshot(snapshots, clock, owner, configuration, restore);
   const { index, term } = snapshot;
   const hardState = { term, votedFor: undefined };
-  const notes = history && { notes: encodeNotes({ ...NO_NOTES, history }) };
   return {
-    write: { group, hardState, snapshot, ...notes },
-    stored: { group, hardState, snapshot, firstIndex: index + 1, lastIndex: index, ...notes },
+    write: { group, hardState, snapshot },
+    stored: { group, hardState, snapshot, firstIndex: index + 1, lastIndex: index },
   };
 }
 

@@ -29,8 +29,7 @@ export interface PeerIdentity {
   readonly responds?: boolean;
   /**
    * Earlier starts of its store, at most 16 integers from 0 to 2^53 - 1. They tell the store from an old copy of it.
-   * A transport carries them unchanged, also the empty list of a store that has never had a group. Absent if the peer
-   * keeps no history.
+   * A transport carries them unchanged, also an empty list. Absent if the peer keeps no history.
    */
   readonly history?: readonly number[];
 }

@@ -53,6 +53,20 @@ describe('a change that takes votes away', () => {
     expect(serves(net, 'a')).to.equal(true);
   });
 
+  it('is refused if one that is needed responds, and dies while the change waits for another', () => {
+    const net = new Net(['a', 'b', 'c']);
+    net.elect('a');
+    net.advance(300);
+    net.hold(({ from, message }) => from === 'b' && message.type === 'heartbeatReply');
+    change(net, 'a', 'remove', 'a');
+    net.settle();
+    net.crash('c');
+    net.holds = [];
+    net.advance(1_000);
+    expect(net.node('a').of('membershipRefused')[0]?.error.code).to.equal('QUORUM_AT_RISK');
+    expect(serves(net, 'a')).to.equal(true);
+  });
+
   it('goes on as soon as a majority of the next voters has answered', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');

@@ -34,7 +34,7 @@ class Store {
   }
 
   isRefusedAfter(seen: number): boolean {
-    return hasGoneBack(seen, this.incarnation) || (this.history !== undefined && lacksStart(this.history.starts, seen));
+    return hasGoneBack(seen, this.incarnation) || lacksStart(this.history?.starts ?? [], seen);
   }
 }
 
