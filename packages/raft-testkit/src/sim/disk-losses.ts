@@ -154,7 +154,9 @@ export class DiskLosses {
           .length;
       };
       const known = nodes.flatMap((other) => other.group(index)?.consensusState.configurations.possibleFrom(0) ?? []);
-      const halves = known
+      // A change that is under way may count on this node already.
+      const goals = nodes.flatMap((other) => other.group(index)?.consensusState.leadership?.change?.goal ?? []);
+      const halves = [...known, ...goals]
         .flatMap(({ configuration: { voters, outgoing } }) => [voters, outgoing])
         .filter((half) => half.some(({ id }) => id === node.id));
       return known.length > 0 && halves.every((half) => half.length >= 3 && has(half) > half.length / 2);

@@ -225,9 +225,12 @@ export class SimNode {
         this.disk.powerLoss();
         this.snapshots.powerLoss();
         this.#life = undefined;
-        if (!transport.isAddressInUse) return;
-        this.failingStarts = Math.max(0, this.failingStarts - 1);
-        this.start();
+        // The faults may have ended while the process was paused, and nobody else would start it then.
+        if (error instanceof StorageFullError && !this.disk.full) this.start();
+        else if (transport.isAddressInUse) {
+          this.failingStarts = Math.max(0, this.failingStarts - 1);
+          this.start();
+        }
       },
     );
   }
