@@ -1,5 +1,6 @@
 import {
   ClosedError,
+  copyBytes,
   CorruptionError,
   drawStoreId,
   EntryBatch,
@@ -34,6 +35,7 @@ export class MemoryStorage implements RaftStorage {
   readonly #removed = new Set<GroupId>();
   #identity: StoreIdentity | undefined;
   #opened = 0;
+  #notes: Uint8Array | undefined;
   #closed = false;
 
   constructor(options: MemoryStorageOptions = {}) {
@@ -48,7 +50,13 @@ export class MemoryStorage implements RaftStorage {
       groups: [...this.#groups.values()].flatMap((group) => group.describe()),
       removed: [...this.#removed],
       opened: ++this.#opened,
+      ...(this.#notes && { notes: copyBytes(this.#notes) }),
     };
+  }
+
+  async writeNotes(notes: Uint8Array): Promise<void> {
+    this.#checkOpen();
+    this.#notes = copyBytes(notes);
   }
 
   async bind(identity: StoreIdentity): Promise<void> {

@@ -18,6 +18,7 @@ import {
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import type { SlotChange } from './files/hard-state-file.js';
+import { readNotesFile, writeNotesFile } from './files/notes-file.js';
 import { SpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
 import { writeStoreFile } from './files/store-file.js';
@@ -87,13 +88,20 @@ export class RocksStorage implements RaftStorage {
 
   async load(): Promise<StoredState> {
     this.#checkUsable();
+    const notes = await readNotesFile(this.#path);
     return {
       store: this.#store.file.store,
       identity: this.#identity === undefined ? undefined : { ...this.#identity },
       groups: [...this.#groups.values()].flatMap(({ state }) => copyOf(state) ?? []),
       removed: this.#store.hardStates.slots().flatMap(({ group, state }) => (state === 'removing' ? [group] : [])),
       opened: this.#store.opened,
+      ...notes,
     };
+  }
+
+  async writeNotes(notes: Uint8Array): Promise<void> {
+    const copy = Uint8Array.from(notes);
+    await this.#exclusively(() => writeNotesFile(this.#path, copy));
   }
 
   async bind({ cluster, node }: StoreIdentity): Promise<void> {

@@ -22,6 +22,7 @@ import { adviceFor, Failure } from './failure.js';
 import { isOutOfDescriptors } from './files/descriptors.js';
 import { LockRemovedError } from './files/directory-lock.js';
 import { writeIdentityFile } from './files/identity-file.js';
+import { readNotesFile, writeNotesFile } from './files/notes-file.js';
 import { SpaceGuard } from './files/space.js';
 import { GroupLog, type StoredChange } from './log/group-log.js';
 import type { TornEnd } from './log/replay.js';
@@ -89,6 +90,7 @@ export class WalStorage implements RaftStorage {
 
   async load(): Promise<StoredState> {
     this.#checkUsable();
+    const notes = await readNotesFile(this.#path);
     const { file, log, marks } = this.#store;
     return {
       store: file.store,
@@ -96,7 +98,13 @@ export class WalStorage implements RaftStorage {
       groups: Array.from(log.groups.all(), (group) => group.copyState()),
       removed: [...log.groups.removed],
       opened: marks.mark.opened,
+      ...notes,
     };
+  }
+
+  async writeNotes(notes: Uint8Array): Promise<void> {
+    const copy = Uint8Array.from(notes);
+    await this.#exclusively(() => writeNotesFile(this.#path, copy));
   }
 
   async bind({ cluster, node }: StoreIdentity): Promise<void> {

@@ -442,7 +442,6 @@ export class Consensus {
       if (m.type !== 'storeRefused') refuseOutdated(s, from);
       return;
     }
-    s.noteMessage(store);
     if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
       // A deposed leader may lack what its successors have committed.

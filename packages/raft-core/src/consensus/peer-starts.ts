@@ -27,7 +27,7 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   /** Returns whether the start is new. */
   note(store: StoreId, incarnation: number, history: readonly number[] | undefined): boolean {
     if (this.starts.get(store) === incarnation || !isOrdered(incarnation)) return false;
-    this.#set(store, incarnation, history !== undefined && history.length > 0);
+    this.#set(store, incarnation, history !== undefined);
     return true;
   }
 

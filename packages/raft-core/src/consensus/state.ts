@@ -5,7 +5,6 @@ import { invariant } from '../model/errors.js';
 import { SINCE } from '../model/features.js';
 import type { GroupSettings } from '../model/group-settings.js';
 import type { NodeId, StoreId } from '../model/ids.js';
-import type { StartHistory } from '../model/incarnation.js';
 import type { MembershipGoal } from '../model/membership.js';
 import type { ConsensusMessage } from '../model/messages.js';
 import { encodeNotes, NO_NOTES, type Notes } from '../model/notes.js';
@@ -64,8 +63,6 @@ export interface Identity {
    * groups. Absent: 0, the first one of the configuration.
    */
   readonly precedence?: number;
-  /** The starts of this store, the present one included. Absent: those of the notes. */
-  readonly history?: StartHistory | undefined;
   /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
   readonly initialMembers?: readonly NodeId[] | undefined;
 }
@@ -264,7 +261,6 @@ export class ConsensusState {
   seated: boolean;
   late: boolean;
   readonly #starts: PeerStarts;
-  #history: StartHistory | undefined;
   /** Some of them are not on their way to the disk: see `noteStart`. */
   #owesNotes = false;
   /** See `Notes.outdated`. */
@@ -359,7 +355,6 @@ export class ConsensusState {
     // A node that joins never bootstraps.
     this.late = late || isBlank(snapshot.configuration);
     this.#starts = new PeerStarts(notes);
-    this.#history = identity.history ?? notes.history;
   }
 
   /** @deprecated Always empty. */
@@ -532,13 +527,11 @@ export class ConsensusState {
     this.#owesNotes = false;
     const { seated, late, refusal, copiedAt, divergence: diverged } = this;
     const { starts, withHistory } = this.#starts;
-    const history = this.#history;
     return encodeNotes({
       seated,
       late,
       starts,
       withHistory,
-      history,
       outdated: this.isOldCopy,
       refusal,
       diverged,
@@ -572,10 +565,7 @@ export class ConsensusState {
    */
   noteStart(store: StoreId, incarnation: number, history?: readonly number[]): boolean {
     if (this.#starts.isOldCopy(store, incarnation, history)) return true;
-    const own = this.#history;
-    const isFirstPeer = own !== undefined && own.unmet > 0;
-    if (isFirstPeer) this.#history = { ...own, unmet: 0 };
-    if (!this.#starts.note(store, incarnation, history) && !isFirstPeer) return false;
+    if (!this.#starts.note(store, incarnation, history)) return false;
     if (this.term === 0 && !this.late) this.#owesNotes = true;
     else this.writeNotes();
     return false;

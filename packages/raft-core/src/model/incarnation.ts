@@ -52,10 +52,10 @@ export interface StartHistory {
   readonly skipped: number;
 }
 
-/** The first of the `starts` of a history that lacks the earlier ones. It is no incarnation. */
+/** The first of the `starts` of a trusted history, which lacks the earlier ones. It is no incarnation. */
 const UNKNOWN = 0;
 
-export const INCOMPLETE_HISTORY: StartHistory = { starts: [UNKNOWN], unmet: 0, skipped: 0 };
+export const NO_HISTORY: StartHistory = { starts: [], unmet: 0, skipped: 0 };
 
 export interface Start {
   readonly incarnation: number;
@@ -80,7 +80,7 @@ function drawOf(incarnation: number): number {
 
 /**
  * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told of a start
- * before a history that is full, or that has lost its beginning.
+ * before a history that is full, or that is trusted.
  */
 export function lacksStart(starts: readonly number[], seen: number): boolean {
   const oldest = starts.find(isOrdered);
@@ -90,17 +90,7 @@ export function lacksStart(starts: readonly number[], seen: number): boolean {
   return !starts.some((start) => drawOf(start) === drawOf(seen));
 }
 
-/** The groups of a store write their notes at different times. */
-export function newestHistory(histories: readonly (StartHistory | undefined)[]): StartHistory | undefined {
-  const age = (a: StartHistory, b: StartHistory): number =>
-    a.skipped - b.skipped || (a.starts.at(-1) ?? 0) - (b.starts.at(-1) ?? 0) || b.unmet - a.unmet;
-  return histories
-    .filter((history) => history !== undefined)
-    .sort(age)
-    .at(-1);
-}
-
 /** A history whose next start is later than every start that a peer has met, and is checked against none. */
 export function trustedHistory(former: StartHistory | undefined): StartHistory {
-  return { ...INCOMPLETE_HISTORY, skipped: (former?.skipped ?? 0) + TRUST_GAP };
+  return { starts: [UNKNOWN], unmet: 0, skipped: (former?.skipped ?? 0) + TRUST_GAP };
 }

@@ -1,6 +1,5 @@
 import { CorruptionError, UnknownEntryError } from './errors.js';
 import { storeId, type StoreId } from './ids.js';
-import type { StartHistory } from './incarnation.js';
 
 /** What a store remembers of the cluster beside its promises, so that one that is lost, old or of another cluster is found out. */
 export interface Notes {
@@ -12,8 +11,6 @@ export interface Notes {
   readonly starts: ReadonlyMap<StoreId, number>;
   /** Has the stores whose start in `starts` came with a history. */
   readonly withHistory?: Pick<ReadonlySet<StoreId>, 'has'> | undefined;
-  /** The starts of this store. */
-  readonly history?: StartHistory | undefined;
   /** The group does not start on this store any more. Without a `refusal`, because the store is an old copy. */
   readonly outdated?: boolean;
   /** `copy`: a peer has found the original running. `secondCluster`: the node has met an older cluster. */
@@ -41,16 +38,19 @@ export const MAX_NOTES_BYTES = 3072;
 /** Starts that are remembered: the newest. */
 const MAX_STARTS = 44;
 const FORMAT = 1;
+/** Behind a start that is in the history of its store. */
+const WITH_HISTORY = 2;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** A format byte, then JSON in UTF-8: at most `MAX_NOTES_BYTES`. */
 export function encodeNotes(notes: Notes): Uint8Array {
-  const { seated, late, starts, withHistory, history, outdated, refusal, removing, diverged, copiedAt } = notes;
-  const newest = [...starts].slice(-MAX_STARTS).map((start) => (withHistory?.has(start[0]) ? [...start, 1] : start));
+  const { seated, late, starts, withHistory, outdated, refusal, removing, diverged, copiedAt } = notes;
+  const newest = [...starts]
+    .slice(-MAX_STARTS)
+    .map((start) => (withHistory?.has(start[0]) ? [...start, WITH_HISTORY] : start));
   const text = new TextEncoder().encode(
     JSON.stringify({
       ...{ seated, late, starts: newest },
-      history: history && [history.unmet, history.skipped, ...history.starts],
       ...(outdated === true && { outdated, refusal }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed, diverged.mark, diverged.expected] }),
@@ -84,13 +84,12 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes[0] !== FORMAT)
     throw new UnknownEntryError(`the notes of a store have format ${String(bytes[0])}: run a newer build`);
   try {
-    const { seated, late, starts, history, outdated, refusal, removing, diverged, copiedAt } = JSON.parse(
+    const { seated, late, starts, outdated, refusal, removing, diverged, copiedAt } = JSON.parse(
       UTF8.decode(bytes.subarray(1)),
     ) as {
       seated: unknown;
       late: unknown;
       starts: [string, number, number?][];
-      history?: number[];
       outdated?: unknown;
       refusal?: unknown;
       removing?: unknown;
@@ -102,13 +101,12 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
     if (diverged !== undefined && ![0, 1, 2, 3].every((i) => Number.isSafeInteger(diverged[i])))
       throw new TypeError('an index is no integer');
     if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is no integer');
-    const withHistory = new Set(starts.filter(([, , flag]) => flag === 1).map(([store]) => storeId(store)));
+    const withHistory = new Set(starts.filter(([, , flag]) => flag === WITH_HISTORY).map(([store]) => storeId(store)));
     return {
       seated,
       late,
       starts: new Map(starts.map(([store, at]) => [storeId(store), at])),
       ...(withHistory.size > 0 && { withHistory }),
-      ...(history !== undefined && { history: decodeHistory(history) }),
       outdated: outdated === true,
       ...((refusal === 'copy' || refusal === 'secondCluster') && { refusal }),
       ...(removing === true && { removing }),
@@ -120,9 +118,4 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   } catch (error) {
     throw new CorruptionError('the notes of a store cannot be read', error);
   }
-}
-
-function decodeHistory([unmet = Number.NaN, skipped = Number.NaN, ...starts]: readonly number[]): StartHistory {
-  if (![unmet, skipped, ...starts].every(Number.isSafeInteger)) throw new TypeError('a start is no integer');
-  return { starts, unmet, skipped };
 }

@@ -9,7 +9,6 @@ import {
   InvalidArgumentError,
 } from '../model/errors.js';
 import { crc32c } from '../model/crc32c.js';
-import type { StartHistory } from '../model/incarnation.js';
 import { DEFAULT_GROUP, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
 import type { ReceivedEnvelope } from '../model/messages.js';
 import { isRemoving, REMOVAL_NOTES } from '../model/notes.js';
@@ -54,7 +53,6 @@ export interface GroupsSite {
   readonly services: HostServices;
   readonly disk: DiskWriter;
   readonly build: VersionRange;
-  readonly history: StartHistory | undefined;
 }
 
 function buildOf({ clusterVersionMin, clusterVersionMax, rests = false }: PeerIdentity): PeerBuild {
@@ -151,7 +149,7 @@ export class HostGroups {
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
       const configuration =
         options.initial === 'existing' ? BLANK_CONFIGURATION : foundingConfiguration(options.members, group.settings);
-      begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options, this.#site.history));
+      begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options));
     }
     if (begun.length > 0) await options.storage.write(begun.map(({ write }) => write));
     for (const { stored: group } of begun) stored.set(group.group, group);
@@ -244,7 +242,7 @@ export class HostGroups {
       this.#refuseRemoved(id);
       if (this.running.has(id) || this.#stopped.has(id))
         throw new GroupExistsError(`group ${id} is on this host already: if it does not run, start it`);
-      const { write, stored } = await beginGroup(this.#ownerOf(id), configuration, group, options, this.#site.history);
+      const { write, stored } = await beginGroup(this.#ownerOf(id), configuration, group, options);
       this.#checkWanted(call);
       await this.#foundings.write(write);
       this.#stopped.set(id, stored);
@@ -338,13 +336,13 @@ export class HostGroups {
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
     // One by one: each object that is made of another one's parts would have a shape of its own.
     const { node, store } = this.#identity;
-    const { build, history } = this.#site;
+    const { build } = this.#site;
     const initialMembers = this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
       stored,
-      { node, store, realm: snapshots?.realm, build, precedence: precedenceOf(id), history, initialMembers },
+      { node, store, realm: snapshots?.realm, build, precedence: precedenceOf(id), initialMembers },
       settings,
       limits.maxReadBytes,
       Math.floor(clock.random() * 0x1_0000_0000),

@@ -1,7 +1,6 @@
 import { seatOf } from '../consensus/seats.js';
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../model/ids.js';
-import type { Start } from '../model/incarnation.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../model/messages.js';
 import type { NodeStatus } from '../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../model/versions.js';
@@ -41,7 +40,7 @@ import type { PendingWrite } from './pending-write.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
 import { Slots } from './snapshots/slots.js';
-import { type RecordedStart, recordStart } from './start-history.js';
+import { RecordedStart } from './start-history.js';
 import { Turns } from './turns.js';
 import { waitFor } from './wait-for.js';
 
@@ -70,6 +69,7 @@ export class RaftHost {
   /** @internal The id of the data directory, also if the host has no group. */
   readonly storeId: string;
   readonly events = new Events<HostEvents>();
+  readonly #start: RecordedStart;
   readonly #clock: Clock;
   readonly #transport: Transport;
   readonly #storage: RaftStorage;
@@ -105,10 +105,11 @@ export class RaftHost {
     stored: StoredState,
     clusterId: ClusterId,
     build: VersionRange,
-    { history }: Start,
+    start: RecordedStart,
   ) {
     this.id = options.id;
     this.#build = build;
+    this.#start = start;
     this.#limits = options.limits;
     this.#maxMessageBytes = options.transport.capabilities.maxMessageBytes;
     this.clusterId = clusterId;
@@ -182,10 +183,7 @@ export class RaftHost {
         this.#turns.ask();
       },
     });
-    this.#groups = new HostGroups(
-      { options, services: this.#services(options), disk: this.#disk, build, history },
-      stored,
-    );
+    this.#groups = new HostGroups({ options, services: this.#services(options), disk: this.#disk, build }, stored);
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#found.forget(group);
@@ -210,11 +208,9 @@ export class RaftHost {
         restored: restores.size === 0 ? undefined : await restoreDigest(options.clock, restores),
         foundedFromSnapshots: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
       });
-      const recorded = await recordStart(options.storage, stored, options.groups.size > 0, () =>
-        options.clock.random(),
-      );
-      host = new RaftHost(options, recorded.stored, cluster, build, recorded.start);
-      await host.#begin(recorded, given.services);
+      const start = await RecordedStart.record(options.storage, stored, () => options.clock.random());
+      host = new RaftHost(options, stored, cluster, build, start);
+      await host.#begin(stored, given.services);
       host.#hasSystemClock = given.clock === undefined;
       await host.#awaitListening();
       return host;
@@ -229,8 +225,8 @@ export class RaftHost {
     }
   }
 
-  async #begin({ stored, start, shown, undo }: RecordedStart, mounting: Mounting<RaftHost> = []): Promise<void> {
-    const { incarnation } = start;
+  async #begin(stored: StoredState, mounting: Mounting<RaftHost> = []): Promise<void> {
+    const { incarnation, shown } = this.#start;
     const { store } = stored;
     const identity = {
       cluster: this.clusterId,
@@ -250,7 +246,7 @@ export class RaftHost {
       await this.#transport.start(identity, this.#handlers());
     } catch (error) {
       // If the storage fails too, the history keeps a start that no peer has met. That is harmless.
-      await undo().catch(() => undefined);
+      await this.#start.undo().catch(() => undefined);
       throw error;
     }
     this.#groups.begin();
@@ -339,6 +335,8 @@ export class RaftHost {
         this.#peersUp.add(peer.node);
         this.#liveness.peerUp(peer);
         this.#requests.peerUp(peer);
+        // The disk writer reports a failure, and stops the host.
+        if (this.#start.isUnmet) this.#disk.exclusively(() => this.#start.noteMet()).catch(() => undefined);
         this.#groups.peerUp(peer);
         this.events.emit('peerUp', { peer: peer.node });
       },

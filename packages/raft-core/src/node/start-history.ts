@@ -1,69 +1,68 @@
-import { INCOMPLETE_HISTORY, type Start, nextStart, newestHistory, trustedHistory } from '../model/incarnation.js';
-import { decodeNotes, encodeNotes, isReadable, type Notes } from '../model/notes.js';
-import type { RaftStorage, StoredGroup, StoredState } from '../ports/storage.js';
+import { InvalidArgumentError, StorageFullError } from '../model/errors.js';
+import { nextStart, type StartHistory, trustedHistory } from '../model/incarnation.js';
+import { decodeNotes, encodeNotes, isReadable } from '../model/notes.js';
+import { decodeStoreNotes, encodeStoreNotes } from '../model/store-notes.js';
+import type { RaftStorage, StoredState } from '../ports/storage.js';
 
-/** The notes of each group that this build can read and that is not being removed. */
-function notesOf({ groups }: StoredState): Map<StoredGroup, Notes> {
-  const readable = groups.filter(({ notes }) => isReadable(notes));
-  const all = readable.map((group) => [group, decodeNotes(group.notes)] as const);
-  return new Map(all.filter(([, { removing }]) => removing !== true));
-}
+/** One start of a host, and its place in the history of its store (rule 22). */
+export class RecordedStart {
+  readonly incarnation: number;
+  readonly #storage: RaftStorage;
+  readonly #former: StartHistory;
+  /** Undefined if this start is not durable in it. */
+  #history: StartHistory | undefined;
 
-/** Writes the changed notes, and returns the state with them. */
-async function rewrite(
-  storage: RaftStorage,
-  stored: StoredState,
-  all: ReadonlyMap<StoredGroup, Notes>,
-  change: Partial<Notes>,
-): Promise<StoredState> {
-  const changed = new Map([...all].map(([{ group }, notes]) => [group, encodeNotes({ ...notes, ...change })]));
-  if (changed.size > 0) await storage.write([...changed].map(([group, notes]) => ({ group, notes })));
-  const groups = stored.groups.map((group) => {
-    const notes = changed.get(group.group);
-    return notes === undefined ? group : { ...group, notes };
-  });
-  return { ...stored, groups };
-}
+  private constructor(storage: RaftStorage, incarnation: number, former: StartHistory) {
+    this.#storage = storage;
+    this.incarnation = incarnation;
+    this.#former = former;
+  }
 
-export interface RecordedStart {
-  readonly start: Start;
-  /** The `history` of the node's handshakes. */
-  readonly shown: readonly number[] | undefined;
-  /** With the new notes. */
-  readonly stored: StoredState;
+  /**
+   * Draws the incarnation, and adds it to the history before any peer can meet it.
+   * @throws {CorruptionError | UnknownEntryError | StorageFailedError}
+   */
+  static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
+    const former = decodeStoreNotes(stored.notes);
+    const { incarnation, history } = nextStart(stored.opened, former, random);
+    const start = new RecordedStart(storage, incarnation, former);
+    if (history !== undefined && (await start.#write(history))) start.#history = history;
+    return start;
+  }
+
+  /** The `history` of the handshakes. A start that is shown but not durable would get the store refused later. */
+  get shown(): readonly number[] | undefined {
+    return this.#history?.starts;
+  }
+
+  /** Whether `noteMet` has something to write. */
+  get isUnmet(): boolean {
+    return (this.#history?.unmet ?? 0) > 0;
+  }
+
+  /** A peer has met this start. No other write may be under way. @throws {StorageFailedError} */
+  async noteMet(): Promise<void> {
+    if (this.#history === undefined || !this.isUnmet) return;
+    this.#history = { ...this.#history, unmet: 0 };
+    await this.#write(this.#history);
+  }
+
   /** Takes the start out of the history. Only if the node has never listened, so that no peer can have met it. */
-  readonly undo: () => Promise<void>;
-}
+  async undo(): Promise<void> {
+    if (this.#history !== undefined) await this.#write(this.#former);
+  }
 
-/**
- * Draws the incarnation of this start, and adds it to the store's history before any peer can meet it. Each group's
- * notes hold the history from the group's first write on, since any group may be removed.
- * @param startsWithGroups Whether the host creates its missing groups before it listens, and has at least one then.
- */
-export async function recordStart(
-  storage: RaftStorage,
-  stored: StoredState,
-  startsWithGroups: boolean,
-  random: () => number,
-): Promise<RecordedStart> {
-  const all = notesOf(stored);
-  const kept = newestHistory([...all.values()].map(({ history }) => history));
-  const isUnused = stored.groups.length === 0 && stored.removed?.length === 0;
-  // The history has gone with the last group.
-  const isLost = all.size === 0 && !isUnused;
-  const start = nextStart(stored.opened, isLost ? INCOMPLETE_HISTORY : kept, random);
-  const { history } = start;
-  if (history === undefined) return { start, shown: undefined, stored, undo: async () => undefined };
-  // A start that is shown but not durable would get the store refused after a crash.
-  const isDurable = all.size > 0 || startsWithGroups;
-  return {
-    start,
-    shown: isDurable ? history.starts : isUnused ? [] : undefined,
-    stored: await rewrite(storage, stored, all, { history }),
-    undo: async () => {
-      await rewrite(storage, stored, all, { history: kept });
-    },
-  };
+  /** Returns false if the storage keeps no notes, or has no room: a node must be able to start on a full disk. */
+  async #write(history: StartHistory): Promise<boolean> {
+    if (this.#storage.writeNotes === undefined) return false;
+    try {
+      await this.#storage.writeNotes(encodeStoreNotes(history));
+      return true;
+    } catch (error) {
+      if (error instanceof StorageFullError) return false;
+      throw error;
+    }
+  }
 }
 
 /**
@@ -71,9 +70,16 @@ export async function recordStart(
  * @returns Whether any group had stopped for good.
  */
 export async function trustStore(storage: RaftStorage): Promise<boolean> {
-  const stored = await storage.load();
-  const all = notesOf(stored);
-  const history = trustedHistory(newestHistory([...all.values()].map((notes) => notes.history)));
-  await rewrite(storage, stored, all, { history, outdated: false, refusal: undefined });
-  return [...all.values()].some(({ outdated }) => outdated === true);
+  if (storage.writeNotes === undefined) throw new InvalidArgumentError('this storage keeps no history of its starts');
+  const { groups, notes } = await storage.load();
+  await storage.writeNotes(encodeStoreNotes(trustedHistory(decodeStoreNotes(notes))));
+  const refused = groups
+    .filter((group) => isReadable(group.notes))
+    .map(({ group, notes }) => ({ group, notes: decodeNotes(notes) }))
+    .filter(({ notes }) => notes.outdated === true);
+  if (refused.length === 0) return false;
+  await storage.write(
+    refused.map(({ group, notes }) => ({ group, notes: encodeNotes({ ...notes, outdated: false }) })),
+  );
+  return true;
 }

@@ -37,6 +37,8 @@ export interface StoredState {
    * a store that was put back from an old copy. Absent: the storage does not count.
    */
   readonly opened?: number;
+  /** As `writeNotes` wrote them last; absent: never. */
+  readonly notes?: Uint8Array;
 }
 
 /**
@@ -103,6 +105,13 @@ export interface RaftStorage {
    * @throws {StorageFailedError} on any other failure; the store is poisoned.
    */
   write(writes: readonly GroupWrite[]): Promise<void>;
+
+  /**
+   * Optional. Replaces the notes of the store itself, durably and atomically: opaque bytes with a checksum of their own,
+   * at most `MAX_NOTES_BYTES`. It counts as a `write`. Without it, an old copy of the store is told only by `opened`.
+   * @throws {StorageFullError} if the disk has no room at all; the store stays usable.
+   */
+  writeNotes?(notes: Uint8Array): Promise<void>;
 
   /**
    * Optional. Everything up to `index` is committed, and durable in this store. It need not wait for that to be durable itself: a second later,

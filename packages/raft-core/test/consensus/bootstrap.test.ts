@@ -616,16 +616,6 @@ describe('an old copy of a store', () => {
     expect([...net.node('b').state.outdated]).to.deep.equal([storeOf('c')]);
   });
 
-  it('is refused without a history, if the original has created its first group since its handshake', () => {
-    const net = cluster('a', 'b', 'c');
-    connect(net, 'a', 'c', start(4, 1), []);
-    net.advance(1_000);
-    net.crash('a');
-    net.restart('a');
-    connect(net, 'a', 'c', start(9, 2), []);
-    expect([...net.node('a').state.outdated]).to.deep.equal([storeOf('c')]);
-  });
-
   it('is not suspected for a start under an older build, which is in no history', () => {
     const net = cluster('a', 'b', 'c');
     connect(net, 'b', 'c', start(3, 5), [start(3, 5)]);

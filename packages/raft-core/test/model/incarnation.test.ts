@@ -2,14 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Random } from '../../src/consensus/random.js';
 import { storeId } from '../../src/model/ids.js';
-import {
-  hasGoneBack,
-  INCOMPLETE_HISTORY,
-  lacksStart,
-  nextStart,
-  type StartHistory,
-  trustedHistory,
-} from '../../src/model/incarnation.js';
+import { hasGoneBack, lacksStart, nextStart, type StartHistory, trustedHistory } from '../../src/model/incarnation.js';
 import { decodeNotes, encodeNotes, MAX_NOTES_BYTES } from '../../src/model/notes.js';
 
 /** The count and the history of a data directory. */
@@ -74,14 +67,6 @@ describe('the history of starts', () => {
     }
   });
 
-  it('does not get a store refused that has lost its history with its last group', () => {
-    const store = new Store(1);
-    const seen = store.start(true);
-    store.history = INCOMPLETE_HISTORY;
-    store.start(true);
-    expect(store.isRefusedAfter(seen)).to.equal(false);
-  });
-
   it('lets a trusted store pass, and gives its former rival away', () => {
     const original = new Store(1);
     original.start(true);
@@ -94,16 +79,15 @@ describe('the history of starts', () => {
     expect(copy.isRefusedAfter(seen)).to.equal(true);
   });
 
-  it('fits into the notes beside everything else', () => {
+  it('of many peers fits into the notes beside everything else', () => {
     const most = Number.MAX_SAFE_INTEGER;
     const starts = new Map(Array.from({ length: 99 }, (_, i) => [storeId(String(i).padStart(32, '0')), most]));
-    const history = { starts: Array.from({ length: 16 }, () => most), unmet: 8, skipped: 2 ** 32 };
     const bytes = encodeNotes({
-      ...{ seated: false, late: false, starts, withHistory: starts, history, copiedAt: most },
+      ...{ seated: false, late: false, starts, withHistory: starts, copiedAt: most },
       ...{ outdated: true, refusal: 'secondCluster' },
       diverged: { index: most, needed: most, mark: most, expected: most },
     });
     expect(bytes.length).to.be.at.most(MAX_NOTES_BYTES);
-    expect(decodeNotes(bytes)).to.deep.include({ history, refusal: 'secondCluster' });
+    expect(decodeNotes(bytes)).to.deep.include({ refusal: 'secondCluster' });
   });
 });

@@ -1,82 +1,94 @@
 import { expect } from 'chai';
-import { describe, it } from 'mocha';
+import { afterEach, beforeEach, describe, it } from 'mocha';
 import { PeerStarts } from '../../src/consensus/peer-starts.js';
-import { Random } from '../../src/consensus/random.js';
-import { BLANK_CONFIGURATION } from '../../src/model/configuration.js';
-import { clusterId, groupId, nodeId, storeId } from '../../src/model/ids.js';
+import { CorruptionError, StorageFullError } from '../../src/model/errors.js';
 import { NO_NOTES } from '../../src/model/notes.js';
-import { beginGroup } from '../../src/node/group-founding.js';
-import { recordStart } from '../../src/node/start-history.js';
-import type { RaftStorage, StoredGroup, StoredState } from '../../src/ports/storage.js';
-import { ManualClock } from '../support/manual-clock.js';
-import { SumApp } from '../support/sum-app.js';
+import { decodeStoreNotes } from '../../src/model/store-notes.js';
+import type { PeerIdentity } from '../../src/ports/transport.js';
+import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
+import type { TestStorage } from '../support/test-storage.js';
 
-const STORE = storeId('d'.repeat(32));
-const UNUSED: StoredState = { store: STORE, identity: undefined, groups: [], removed: [], opened: 0 };
-// The state that `recordStart` returns has all that it writes.
-const STORAGE = { write: async () => undefined } as unknown as RaftStorage;
-const random = new Random(1);
+describe('the history of a store (rule 22)', () => {
+  let cluster: SnapshotCluster;
+  let storage: TestStorage;
+  beforeEach(() => {
+    cluster = new SnapshotCluster(['a', 'b']);
+    ({ storage } = cluster.node('a'));
+    storage.opened = 0;
+  });
+  afterEach(() => cluster.close());
 
-/** A start of a host. With `group`, it creates that group before it listens. */
-async function start(before: StoredState, group?: string) {
-  const opened = { ...before, opened: (before.opened ?? 0) + 1 };
-  const { stored, start, shown } = await recordStart(STORAGE, opened, group !== undefined, () => random.between(0, 1));
-  const groups: StoredGroup[] = [...stored.groups];
-  if (group !== undefined) {
-    const owner = { cluster: clusterId('c'.repeat(32)), group: groupId(group), node: nodeId('a'), store: STORE };
-    const ports = { clock: new ManualClock(), snapshots: undefined };
-    groups.push((await beginGroup(owner, BLANK_CONFIGURATION, { app: new SumApp() }, ports, start.history)).stored);
+  /** Starts and stops the node. Returns its handshake. */
+  async function run(): Promise<PeerIdentity> {
+    const { identity } = await cluster.start('a');
+    await cluster.clock.settle();
+    await cluster.stop('a');
+    if (identity === undefined) throw new Error('the node has not listened');
+    return identity;
   }
-  return { stored: { ...stored, groups }, incarnation: start.incarnation, shown };
-}
 
-type Started = Awaited<ReturnType<typeof start>>;
-
-function isRefused(now: Started, met: Started): boolean {
-  const peer = new PeerStarts(NO_NOTES);
-  peer.note(STORE, met.incarnation, met.shown);
-  return peer.isOldCopy(STORE, now.incarnation, now.shown);
-}
-
-const openedOften = (stored: StoredState): StoredState => ({ ...stored, opened: 100 });
-
-describe('the history that a start shows (rule 22)', () => {
-  it('gives away a copy from before the first group, however often it was opened', async () => {
-    const first = await start(UNUSED, 'main');
-    expect(isRefused(await start(openedOften(UNUSED)), first), 'without groups').to.equal(true);
-    expect(isRefused(await start(openedOften(UNUSED), 'main'), first), 'with its own group').to.equal(true);
-  });
-
-  it('gives away such a copy of a host that creates its groups while it runs, once one of them has spoken', async () => {
-    const first = await start(UNUSED);
-    const copy = await start(openedOften(UNUSED));
+  function isRefused(now: PeerIdentity, met: PeerIdentity): boolean {
     const peer = new PeerStarts(NO_NOTES);
-    peer.note(STORE, first.incarnation, first.shown);
-    expect([peer.heard(STORE), peer.heard(STORE)], 'the notes are written once').to.deep.equal([true, false]);
-    expect(peer.isOldCopy(STORE, copy.incarnation, copy.shown)).to.equal(true);
-    expect(peer.isOldCopy(STORE, first.incarnation, first.shown), 'the original connects again').to.equal(false);
+    peer.note(met.store, met.incarnation, met.history);
+    return peer.isOldCopy(now.store, now.incarnation, now.history);
+  }
+
+  it('gives away a copy from before the first start, however often it was opened', async () => {
+    const first = await run();
+    expect(isRefused(await run(), first), 'the original').to.equal(false);
+    storage.groups.clear();
+    storage.notes = undefined;
+    storage.opened = 100;
+    expect(isRefused(await run(), first)).to.equal(true);
   });
 
-  it('gives away a copy of an older build that has removed a group', async () => {
-    const groups = (await start(UNUSED, 'main')).stored.groups.map(({ notes: _notes, ...group }) => group);
-    const old = { ...UNUSED, groups, removed: [groupId('other')] };
-    expect(isRefused(await start(openedOften(old)), await start(old))).to.equal(true);
+  it('is kept apart from the groups', async () => {
+    const first = await run();
+    storage.groups.clear();
+    expect((await run()).history)
+      .to.include(first.incarnation)
+      .and.to.have.length(2);
   });
 
-  it('lets the original pass after its first run, with groups or without', async () => {
-    for (const group of ['main', undefined]) {
-      const first = await start(UNUSED, group);
-      expect(isRefused(await start(first.stored), first), String(group)).to.equal(false);
+  it('is not shown by a start that a full disk kept out of it', async () => {
+    await run();
+    storage.beforeNotes = () => {
+      throw new StorageFullError('no room');
+    };
+    const full = await run();
+    storage.beforeNotes = () => undefined;
+    expect(full.history).to.equal(undefined);
+    expect(isRefused(await run(), full)).to.equal(false);
+  });
+
+  it('does not keep a start that fails before the node listens', async () => {
+    const { history } = await run();
+    const app = new ListApp();
+    app.beforeInstall = () => {
+      throw new Error('the app fails');
+    };
+    expect(await cluster.start('a', { app }).catch(String)).to.include('the app fails');
+    expect(decodeStoreNotes(storage.notes).starts).to.deep.equal(history);
+  });
+
+  it('counts the starts that have met no peer, until one does', async () => {
+    await run();
+    await run();
+    expect(decodeStoreNotes(storage.notes).unmet).to.equal(2);
+    await cluster.start('b');
+    await run();
+    expect(decodeStoreNotes(storage.notes).unmet).to.equal(0);
+  });
+
+  it('is refused if any byte is damaged or missing', async () => {
+    await run();
+    const notes = storage.notes ?? new Uint8Array();
+    for (let at = 0; at < notes.length; at++) {
+      const changed = notes.map((byte, i) => (i === at ? byte ^ 1 : byte));
+      for (const damaged of [changed, notes.slice(0, at)])
+        expect(() => decodeStoreNotes(damaged)).to.throw(CorruptionError);
     }
-  });
-
-  it('lets the original pass after it has removed its last group, also if the storage forgets removals', async () => {
-    const first = await start(UNUSED, 'main');
-    const { removed: _removed, ...forgetful } = { ...first.stored, groups: [] };
-    for (const emptied of [{ ...forgetful, removed: [groupId('main')] }, forgetful])
-      for (const group of ['other', undefined]) {
-        const next = await start(emptied, group);
-        expect([isRefused(next, first), isRefused(await start(next.stored), first)]).to.deep.equal([false, false]);
-      }
+    storage.notes = notes.slice(1);
+    expect(await cluster.start('a').catch((error: unknown) => error)).to.be.instanceOf(CorruptionError);
   });
 });

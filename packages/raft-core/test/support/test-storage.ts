@@ -17,6 +17,10 @@ export class TestStorage {
   /** What the core said was committed, by group. */
   readonly noted = new Map<GroupId, number>();
   #identity: StoreIdentity | undefined;
+  /** If a test sets it, the storage counts its openings, and keeps notes of its own. */
+  opened: number | undefined;
+  notes: Uint8Array | undefined;
+  beforeNotes: () => void = () => undefined;
   /** Called before a call has its effect; may delay it, or throw instead of it. */
   before: (what: 'write' | 'read' | 'remove', writes: readonly GroupWrite[]) => Promise<void> | undefined = () =>
     undefined;
@@ -38,7 +42,13 @@ export class TestStorage {
         identity: this.#identity,
         groups: [...this.groups.values()].map(({ stored }) => stored),
         removed: [...this.removed],
+        ...(this.opened !== undefined && { opened: ++this.opened }),
+        ...(this.notes && { notes: this.notes }),
       }),
+      writeNotes: async (notes) => {
+        this.beforeNotes();
+        this.notes = notes;
+      },
       bind: async (identity) => {
         this.#identity = identity;
       },

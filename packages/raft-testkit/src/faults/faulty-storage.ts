@@ -33,6 +33,8 @@ export class FaultyStorage implements RaftStorage {
   readonly inner: RaftStorage;
   /** While true, writes with entries are refused with `StorageFullError`: nothing written, nothing poisoned. */
   full = false;
+  /** Only if the inner store has it. It is not counted among the writes. */
+  readonly writeNotes?: (notes: Uint8Array) => Promise<void>;
 
   readonly #gates: Readonly<Record<FaultPoint, Gate>> = { before: new Gate(), after: new Gate() };
   readonly #faults = new Map<number, PlannedFault>();
@@ -46,6 +48,8 @@ export class FaultyStorage implements RaftStorage {
 
   constructor(inner: RaftStorage) {
     this.inner = inner;
+    const writeNotes = inner.writeNotes?.bind(inner);
+    if (writeNotes !== undefined) this.writeNotes = (notes) => this.#call(() => writeNotes(notes));
   }
 
   get capabilities(): StorageCapabilities {

@@ -73,9 +73,12 @@ export class SimDisk {
   readonly #groups = new Map<GroupId, GroupImage>();
   readonly #removed = new Set<GroupId>();
   identity: StoreIdentity | undefined;
+  /** @internal */
+  notes: Uint8Array | undefined;
   #opened = 0;
   /** Made before the process that has it open, or had it last, was started. */
   #copies: readonly GroupImage[] = [];
+  #copiedNotes: Uint8Array | undefined;
   /** While true, writes that need space are refused. */
   full = false;
   #hanging = false;
@@ -164,6 +167,7 @@ export class SimDisk {
   replace(): void {
     for (const [id, image] of this.#groups) this.#groups.set(id, new GroupImage(id, image));
     this.identity = undefined;
+    this.notes = undefined;
     this.#opened = 0;
     this.#store = drawStoreId(() => this.#random.unit());
   }
@@ -181,6 +185,7 @@ export class SimDisk {
   /** It is put back from that copy. No process has it open. */
   putBack(): void {
     for (const copy of this.#copies) this.#groups.set(copy.group, copy.copy(this.#groups.get(copy.group)));
+    this.notes = this.#copiedNotes;
     this.#opened--;
   }
 
@@ -188,6 +193,7 @@ export class SimDisk {
   copyFrom(original: SimDisk): void {
     for (const [id, image] of original.#groups) this.#groups.set(id, image.copy());
     this.identity = original.identity;
+    this.notes = original.notes;
     this.#opened = original.#opened;
     this.#store = original.#store;
   }
@@ -237,7 +243,9 @@ export class SimDisk {
   load(): StoredState {
     const groups = [...this.#groups.values()].flatMap((group) => (group.state === undefined ? [] : [group.state]));
     this.#copies = [...this.#groups.values()].map((image) => image.copy());
+    this.#copiedNotes = this.notes;
     return copyPlain({
+      ...(this.notes && { notes: this.notes }),
       store: this.store,
       identity: this.identity,
       groups,

@@ -72,6 +72,13 @@ export class SimStorage implements RaftStorage {
     return refusal === undefined ? this.#disk.write(this.#process, writes) : Promise.reject(refusal);
   }
 
+  writeNotes(notes: Uint8Array): Promise<void> {
+    const copy = notes.slice();
+    return this.#call(false, () => {
+      this.#disk.notes = copy;
+    });
+  }
+
   noteCommit(group: GroupId, index: number): void {
     if (this.#process.alive && !this.#closed) this.#disk.noteCommit(group, index);
   }

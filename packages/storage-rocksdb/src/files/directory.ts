@@ -3,6 +3,7 @@ import path from 'node:path';
 import { type CorruptionError, StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
 import { damage } from '../damage.js';
 import { errorCode, syncDirectory } from './durable.js';
+import { NOTES_FILE } from './notes-file.js';
 
 const OWNER_ALONE = 0o700;
 const OTHERS = 0o077;
@@ -14,7 +15,7 @@ const MARKER = 'FORMATTING';
 /** There while `raftctl convert` puts the files of another storage in the place of ours, or the other way round. */
 const CONVERSION = 'conversion';
 /** What may lie in an empty data directory: what a file system has at its root, a node's snapshots, a draft of ours. */
-const HARMLESS = new Set(['lost+found', 'snapshots', `${STORE_FILE}.new`]);
+const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, `${STORE_FILE}.new`]);
 
 export type DirectoryState = 'fresh' | 'unfinished' | 'formatted';
 

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
 import { damage } from '../damage.js';
 import { errorCode, syncDirectory } from './durable.js';
+import { NOTES_FILE } from './notes-file.js';
 
 const OWNER_ALONE = 0o700;
 const OTHERS = 0o077;
@@ -13,7 +14,7 @@ const LOCK = 'lock';
 /** There while `raftctl convert` puts the files of another storage in the place of ours, or the other way round. */
 const CONVERSION = 'conversion';
 /** What may lie in an empty data directory: what a file system has at its root, a node's snapshots, what a crash left of ours. */
-const HARMLESS = new Set(['lost+found', 'snapshots', LOCK, `${IDENTITY}.new`]);
+const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, LOCK, `${IDENTITY}.new`]);
 
 /** The data directory: which files it has, and whose it is. */
 export class DataDirectory {

@@ -49,6 +49,22 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
         check(!remembers || (notes !== undefined && sameBytes(notes, NOTES)), 'the notes are lost');
       }),
 
+      trial('notes of the store itself are kept without any group, if it has writeNotes', async (trial) => {
+        if (trial.store.writeNotes === undefined) return;
+        equal((await trial.store.load()).notes?.length, undefined, 'the notes of a new store');
+        await trial.store.writeNotes(Uint8Array.of(7));
+        const given = copyBytes(NOTES);
+        await trial.store.writeNotes(given);
+        given.fill(0);
+        await trial.removeGroup(GROUP);
+        if (trial.store.capabilities.durable) {
+          await trial.store.close();
+          trial.store = await trial.place.open();
+        }
+        const { notes } = await trial.store.load();
+        check(notes !== undefined && sameBytes(notes, NOTES), 'the notes are others');
+      }),
+
       trial('a removed group leaves no notes to the next one of its name', async (trial) => {
         await trial.store.write([{ group: GROUP, notes: NOTES }]);
         await trial.removeGroup(GROUP);

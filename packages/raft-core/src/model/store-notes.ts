@@ -1,0 +1,36 @@
+import { crc32c } from './crc32c.js';
+import { CorruptionError, UnknownEntryError } from './errors.js';
+import { NO_HISTORY, type StartHistory } from './incarnation.js';
+
+const FORMAT = 1;
+/** The checksum of all that follows it, and the format. */
+const HEAD_BYTES = 5;
+
+/** What a store remembers apart from its groups: a CRC32C, a format byte, then the history as JSON in UTF-8. */
+export function encodeStoreNotes({ starts, unmet, skipped }: StartHistory): Uint8Array {
+  const text = new TextEncoder().encode(JSON.stringify({ starts, unmet, skipped }));
+  const bytes = new Uint8Array(HEAD_BYTES + text.length);
+  bytes[HEAD_BYTES - 1] = FORMAT;
+  bytes.set(text, HEAD_BYTES);
+  new DataView(bytes.buffer).setUint32(0, checksumOf(bytes), true);
+  return bytes;
+}
+
+/**
+ * @throws {CorruptionError} if the checksum is wrong.
+ * @throws {UnknownEntryError} on a format of a newer build.
+ */
+export function decodeStoreNotes(bytes: Uint8Array | undefined): StartHistory {
+  if (bytes === undefined) return NO_HISTORY;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (bytes.length < HEAD_BYTES || view.getUint32(0, true) !== checksumOf(bytes))
+    throw new CorruptionError('the notes of the data directory are damaged: read docs/runbooks/damaged-directory.md');
+  const format = view.getUint8(HEAD_BYTES - 1);
+  if (format !== FORMAT)
+    throw new UnknownEntryError(`the notes of the data directory have format ${format}: run a newer build`);
+  return JSON.parse(new TextDecoder().decode(bytes.subarray(HEAD_BYTES))) as StartHistory;
+}
+
+function checksumOf(bytes: Uint8Array): number {
+  return crc32c(bytes, HEAD_BYTES - 1, bytes.length) >>> 0;
+}

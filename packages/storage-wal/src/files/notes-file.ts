@@ -1,0 +1,30 @@
+import { readFile, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
+import { errorCode, replaceFile } from './durable.js';
+
+/** Both storages have this file, with the same content, so a conversion leaves it in its place. */
+export const NOTES_FILE = 'notes';
+
+/** @throws {StorageFailedError} */
+export async function readNotesFile(directory: string): Promise<{ readonly notes?: Uint8Array }> {
+  const file = path.join(directory, NOTES_FILE);
+  try {
+    return { notes: new Uint8Array(await readFile(file)) };
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return {};
+    throw new StorageFailedError(`${file} cannot be read: ${errorCode(error) ?? String(error)}`, error);
+  }
+}
+
+/** @throws {StorageFullError} if the disk has no room. */
+export async function writeNotesFile(directory: string, notes: Uint8Array): Promise<void> {
+  const file = path.join(directory, NOTES_FILE);
+  try {
+    await replaceFile(file, notes);
+  } catch (error) {
+    if (!['ENOSPC', 'EDQUOT'].includes(errorCode(error) ?? '')) throw error;
+    await rm(`${file}.new`, { force: true });
+    throw new StorageFullError(`${file} cannot be written because its disk is full`);
+  }
+}
