@@ -43,18 +43,20 @@ describe('raftctl init', () => {
       restore,
       storage = new MemoryStorage(),
       listen = id,
+      advertise = id,
       clients = cluster.network.client(),
     }: {
       ids?: string[];
       restore?: RestoreSource;
       storage?: MemoryStorage;
       listen?: string;
+      advertise?: string;
       clients?: ClientTransport;
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
     const transport = () => network.transport(`mem:${listen}`);
-    const members = ids.map((each) => ({ id: each, address: `mem:${each}` }));
+    const members = ids.map((each) => ({ id: each, address: `mem:${each === id ? advertise : each}` }));
     return new Promise((onWaiting) => {
       const options = { id, members, storage, transport, clients, restore, signal: end.signal };
       const started = waitForInit({ ...options, onWaiting }).then(async (found) => {
@@ -116,6 +118,13 @@ describe('raftctl init', () => {
     const { code, err } = await cluster.ctl(['init', '--endpoints', 'mem:elsewhere', '--timeout', '2000']);
     expect([code, cluster.nodes.size]).to.deep.equal([1, 0]);
     expect(err).to.include('does not reach n1 at mem:n1');
+  });
+
+  it('creates nothing if only the list of the node that gets it has a wrong address for that node', async () => {
+    await Promise.all([start('n1', { advertise: 'typo' }), startAll('n2', 'n3')]);
+    const { code, err } = await cluster.ctl(['init', '--timeout', '2000']);
+    expect([code, cluster.nodes.size]).to.deep.equal([1, 0]);
+    expect(err).to.include('n1 does not respond at its own address in the members, mem:typo');
   });
 
   it('says that nodes need certificates if a member does not let the node read', async () => {

@@ -19,6 +19,8 @@ export interface WaitingNode {
   readonly members: readonly string[];
   /** The digest of the backup that it would begin with; empty without one. */
   readonly restored: string;
+  /** The address at which it has just reached the member that asks. */
+  readonly callerAddress?: string | undefined;
 }
 
 export function encodeWaitingNode(node: WaitingNode): Uint8Array {
@@ -30,12 +32,19 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 /** @throws {ProtocolError} */
 function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   try {
-    const { id, store, name, group, members, restored } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
-      string,
-      unknown
-    >;
+    const { id, store, name, group, members, restored, callerAddress } = JSON.parse(
+      new TextDecoder().decode(bytes),
+    ) as Record<string, unknown>;
     if (isText(id) && isText(store) && isText(name) && isText(group) && isText(restored) && Array.isArray(members))
-      return { id, store, name, group, members: members.map(String), restored };
+      return {
+        id,
+        store,
+        name,
+        group,
+        members: members.map(String),
+        restored,
+        ...(isText(callerAddress) && { callerAddress }),
+      };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
   }

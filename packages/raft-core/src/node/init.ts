@@ -206,9 +206,7 @@ class Waiting {
       const listening = this.#listenUntil - this.#clock.now();
       if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
       if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
-      // A member may have got the command a moment ago.
-      await Promise.all(this.#peers.map((peer) => this.#search(peer)));
-      const { cluster, initial } = this.#result ?? this.#finish(await this.#record());
+      const { cluster, initial } = await this.#findOrCreate();
       if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
       return new TextEncoder().encode(cluster.id);
     };
@@ -225,6 +223,21 @@ class Waiting {
     };
   }
 
+  /** A member may have got the command a moment ago, or get it while this node collects the stores. */
+  async #findOrCreate(): Promise<Initialized> {
+    const find = async (): Promise<Initialized | undefined> => {
+      await Promise.all(this.#peers.map((peer) => this.#search(peer)));
+      return this.#result;
+    };
+    try {
+      return (await find()) ?? this.#finish(await this.#record());
+    } catch (error) {
+      const found = await find();
+      if (found === undefined) throw error;
+      return found;
+    }
+  }
+
   /** @param caller The member that has the command. This node must reach it, to find the cluster there afterwards. */
   async #describeOwn(caller: string): Promise<Uint8Array> {
     const member = this.#peers.find(({ id }) => id === caller);
@@ -239,7 +252,7 @@ class Waiting {
           'not_applied',
         );
     }
-    return encodeWaitingNode(this.#own);
+    return encodeWaitingNode({ ...this.#own, callerAddress: member?.address });
   }
 
   /** Joins the cluster of a member, if that has one. */
@@ -284,6 +297,10 @@ class Waiting {
     const nodes = await Promise.all(
       members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
     );
+    // The record has the address of this node's own list. The others have checked that of theirs.
+    const own = members.find((member) => member.id === id);
+    if (own !== undefined && nodes.some(({ callerAddress = own.address }) => callerAddress !== own.address))
+      await this.#describe(own);
     const twins = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
     if (twins.length > 0)
       throw new InvalidArgumentError(
@@ -311,8 +328,11 @@ class Waiting {
           `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
             'that have the role read (docs/membership.md)',
         );
-      const why = `every initial member must run, and ${own.id} cannot ask ${peer.id}: ${error.message}`;
-      throw new UnavailableError(why, 'not_applied', error);
+      const why =
+        peer.id === own.id
+          ? `${own.id} does not respond at its own address in the members, ${peer.address}`
+          : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
+      throw new UnavailableError(`${why}: ${error.message}`, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
