@@ -118,6 +118,14 @@ for (const storage of STORAGE_NAMES)
         expect(out.split('\n').at(-1)).to.equal('all of it is sound');
       });
 
+      it('verify: damaged notes, with which the node would not start', async () => {
+        await stopAll();
+        await writeFile(path.join(cluster.directory('n1'), 'notes'), 'garbage');
+        const { code, out } = await ctl('log', 'verify', cluster.directory('n1'));
+        expect(code).to.equal(1);
+        expect(out).to.include('the notes of the data directory are damaged');
+      });
+
       it('verify: what is wrong, all of it', async () => {
         await write('the first command of them all', 'the second command of them all');
         await cluster.nodes.get('n1')?.group('main').takeSnapshot();

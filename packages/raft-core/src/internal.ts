@@ -5,5 +5,6 @@ export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-digest.js';
 export { judgeBatch } from './node/judge-batch.js';
 export { initialMembersOf } from './node/founding.js';
+export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/start-history.js';
 export { NO_CLUSTER, requestInit } from './node/init-service.js';

@@ -13,6 +13,7 @@ import {
   type StoreInspection,
   tagged,
 } from '@lolraft/raft-core';
+import { decodeStoreNotes } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { payloadOf, selected } from './log-dump.js';
 import { snapshotFolder } from './snapshot-folder.js';
@@ -137,7 +138,11 @@ async function resourceProblems(
 async function startProblems(format: DirectoryFormat, directory: string): Promise<string[]> {
   try {
     const storage = await format.open(directory, { create: false, reserveBytes: 0 });
-    await storage.close();
+    try {
+      decodeStoreNotes((await storage.load()).notes);
+    } finally {
+      await storage.close();
+    }
     return [];
   } catch (error) {
     if (error instanceof RaftError) return [error instanceof DamagedDirectoryError ? error.what : error.message];
