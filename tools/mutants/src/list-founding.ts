@@ -171,7 +171,7 @@ export const FOUNDING: readonly Mutant[] = [
     'await this.#start.undo().catch(() => undefined);',
     '',
   ),
-  driver('no-start-counts-as-met', 'rule 22', 'host', 'if (this.#start.isUnmet)', 'if (!this.#start.isUnmet)'),
+  driver('no-start-counts-as-met', 'rule 22', 'host', 'if (this.#start.isUnmet &&', 'if (!this.#start.isUnmet &&'),
   model(
     'damaged-store-notes-are-read',
     'rule 22',

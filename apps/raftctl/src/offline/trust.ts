@@ -16,7 +16,7 @@ export async function trust(call: Call<{ readonly yes?: true }>, directory: stri
   const storage = await format.open(directory);
   let wasRefused: boolean;
   try {
-    wasRefused = await trustStore(storage);
+    wasRefused = await trustStore(storage, Math.random);
   } finally {
     await storage.close();
   }

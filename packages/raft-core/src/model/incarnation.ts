@@ -67,11 +67,16 @@ export function nextStart(opened: number | undefined, former: StartHistory | und
   const { starts = [], unmet = 0, skipped = 0 } = former ?? {};
   const incarnation = drawIncarnation(opened === undefined ? undefined : opened + skipped, random);
   if (!isOrdered(incarnation)) return { incarnation, history: undefined };
-  const last = starts.at(-1);
   // A copy in a restart loop must not push the starts that give it away out of its history.
-  if (last !== undefined && unmet >= MAX_UNMET)
-    return { incarnation: incarnation - drawOf(incarnation) + drawOf(last), history: former };
+  if (former !== undefined && unmet >= MAX_UNMET) return repeatedStart(incarnation, former);
   return { incarnation, history: { starts: [...starts, incarnation].slice(-MAX_HISTORY), unmet: unmet + 1, skipped } };
+}
+
+/** A start that needs no place in the history, because it has the draw of the last one. Without that, it shows none. */
+export function repeatedStart(incarnation: number, history: StartHistory): Start {
+  const last = history.starts.at(-1);
+  if (last === undefined) return { incarnation, history: undefined };
+  return { incarnation: incarnation - drawOf(incarnation) + drawOf(last), history };
 }
 
 function drawOf(incarnation: number): number {

@@ -335,8 +335,9 @@ export class RaftHost {
         this.#peersUp.add(peer.node);
         this.#liveness.peerUp(peer);
         this.#requests.peerUp(peer);
-        // The disk writer reports a failure, and stops the host.
-        if (this.#start.isUnmet) this.#disk.exclusively(() => this.#start.noteMet()).catch(() => undefined);
+        // A copy without groups cannot note its refusal. The disk writer reports a failure, and stops the host.
+        if (this.#start.isUnmet && this.#groups.drivers.size > 0)
+          this.#disk.exclusively(() => this.#start.noteMet()).catch(() => undefined);
         this.#groups.peerUp(peer);
         this.events.emit('peerUp', { peer: peer.node });
       },

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, StorageFullError } from '../model/errors.js';
-import { nextStart, type StartHistory, trustedHistory } from '../model/incarnation.js';
+import { nextStart, repeatedStart, type Start, type StartHistory, trustedHistory } from '../model/incarnation.js';
 import { decodeNotes, encodeNotes, isReadable } from '../model/notes.js';
 import { decodeStoreNotes, encodeStoreNotes } from '../model/store-notes.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
@@ -9,12 +9,13 @@ export class RecordedStart {
   readonly incarnation: number;
   readonly #storage: RaftStorage;
   readonly #former: StartHistory;
-  /** Undefined if this start is not durable in it. */
+  /** Undefined if no durable history has the draw of this start. */
   #history: StartHistory | undefined;
 
-  private constructor(storage: RaftStorage, incarnation: number, former: StartHistory) {
+  private constructor(storage: RaftStorage, { incarnation, history }: Start, former: StartHistory) {
     this.#storage = storage;
     this.incarnation = incarnation;
+    this.#history = history;
     this.#former = former;
   }
 
@@ -24,10 +25,9 @@ export class RecordedStart {
    */
   static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
     const former = decodeStoreNotes(stored.notes);
-    const { incarnation, history } = nextStart(stored.opened, former, random);
-    const start = new RecordedStart(storage, incarnation, former);
-    if (history !== undefined && (await start.#write(history))) start.#history = history;
-    return start;
+    const start = nextStart(stored.opened, former, random);
+    const isDone = start.history === undefined || (await writeHistory(storage, start.history));
+    return new RecordedStart(storage, isDone ? start : repeatedStart(start.incarnation, former), former);
   }
 
   /** The `history` of the handshakes. A start that is shown but not durable would get the store refused later. */
@@ -44,24 +44,24 @@ export class RecordedStart {
   async noteMet(): Promise<void> {
     if (this.#history === undefined || !this.isUnmet) return;
     this.#history = { ...this.#history, unmet: 0 };
-    await this.#write(this.#history);
+    await writeHistory(this.#storage, this.#history);
   }
 
   /** Takes the start out of the history. Only if the node has never listened, so that no peer can have met it. */
   async undo(): Promise<void> {
-    if (this.#history !== undefined) await this.#write(this.#former);
+    if (this.#history !== undefined) await writeHistory(this.#storage, this.#former);
   }
+}
 
-  /** Returns false if the storage keeps no notes, or has no room: a node must be able to start on a full disk. */
-  async #write(history: StartHistory): Promise<boolean> {
-    if (this.#storage.writeNotes === undefined) return false;
-    try {
-      await this.#storage.writeNotes(encodeStoreNotes(history));
-      return true;
-    } catch (error) {
-      if (error instanceof StorageFullError) return false;
-      throw error;
-    }
+/** Returns false if the storage keeps no notes, or has no room: a node must be able to start on a full disk. */
+async function writeHistory(storage: RaftStorage, history: StartHistory): Promise<boolean> {
+  if (storage.writeNotes === undefined) return false;
+  try {
+    await storage.writeNotes(encodeStoreNotes(history));
+    return true;
+  } catch (error) {
+    if (error instanceof StorageFullError) return false;
+    throw error;
   }
 }
 
@@ -69,10 +69,12 @@ export class RecordedStart {
  * Makes a stopped node's store the newest of its copies: it starts again, and its peers accept it.
  * @returns Whether any group had stopped for good.
  */
-export async function trustStore(storage: RaftStorage): Promise<boolean> {
+export async function trustStore(storage: RaftStorage, random: () => number): Promise<boolean> {
   if (storage.writeNotes === undefined) throw new InvalidArgumentError('this storage keeps no history of its starts');
-  const { groups, notes } = await storage.load();
-  await storage.writeNotes(encodeStoreNotes(trustedHistory(decodeStoreNotes(notes))));
+  const { groups, notes, opened } = await storage.load();
+  const trusted = trustedHistory(decodeStoreNotes(notes));
+  // The history begins here, so that it tells a copy from before the next start too.
+  await storage.writeNotes(encodeStoreNotes(nextStart(opened, trusted, random).history ?? trusted));
   const refused = groups
     .filter((group) => isReadable(group.notes))
     .map(({ group, notes }) => ({ group, notes: decodeNotes(notes) }))

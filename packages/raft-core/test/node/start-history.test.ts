@@ -4,6 +4,7 @@ import { PeerStarts } from '../../src/consensus/peer-starts.js';
 import { CorruptionError, StorageFullError } from '../../src/model/errors.js';
 import { NO_NOTES } from '../../src/model/notes.js';
 import { decodeStoreNotes } from '../../src/model/store-notes.js';
+import { trustStore } from '../../src/node/start-history.js';
 import type { PeerIdentity } from '../../src/ports/transport.js';
 import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
 import type { TestStorage } from '../support/test-storage.js';
@@ -50,15 +51,31 @@ describe('the history of a store (rule 22)', () => {
       .and.to.have.length(2);
   });
 
-  it('is not shown by a start that a full disk kept out of it', async () => {
-    await run();
-    storage.beforeNotes = () => {
+  it('lets the original pass after a start on a full disk, and still gives a copy away', async () => {
+    const fill = (): void => {
       throw new StorageFullError('no room');
     };
+    await run();
+    const copy = storage.notes;
+    await run();
+    storage.beforeNotes = fill;
     const full = await run();
     storage.beforeNotes = () => undefined;
-    expect(full.history).to.equal(undefined);
-    expect(isRefused(await run(), full)).to.equal(false);
+    expect(isRefused(await run(), full), 'the original').to.equal(false);
+    storage.notes = copy;
+    expect(isRefused(await run(), full), 'the copy').to.equal(true);
+    storage.beforeNotes = fill;
+    expect(isRefused(await run(), full), 'the copy on a full disk').to.equal(true);
+  });
+
+  it('lets a trusted store pass, and gives away a copy from before its next start', async () => {
+    const rival = await run();
+    await trustStore(storage.open(), () => 0.5);
+    const copy = storage.notes;
+    const trusted = await run();
+    expect(isRefused(trusted, rival), 'the trusted store').to.equal(false);
+    storage.notes = copy;
+    expect(isRefused(await run(), trusted), 'the copy').to.equal(true);
   });
 
   it('does not keep a start that fails before the node listens', async () => {
@@ -78,6 +95,14 @@ describe('the history of a store (rule 22)', () => {
     await cluster.start('b');
     await run();
     expect(decodeStoreNotes(storage.notes).unmet).to.equal(0);
+  });
+
+  it('counts a start without groups as unmet, since a refusal would not reach it', async () => {
+    const { host } = await cluster.start('a');
+    await host?.stopGroup('main');
+    await cluster.start('b');
+    await cluster.clock.settle();
+    expect(decodeStoreNotes(storage.notes).unmet).to.equal(1);
   });
 
   it('is refused if any byte is damaged or missing', async () => {
