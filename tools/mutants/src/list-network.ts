@@ -136,8 +136,8 @@ export const WS: readonly Mutant[] = [
     'a-node-of-another-cluster-may-dial',
     'rule 8, rule 19',
     'handshake',
-    'if (identity.cluster !== local.cluster) {\n    return refusal(',
-    'if (identity.cluster !== local.cluster && identity.cluster.length === 0) {\n    return refusal(',
+    'if (identity.cluster !== local.cluster) {\n    if (',
+    'if (identity.cluster !== local.cluster && identity.cluster.length === 0) {\n    if (',
   ),
   kit(
     'a-node-of-another-cluster-may-answer',

@@ -1,5 +1,6 @@
 import {
   ClosedError,
+  copyBytes,
   CorruptionError,
   type EntryBatch,
   type GroupId,
@@ -73,7 +74,7 @@ export class SimStorage implements RaftStorage {
   }
 
   writeNotes(notes: Uint8Array): Promise<void> {
-    const copy = notes.slice();
+    const copy = copyBytes(notes);
     return this.#call(false, () => {
       this.#disk.notes = copy;
     });
