@@ -107,7 +107,7 @@ export interface RaftStorage {
   write(writes: readonly GroupWrite[]): Promise<void>;
 
   /**
-   * Optional. Replaces the notes of the store itself, durably and atomically: opaque bytes with a checksum of their own,
+   * Optional. Replaces the notes of the store itself, durably and atomically: opaque bytes with their own checksum,
    * at most `MAX_NOTES_BYTES`. It counts as a `write`. Without it, an old copy of the store is told only by `opened`.
    * @throws {StorageFullError} if the disk has no room at all; the store stays usable.
    */

@@ -105,6 +105,12 @@ describe('the history of a store (rule 22)', () => {
     expect(decodeStoreNotes(storage.notes).unmet).to.equal(1);
   });
 
+  it('opens in format 1', () => {
+    const text = new TextEncoder().encode('{"starts":[4503599628419073],"unmet":1,"skipped":0}');
+    const stored = Uint8Array.of(222, 107, 24, 160, 1, ...text);
+    expect(decodeStoreNotes(stored)).to.deep.equal({ starts: [4503599628419073], unmet: 1, skipped: 0 });
+  });
+
   it('is refused if any byte is damaged or missing', async () => {
     await run();
     const notes = storage.notes ?? new Uint8Array();

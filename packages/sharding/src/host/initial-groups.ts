@@ -79,7 +79,7 @@ export class InitialGroups {
   #joinOnRequest(): () => void {
     const { host, first, onTrouble } = this.#options;
     return host.events.on('groupMissing', ({ group, state, isBootstrapping }) => {
-      // A blank replica could not vote for that peer, nor bootstrap later when its host is started as an initial member.
+      // A blank replica could not vote for that peer, nor bootstrap when its host is started as an initial member.
       if (isBootstrapping === true) return;
       if (state !== undefined || (group !== DIRECTORY && group !== first)) return;
       this.#create(group, undefined).catch((error: unknown) => onTrouble?.(`group ${group} of this host`, error));
