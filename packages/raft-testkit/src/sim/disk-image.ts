@@ -17,6 +17,11 @@ export class GroupImage {
   /** Term of each entry; the first is that of `firstIndex`. */
   readonly #terms: number[] = [];
 
+  /**
+   * @internal The term when a full disk first refused entries that are not written yet. Hard states are written ahead
+   * of such entries, so a truncation among them may be as old as this term.
+   */
+  refusedInTerm: number | undefined;
   readonly #former: GroupImage | undefined;
 
   /** @param former the same group on the disk that this one takes the place of. */
@@ -76,6 +81,7 @@ export class GroupImage {
 
   apply(write: GroupWrite, next: StoredGroup): void {
     const { truncateFrom, entries } = write;
+    if (entries !== undefined) this.refusedInTerm = undefined;
     const first = this.state?.firstIndex ?? next.firstIndex;
     if (truncateFrom !== undefined) this.#truncate(truncateFrom, first);
     for (const batch of entries ?? []) {

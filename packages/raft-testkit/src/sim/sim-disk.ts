@@ -205,6 +205,7 @@ export class SimDisk {
     this.#busy = false;
     this.#poisoned = undefined;
     this.#stuck = [];
+    for (const image of this.#groups.values()) image.refusedInTerm = undefined;
     if (write === undefined) return;
     const chance = this.#random.unit();
     if (chance < 0.15) this.#applyHardStates(write.plans);
@@ -262,6 +263,10 @@ export class SimDisk {
     this.#writes++;
     if (this.#busy) this.#kernel.violate('port', 'a second write while one is under way');
     if (this.full && given.some((write) => this.#needsRoom(write))) {
+      for (const { group, entries } of given) {
+        const image = this.#groups.get(group);
+        if (image !== undefined && entries !== undefined) image.refusedInTerm ??= image.state?.hardState.term;
+      }
       return new Promise((_, reject) => {
         this.later(process, false, () => {
           process.input(() => {

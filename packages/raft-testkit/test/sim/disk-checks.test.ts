@@ -7,21 +7,31 @@ import type { GroupImage } from '../../src/sim/disk-image.js';
 import { Kernel } from '../../src/sim/kernel.js';
 
 /** Entry 1 is of term 4, and the leader of term 6 has committed it. A node in `term` removes it. */
-function violationIn(term: number): string | undefined {
+function violationIn(term: number, refusedInTerm?: number): string | undefined {
   const kernel = new Kernel(1);
   const ledger = new Ledger('main', kernel);
   ledger.commits(4, 6);
-  const image = { lastIndex: 1, termAt: () => 4, state: { hardState: { term } } } as unknown as GroupImage;
+  const image = {
+    lastIndex: 1,
+    termAt: () => 4,
+    refusedInTerm,
+    state: { hardState: { term } },
+  } as unknown as GroupImage;
   checkTruncation(ledger, 'n1', image, { group: groupId('main'), truncateFrom: 1 });
   return kernel.violation?.rule;
 }
 
 describe('the check of truncations', () => {
   it('reports the removal of a committed entry, from the term of its commit on', () => {
-    expect([6, 7].map(violationIn)).to.deep.equal(['durability', 'durability']);
+    expect([violationIn(6), violationIn(7), violationIn(7, 6)]).to.deep.equal([
+      'durability',
+      'durability',
+      'durability',
+    ]);
   });
 
   it('lets a node in an earlier term follow a deposed leader that lacks the entry', () => {
     expect(violationIn(5)).to.equal(undefined);
+    expect(violationIn(6, 5), 'a full disk has delayed the write').to.equal(undefined);
   });
 });

@@ -13,7 +13,7 @@ export function checkTruncation(ledger: Ledger, node: string, image: GroupImage,
   // What the snapshot of the same write stands for is not lost.
   const from = Math.max(truncateFrom, (snapshot?.index ?? 0) + 1);
   if (from > image.lastIndex) return;
-  const term = (write.hardState ?? image.state?.hardState)?.term ?? Infinity;
+  const term = image.refusedInTerm ?? (write.hardState ?? image.state?.hardState)?.term ?? Infinity;
   // If the first one may go, so may those behind it, by log matching.
   if (from <= ledger.committedBefore(term + 1) && image.termAt(from) === ledger.committedTerm(from))
     ledger.violate('durability', `${node} removes committed entry ${from} from its disk`);
