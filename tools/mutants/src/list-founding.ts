@@ -124,8 +124,15 @@ export const FOUNDING: readonly Mutant[] = [
     'a-second-cluster-runs-on',
     'rule 21',
     'auto-bootstrap',
-    'if (!isClaimed || !provesCluster(m)) return false;',
-    'if (!isClaimed || provesCluster(m)) return false;',
+    '!(isClaimed && provesCluster(m))',
+    '!(isClaimed && !provesCluster(m))',
+  ),
+  core(
+    'a-second-cluster-ignores-an-older-leader',
+    'rule 21',
+    'auto-bootstrap',
+    'if (!isLed && ',
+    'if (!(isLed && s.stopped) && ',
   ),
   core(
     'a-stranger-stops-a-grown-cluster',

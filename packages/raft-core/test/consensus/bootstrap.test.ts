@@ -131,6 +131,24 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
       expect(net.leaders().filter(({ state }) => !state.stopped)).to.have.length(1);
     });
 
+  it('stops a second cluster at the heartbeat of an older leader that has committed nothing in its term', () => {
+    const net = grown();
+    net.crash('a');
+    net.hold(({ message }) => message.type === 'appendReply');
+    net.advance(5_000);
+    net.cut(['a'], ['b', 'c']);
+    net.wipe('a');
+    net.restart('a');
+    net.advance(1_000);
+    expect(net.node('a').state.role, 'no node could tell it').to.equal('leader');
+    const leader = net.node('b').state.role === 'leader' ? 'b' : 'c';
+    net.uncut('a', leader);
+    net.advance(300);
+    expect(net.node(leader).state.role).to.equal('leader');
+    expect(net.messages('storeRefused', leader)).to.have.length(0);
+    expect(net.node('a').of('stop').at(-1)?.error.message).to.include('second cluster');
+  });
+
   it('does not let the renewed node elect itself while it replays the entries in which it was the only voter', () => {
     const net = grown();
     const [first] = net.node('a').disk;
