@@ -130,9 +130,7 @@ export function onOlderCluster(s: ConsensusState, from: NodeId): void {
  */
 export function isSecondCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
   const isClaimed = m.type === 'storeRefused' || (m.type === 'preVoteRequest' && m.seat === 'none');
-  // A leader refuses a store only after a commit in its term, which may never come.
-  const isLed = m.type === 'heartbeat' && m.seat === 'none';
-  if (!isLed && !(isClaimed && provesCluster(m))) return false;
+  if (!isClaimed || !provesCluster(m)) return false;
   const { configuration, removed } = s.configurations.current;
   const { node, initialMembers = [node] } = s.identity;
   if (findMember(configuration, from) !== undefined || removed.size > 0) return false;

@@ -18,8 +18,8 @@ export class GroupImage {
   readonly #terms: number[] = [];
 
   /**
-   * @internal The term when a full disk first refused entries that are not written yet. Hard states are written ahead
-   * of such entries, so a truncation among them may be as old as this term.
+   * @internal The term when a full disk first refused a truncation that is not written yet. Hard states are written
+   * ahead of it, so the stored term may be later than that of the truncation.
    */
   refusedInTerm: number | undefined;
   readonly #former: GroupImage | undefined;
@@ -81,7 +81,7 @@ export class GroupImage {
 
   apply(write: GroupWrite, next: StoredGroup): void {
     const { truncateFrom, entries } = write;
-    if (entries !== undefined) this.refusedInTerm = undefined;
+    if (truncateFrom !== undefined) this.refusedInTerm = undefined;
     const first = this.state?.firstIndex ?? next.firstIndex;
     if (truncateFrom !== undefined) this.#truncate(truncateFrom, first);
     for (const batch of entries ?? []) {

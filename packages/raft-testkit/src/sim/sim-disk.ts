@@ -263,9 +263,9 @@ export class SimDisk {
     this.#writes++;
     if (this.#busy) this.#kernel.violate('port', 'a second write while one is under way');
     if (this.full && given.some((write) => this.#needsRoom(write))) {
-      for (const { group, entries } of given) {
+      for (const { group, truncateFrom } of given) {
         const image = this.#groups.get(group);
-        if (image !== undefined && entries !== undefined) image.refusedInTerm ??= image.state?.hardState.term;
+        if (image !== undefined && truncateFrom !== undefined) image.refusedInTerm ??= image.state?.hardState.term;
       }
       return new Promise((_, reject) => {
         this.later(process, false, () => {
