@@ -332,6 +332,8 @@ export class RaftHost {
         if (peer.maxMessageBytes === undefined) this.#receives.delete(peer.node);
         else this.#receives.set(peer.node, peer.maxMessageBytes);
         this.#fitMessages();
+        // A message from before the handshake does not say whether the group knows this peer's store (rule 22).
+        this.#outbox.drop(peer.node);
         this.#peersUp.add(peer.node);
         this.#liveness.peerUp(peer);
         this.#requests.peerUp(peer);

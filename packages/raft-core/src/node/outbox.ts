@@ -21,8 +21,8 @@ export class Outbox {
   }
 
   /**
-   * The connection has ended. What was meant for it must not take the next one: a heartbeat could let a group rest that this host does not vouch
-   * for any more.
+   * A connection has ended or begun. Earlier messages must not take the new one: a heartbeat could let a group rest
+   * that this host does not vouch for any more.
    */
   drop(to: NodeId): void {
     this.#pending.delete(to);

@@ -17,6 +17,22 @@ describe('hosts that connect', () => {
     expect([...all.nodes.values()].filter(({ group }) => group.status().role === 'leader')).to.have.length(1);
   });
 
+  it('do not send what they had to say while the peer was not connected', async () => {
+    const leader = await all.up();
+    const { identity } = all.node(leader.id === 'c' ? 'b' : 'c');
+    const { handlers } = leader;
+    if (identity === undefined || handlers === undefined) expect.fail('both run');
+    handlers.onPeerDown(identity, 'reset');
+    const message = { type: 'preVoteRequest', term: 99, lastIndex: 0, lastTerm: 0 } as const;
+    handlers.onMessages(identity, [{ group: DEFAULT_GROUP, message }]);
+    const before = all.sent.length;
+    handlers.onPeerUp(identity);
+    await all.clock.settle();
+    const types = all.sent.slice(before).map(({ message: sent }) => sent.type);
+    expect(types).to.not.include('preVoteReply');
+    expect(types).to.not.have.length(0);
+  });
+
   it('do not send what they had to say on the connection before', async () => {
     const leader = await all.up();
     const { identity } = leader;
