@@ -385,7 +385,8 @@ export class Consensus {
     }
     if (dismissRemoved(s, s.leadership, peer)) return;
     if (isForeignStore(s, peer, store)) {
-      refuseStore(s, s.leadership, peer);
+      // A leader refuses a store only after a commit in its term. A second cluster must not wait for that.
+      if (!refuseStore(s, s.leadership, peer) && isImpostor(s, peer, store)) requestPreVote(s, peer);
       return;
     }
     followStore(s, s.leadership, peer, store);

@@ -40,12 +40,16 @@ export function isForeignStore(s: ConsensusState, from: NodeId, store: StoreId):
   return bound !== undefined && bound !== store;
 }
 
-/** Tells an impostor, as a leader whose configuration is committed, that its store is not the one that the cluster knows. */
-export function refuseStore(s: ConsensusState, l: Leadership, peer: NodeId): void {
+/**
+ * Tells a peer that the cluster knows another store under its id, if the leader's configuration is committed.
+ * @returns Whether it has told the peer.
+ */
+export function refuseStore(s: ConsensusState, l: Leadership, peer: NodeId): boolean {
   const { index, configuration } = s.configurations.current;
   // A member that is renewed has its old store in the outgoing half still.
-  if (s.commitIndex < l.termStart || index > s.commitIndex || isJoint(configuration)) return;
+  if (s.commitIndex < l.termStart || index > s.commitIndex || isJoint(configuration)) return false;
   s.send(peer, { type: 'storeRefused', term: s.term });
+  return true;
 }
 
 /** What was known of a follower is about one store: where another one speaks, a renewed member's, it is known afresh. */

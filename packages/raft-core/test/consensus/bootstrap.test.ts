@@ -131,7 +131,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
       expect(net.leaders().filter(({ state }) => !state.stopped)).to.have.length(1);
     });
 
-  it('stops a second cluster at the heartbeat of an older leader that has committed nothing in its term', () => {
+  it('stops a second cluster that meets an older leader which has committed nothing in its term', () => {
     const net = grown();
     net.crash('a');
     net.hold(({ message }) => message.type === 'appendReply');
@@ -147,6 +147,28 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
     expect(net.node(leader).state.role).to.equal('leader');
     expect(net.messages('storeRefused', leader)).to.have.length(0);
     expect(net.node('a').of('stop').at(-1)?.error.message).to.include('second cluster');
+  });
+
+  it('does not stop the older node for a leader that the second cluster has added', () => {
+    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
+    net.elect('a');
+    net.propose('a', 'old');
+    net.advance(1_000);
+    for (const id of ['a', 'b', 'c']) net.crash(id);
+    for (const id of ['b', 'c']) net.wipe(id);
+    for (const id of ['b', 'c']) net.restart(id);
+    net.advance(LONG);
+    const first = net.node('b').state.role === 'leader' ? 'b' : 'c';
+    net.join('d');
+    const changes = [{ type: 'add', id: nodeId('d'), address: 'mem:d', role: 'voter' } as const];
+    net.step(first, { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
+    net.advance(3_000);
+    net.step(first, { type: 'transfer', now: net.now, id: 2, target: nodeId('d') });
+    net.advance(3_000);
+    net.hold(({ to, message }) => to === 'a' && message.type === 'append');
+    net.restart('a');
+    net.advance(300);
+    expect([codesOf(net, 'a'), codesOf(net, 'd')]).to.deep.equal([[], ['DATA_LOSS']]);
   });
 
   it('does not let the renewed node elect itself while it replays the entries in which it was the only voter', () => {
