@@ -6,13 +6,16 @@ const proto = mutantsOf('packages/proto-kit/src');
 
 /** Faults in how the commands of one turn travel together. */
 export const TURNS: readonly Mutant[] = [
-  core(
-    'what-was-meant-for-one-connection-takes-the-next',
-    'a group at rest finds out that it has no leader',
-    'node/host',
-    'this.#outbox.drop(peer.node);',
-    '',
-  ),
+  {
+    name: 'what-was-meant-for-one-connection-takes-the-next',
+    breaks: 'a group at rest finds out that it has no leader',
+    // Either place alone keeps the messages off the next connection.
+    edits: ['this.#liveness.peerDown', 'this.#peersUp.add'].map((next) => ({
+      file: 'packages/raft-core/src/node/host.ts',
+      find: `this.#outbox.drop(peer.node);\n        ${next}`,
+      replace: next,
+    })),
+  },
   core(
     'a-nearer-deadline-waits-for-the-next-turn',
     'a group is called by its deadline',
