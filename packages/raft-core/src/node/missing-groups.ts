@@ -20,7 +20,9 @@ export class MissingGroups {
     const isBootstrapping = 'standing' in message && message.standing === 'none';
     const told = this.#told.get(peer) ?? new Map<GroupId, { readonly isBootstrapping: boolean }>();
     const former = told.get(group);
-    if (former === undefined ? told.size >= MAX_TOLD : isBootstrapping || !former.isBootstrapping) return;
+    const isNew = former === undefined && told.size < MAX_TOLD;
+    const hasBootstrapped = former?.isBootstrapping === true && !isBootstrapping;
+    if (!isNew && !hasBootstrapped) return;
     this.#told.set(peer, told.set(group, { isBootstrapping }));
     const state = this.#stateOf(group);
     this.#events.emit('groupMissing', { group, peer, state, ...(isBootstrapping && { isBootstrapping }) });

@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
-import { errorCode, replaceFile } from './durable.js';
+import { errorCode, isDiskFull, replaceFile } from './durable.js';
 
 /** Both storages have this file, with the same content, so a conversion leaves it in its place. */
 export const NOTES_FILE = 'notes';
@@ -23,7 +23,7 @@ export async function writeNotesFile(directory: string, notes: Uint8Array): Prom
   try {
     await replaceFile(file, notes);
   } catch (error) {
-    if (!['ENOSPC', 'EDQUOT'].includes(errorCode(error) ?? '')) throw error;
+    if (!isDiskFull(error)) throw error;
     await rm(`${file}.new`, { force: true });
     throw new StorageFullError(`${file} cannot be written because its disk is full`);
   }
