@@ -10,6 +10,9 @@ const HEADER = [
 ];
 /** Enough of a store's id to tell two apart. */
 const STORE_DIGITS = 8;
+/** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
+const REFUSED_BUT_RUNNING =
+  'another node takes its data directory for an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
 
 /** One row for each node, as people read it, the membership behind it, and what the leader knows of the others. */
 export function statusTable({ answers, best }: Survey): string {
@@ -31,7 +34,7 @@ function clustersOf(answers: readonly NodeAnswer[]): Map<string, NodeId[]> {
   return clusters;
 }
 
-/** Members whose data directories the others refuse. They stop at once, so that others have to say why. */
+/** Members whose data directories another node refuses. Most stop at once, so that others have to say why. */
 function oldCopies(answers: readonly NodeAnswer[]): ReadonlySet<NodeId> {
   const peers = answers.flatMap((answer) => ('status' in answer ? answer.status.peers : []));
   return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
@@ -74,6 +77,7 @@ function row(answer: NodeAnswer, best: NodeStatus | undefined, refused: Readonly
     String(lastIndex),
     snapshot.activity === 'idle' ? String(snapshotIndex) : `${snapshotIndex}, ${snapshot.activity}`,
     failure ??
+      (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
       divergence?.message ??
       snapshot.failure ??
       [diskNote(answer.status), filesNote(answer.status)].filter(Boolean).join('; '),
@@ -97,10 +101,11 @@ export function plainAnswer(answer: NodeAnswer): object {
   return { endpoint, id, error: { code: error.code, message: error.message } };
 }
 
-/** Whether there is a leader, and every node responds, runs in the same cluster and reports no divergence. */
+/** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has not diverged. */
 export function isHealthy(answers: readonly NodeAnswer[]): boolean {
   return (
     clustersOf(answers).size === 1 &&
+    oldCopies(answers).size === 0 &&
     answers.every(
       (answer) => 'status' in answer && (answer.status.failure ?? answer.status.divergence) === undefined,
     ) &&

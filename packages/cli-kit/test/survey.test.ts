@@ -132,6 +132,15 @@ describe('asking every node', () => {
     expect(leaderless).to.include('its data directory is an old copy: read docs/runbooks/damaged-directory.md');
   });
 
+  it('is not healthy if a node that runs is taken for an old copy', async () => {
+    const peer = { id: nodeId('n3'), address: 'ws://n3:1', role: 'learner', connected: true } as const;
+    const peers = [{ ...peer, versions: undefined, oldCopy: true, replication: undefined }];
+    const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { peers }) }), ['ws://n1:1']);
+    expect(statusTable(found)).to.match(/^n3 .* takes its data directory for an old copy: remove nothing/m);
+    expect(isHealthy(found.answers)).to.equal(false);
+    expect(isHealthy((await survey(client(ALL), ['ws://n1:1'])).answers)).to.equal(true);
+  });
+
   it('is shown as a table', async () => {
     const nodes = client({
       ...ALL,
