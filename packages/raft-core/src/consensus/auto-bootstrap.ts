@@ -1,4 +1,12 @@
-import { bindStore, type Configuration, findMember, isJoint, memberIn, membersOf } from '../model/configuration.js';
+import {
+  bindStore,
+  type Configuration,
+  findMember,
+  isJoint,
+  MAX_REMOVED,
+  memberIn,
+  membersOf,
+} from '../model/configuration.js';
 import { IdentityMismatchError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { Acquaintance, ConsensusMessage } from '../model/messages.js';
@@ -125,14 +133,17 @@ export function onOlderCluster(s: ConsensusState, from: NodeId): void {
 }
 
 /**
- * Whether this node's cluster was bootstrapped beside an older one that has grown from the same members: it has only
- * its initial members, and a node that it has never heard of knows another store under this node's id.
+ * Whether another cluster under the same id counts on this node's address: a member that this node has never heard of
+ * has committed another store under this node's id. Within one cluster, that means that this store was replaced.
  */
 export function isSecondCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
-  const isClaimed = m.type === 'storeRefused' || (m.type === 'preVoteRequest' && m.seat === 'none');
-  if (!isClaimed || !provesCluster(m)) return false;
+  if (!provesCluster(m)) return false;
   const { configuration, removed } = s.configurations.current;
+  // A former member may know an earlier store of this node. A full list has forgotten some former members.
+  if (findMember(configuration, from) !== undefined || removed.has(from) || removed.size >= MAX_REMOVED) return false;
+  if (m.type === 'preVoteRequest') return m.bindsOtherStore === true;
+  // Leaders of older builds only refuse. So does a leader that has added this node by mistake: a cluster that has
+  // grown must not stop for that.
   const { node, initialMembers = [node] } = s.identity;
-  if (findMember(configuration, from) !== undefined || removed.size > 0) return false;
-  return membersOf(configuration).every(({ id }) => initialMembers.includes(id));
+  return m.type === 'storeRefused' && membersOf(configuration).every(({ id }) => initialMembers.includes(id));
 }

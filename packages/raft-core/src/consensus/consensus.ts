@@ -40,6 +40,7 @@ import {
   refusalOf,
   refuseOutdated,
   refuseStore,
+  reportMutualRefusal,
   stopForGood,
 } from './identity.js';
 import { leaderDeadline, leaderTick, propose, scheduleHeartbeats } from './leadership.js';
@@ -385,8 +386,9 @@ export class Consensus {
     }
     if (dismissRemoved(s, s.leadership, peer)) return;
     if (isForeignStore(s, peer, store)) {
-      // A leader refuses a store only after a commit in its term. A second cluster must not wait for that.
-      if (!refuseStore(s, s.leadership, peer) && isImpostor(s, peer, store)) requestPreVote(s, peer);
+      // This request stops a second cluster, also before a commit in this term lets the leader refuse the store.
+      if (isImpostor(s, peer, store)) requestPreVote(s, peer);
+      refuseStore(s, s.leadership, peer);
       return;
     }
     followStore(s, s.leadership, peer, store);
@@ -441,6 +443,7 @@ export class Consensus {
     }
     if (s.outdated.has(store)) {
       if (m.type !== 'storeRefused') refuseOutdated(s, from);
+      else if (m.outdated === true) reportMutualRefusal(s, from);
       return;
     }
     if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;

@@ -21,7 +21,7 @@ import { hasRecord, mayVoteFor } from './bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from './leadership.js';
 import { countLeaderContact, countLeadership, countRest } from './log-time.js';
 import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './patience.js';
-import { ownSeat, peerSeat } from './seats.js';
+import { isImpostor, ownSeat, peerSeat } from './seats.js';
 import { isVoter, tally } from './quorum.js';
 import { comesFirst, isLeaderless, lookForLeader, noteSeeker } from './restart.js';
 import { VOTES, type ConsensusState } from './state.js';
@@ -161,7 +161,9 @@ function startPreVote(s: ConsensusState): void {
 /** The request also tells the receiver how this node knows both stores, and the response how the receiver does. */
 export function requestPreVote(s: ConsensusState, to: NodeId): void {
   const { lastIndex, lastTerm } = s.log;
-  s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...acquaintance(s, to) });
+  const store = s.peerStores.get(to);
+  const binding = store !== undefined && isImpostor(s, to, store) ? { bindsOtherStore: true } : undefined;
+  s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...acquaintance(s, to), ...binding });
 }
 
 /** The pre-vote is won. A candidate needs a bootstrap record (rule 21). */

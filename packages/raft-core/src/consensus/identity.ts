@@ -66,6 +66,17 @@ export function refuseOutdated(s: ConsensusState, peer: NodeId): void {
   if (s.term > 0) s.send(peer, { type: 'storeRefused', term: s.term, outdated: true });
 }
 
+/**
+ * Both directories have run apart from the start that the other node has met. Neither node can tell which side has the
+ * originals, so neither stops: a copy must not stop an original.
+ */
+export function reportMutualRefusal(s: ConsensusState, peer: NodeId): void {
+  const why =
+    "it and this node take each other's data directory for an old copy: remove nothing, and read " +
+    'docs/runbooks/damaged-directory.md';
+  s.emit({ type: 'peerFault', peer, why });
+}
+
 /** This store is not the one that the cluster trusts: the group stops here, and says what to do. */
 export function onStoreRefused(
   s: ConsensusState,

@@ -13,7 +13,7 @@ export function followConfiguration(s: ConsensusState, l: Leadership, before: Co
     const existing = l.peers.get(id);
     if (existing !== undefined) {
       existing.leaving = undefined;
-      existing.seated = false;
+      existing.seatedStore = undefined;
       continue;
     }
     const progress = new Progress(s.log.lastIndex + 1, s.now, s.options.heartbeatInterval / 2);

@@ -36,8 +36,8 @@ export class Progress {
   store: StoreId | undefined;
   /** It has answered this leader as a follower does. */
   answered = false;
-  /** A committed configuration binds its store; looked up again when another configuration is in effect. */
-  seated = false;
+  /** The store that a committed configuration binds; looked up again when another configuration is in effect. */
+  seatedStore: StoreId | undefined;
   /** Newest moment at which the peer answered in this term. */
   lastContact: number;
   /** Milliseconds that it took to answer a round of heartbeats, the last time that this was measured; undefined before the first. */

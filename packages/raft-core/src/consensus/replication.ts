@@ -259,9 +259,9 @@ function onRejected(
   // An answer to something older says nothing about where we are now.
   if (!current) return;
   if (m.prevIndex <= p.matchIndex) {
-    // No search can end well; the probe stays out until the next heartbeat, so that this does not go round at full speed.
+    // Its disk was rolled back. It must not count for entries that it lacks, and gets them again.
     s.emit({ type: 'peerFault', peer: from, why: `has lost entry ${m.prevIndex}, which it had acknowledged` });
-    return;
+    p.matchIndex = 0;
   }
   if (m.hintIndex >= m.prevIndex && m.prevIndex > 0 && m.hintIndex > s.log.lastIndex) {
     s.emit({

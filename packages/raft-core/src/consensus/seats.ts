@@ -22,10 +22,13 @@ export function peerSeat(s: ConsensusState, id: NodeId): Seat | undefined {
 
 /** As `peerSeat`, for a leader, which asks at every message. */
 export function seatFor(s: ConsensusState, id: NodeId, p: Progress): Seat | undefined {
-  // Who leaves has heard of a seat that this log does not know any more.
-  if (p.seated || p.leaving !== undefined) return 'taken';
-  const seat = peerSeat(s, id);
-  p.seated = seat === 'taken';
+  const store = s.peerStores.get(id);
+  if (store === undefined) return p.seatedStore === undefined && p.leaving === undefined ? undefined : 'taken';
+  if (store === p.seatedStore) return 'taken';
+  // A leaving member has had a seat that this log does not know any more. Another store under its id has not.
+  if (p.leaving !== undefined) return store === p.leaving.member.store ? 'taken' : 'none';
+  const seat = seatOf(s, id, store);
+  if (seat === 'taken') p.seatedStore = store;
   return seat;
 }
 

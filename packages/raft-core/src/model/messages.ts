@@ -38,6 +38,8 @@ export interface PreVoteRequest extends Acquaintance {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
+  /** A committed entry of the sender binds another store to the receiver's id. Older builds leave it out. */
+  readonly bindsOtherStore?: boolean;
 }
 
 /** A grant echoes the asked term; a refusal carries the refuser's own, so that a laggard catches up. */

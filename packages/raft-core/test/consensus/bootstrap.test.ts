@@ -4,6 +4,7 @@ import { type Configuration, findMember } from '../../src/model/configuration.js
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { decodeNotes } from '../../src/model/notes.js';
 import { nodeId } from '../../src/model/ids.js';
+import type { MemberChange } from '../../src/model/membership.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { command, Net, storeOf, voters, type Wire } from '../support/net.js';
 
@@ -44,6 +45,33 @@ function grown(): Net {
     net.advance(2_000);
   }
   expect(net.node('c').state.configuration.voters).to.have.length(3);
+  return net;
+}
+
+/** Returns the leader after the change. */
+function change(net: Net, ...changes: MemberChange[]): string {
+  const [leader] = net.leaders().filter(({ state }) => !state.stopped);
+  if (leader === undefined) throw new Error('no leader');
+  net.step(leader.id, { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
+  net.advance(2_000);
+  return leader.id;
+}
+
+function add(net: Net, name: string): void {
+  net.join(name);
+  change(net, { type: 'add', id: nodeId(name), address: `mem:${name}`, role: 'voter' });
+}
+
+/** `a`, `b` and `c` have grown by `added`. All are down, and `b` and `c` bootstrap again on empty disks. */
+function secondCluster(...added: string[]): Net {
+  const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
+  net.elect('a');
+  net.propose('a', 'old');
+  for (const name of added) add(net, name);
+  net.advance(1_000);
+  for (const id of ['a', 'b', 'c', ...added]) net.crash(id);
+  lose(net, 'b', 'c');
+  net.advance(LONG);
   return net;
 }
 
@@ -212,6 +240,75 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
   it('does not stop the older cluster for a node that it has never heard of', () => {
     const net = grown();
     tell(net, 'b', 'x', { type: 'storeRefused', term: 50 });
+    net.settle();
+    expect(codesOf(net, 'b')).to.deep.equal([]);
+  });
+});
+
+describe('a second cluster that has changed its members (rules 21 and 22)', () => {
+  it('does not lead the intact node that it has just removed', () => {
+    const net = secondCluster();
+    const { log } = net.node('a');
+    change(net, { type: 'remove', id: nodeId('a') });
+    net.restart('a');
+    net.advance(2_000);
+    const seats = net.messages('heartbeat').filter(({ to }) => to === 'a');
+    expect(seats.at(-1)?.message.seat).to.equal('none');
+    expect(net.node('a').state.leader).to.equal(undefined);
+    expect(net.node('a').log).to.equal(log);
+  });
+
+  it('does not lead an intact directory that is put in the place of one of its own', () => {
+    const net = cluster('a', 'b', 'c');
+    const [store, build] = [storeOf('c', 9), { min: 1, max: 1 }];
+    net.hold(({ to }) => to === 'c');
+    net.step('a', { type: 'peerUp', now: net.now, peer: nodeId('c'), store, build });
+    net.advance(500);
+    expect(net.messages('heartbeat', 'a').findLast(({ to }) => to === 'c')?.message.seat).to.equal('none');
+  });
+
+  for (const isGrown of [false, true])
+    it(`stops after a removal${isGrown ? ' and an addition' : ''}, when the older cluster is back`, () => {
+      const net = secondCluster('d', 'e');
+      if (isGrown) add(net, 'x');
+      change(net, { type: 'remove', id: nodeId('a') });
+      net.advance(LONG);
+      net.cut(['x'], ['a', 'd', 'e']);
+      for (const id of ['a', 'd', 'e']) net.restart(id);
+      net.advance(LONG);
+      for (const id of ['b', 'c']) expect(net.node(id).of('stop')[0]?.error.message).to.include('second cluster');
+      expect(['a', 'd', 'e'].flatMap((id) => codesOf(net, id))).to.deep.equal([]);
+      const leaders = net.leaders().filter(({ state }) => !state.stopped);
+      expect(leaders.map(({ committedLog }) => committedLog.includes('old'))).to.deep.equal([true]);
+    });
+
+  it('stops when it meets only the leader of the older one', () => {
+    const net = secondCluster('d', 'e');
+    add(net, 'x');
+    net.cut(['b', 'c', 'x'], ['a', 'd', 'e']);
+    for (const id of ['a', 'd', 'e']) net.restart(id);
+    net.elect('d');
+    net.advance(1_000);
+    net.uncut('b', 'd');
+    net.settle();
+    expect(codesOf(net, 'b')).to.deep.equal(['STORE_REFUSED']);
+  });
+
+  it('does not stop the older node by the pre-vote request of a new member', () => {
+    const net = secondCluster();
+    add(net, 'x');
+    for (const id of ['b', 'c']) net.crash(id);
+    net.restart('a');
+    net.advance(10_000);
+    expect(net.messages('preVoteRequest', 'x').some(({ to }) => to === 'a')).to.equal(true);
+    expect(codesOf(net, 'a')).to.deep.equal([]);
+  });
+
+  it('is not what a node takes its cluster for when a removed member knows an earlier store of it', () => {
+    const net = cluster('a', 'b', 'c');
+    change(net, { type: 'remove', id: nodeId('c') });
+    const request = { type: 'preVoteRequest', term: 2, lastIndex: 1, lastTerm: 1 } as const;
+    tell(net, 'b', 'c', { ...request, seat: 'none', standing: 'taken', bindsOtherStore: true });
     net.settle();
     expect(codesOf(net, 'b')).to.deep.equal([]);
   });
@@ -672,6 +769,35 @@ describe('an old copy of a store', () => {
     net.restart('c');
     expect(codesOf(net, 'c')).to.deep.equal(['STORE_REFUSED', 'STORE_REFUSED']);
     expect(net.node('c').of('stop')[1]?.error.message).to.include('is a copy');
+  });
+
+  it('gets the entries again that it has acknowledged and lost, if it was made during the last run', () => {
+    const net = cluster('a', 'b', 'c');
+    const older = { disk: [...net.node('c').disk], hardState: net.node('c').hardState, noted: net.node('c').noted };
+    for (const text of ['p', 'q']) net.propose('a', text);
+    net.advance(300);
+    net.crash('c');
+    Object.assign(net.node('c'), older);
+    net.restart('c');
+    net.crash('b');
+    net.propose('a', 'r');
+    net.advance(500);
+    expect(net.node('a').of('peerFault')[0]?.why).to.include('has lost entry');
+    expect(net.node('a').committedLog).to.contain('r');
+    expect(net.node('c').committedLog).to.equal(net.node('a').committedLog);
+  });
+
+  it('is reported, and stops no node, if it takes the refusing node for an old copy too', () => {
+    const net = cluster('a', 'b', 'c');
+    for (const draw of [1, 2]) {
+      connect(net, 'b', 'c', start(4, draw));
+      connect(net, 'c', 'b', start(4, draw));
+    }
+    net.settle();
+    for (const id of ['b', 'c']) {
+      expect(net.node(id).of('peerFault')[0]?.why).to.include("each other's data directory");
+      expect(codesOf(net, id)).to.deep.equal([]);
+    }
   });
 
   it('nothing that it says counts', () => {

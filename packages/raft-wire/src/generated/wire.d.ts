@@ -1319,6 +1319,9 @@ export namespace lol {
             /** PreVoteRequest standing. */
             standing: lol.v1.Seat;
 
+            /** A committed entry of the sender binds another store to the receiver's id. */
+            bindsOtherStore: boolean;
+
             /**
              * Encodes the specified PreVoteRequest message. Does not implicitly {@link lol.v1.PreVoteRequest.verify|verify} messages.
              * @param message PreVoteRequest message or plain object to encode
@@ -1357,6 +1360,9 @@ export namespace lol {
 
                 /** PreVoteRequest standing */
                 standing?: (lol.v1.Seat|null);
+
+                /** A committed entry of the sender binds another store to the receiver's id. */
+                bindsOtherStore?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -573,6 +573,7 @@ class lol_v1_PreVoteRequest {
     this.lastTerm = 0;
     this.seat = 0;
     this.standing = 0;
+    this.bindsOtherStore = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -583,6 +584,7 @@ class lol_v1_PreVoteRequest {
     if ((v = m.lastTerm) != null && v !== 0) w.uint32(24).uint64(v);
     if ((v = m.seat) != null && v !== 0) w.uint32(160).int32(v);
     if ((v = m.standing) != null && v !== 0) w.uint32(168).int32(v);
+    if ((v = m.bindsOtherStore) != null && v !== false) w.uint32(176).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -596,6 +598,7 @@ class lol_v1_PreVoteRequest {
         case 24: m.lastTerm = r.uint64(); break;
         case 160: m.seat = r.int32(); break;
         case 168: m.standing = r.int32(); break;
+        case 176: m.bindsOtherStore = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

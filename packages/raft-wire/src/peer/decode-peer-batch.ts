@@ -86,8 +86,9 @@ function understood(m: proto.PeerMessage): PeerMessage {
   }
   if (m.heartbeatReply) return heartbeatReply(m.heartbeatReply);
   if (m.preVoteRequest) {
-    const { term, lastIndex, lastTerm } = scalars(m.preVoteRequest);
-    return { type: 'preVoteRequest', term: checkedTerm(term), lastIndex, lastTerm, ...acquaintance(m.preVoteRequest) };
+    const { term, lastIndex, lastTerm, bindsOtherStore } = scalars(m.preVoteRequest);
+    const stores = { ...acquaintance(m.preVoteRequest), ...(bindsOtherStore && { bindsOtherStore }) };
+    return { type: 'preVoteRequest', term: checkedTerm(term), lastIndex, lastTerm, ...stores };
   }
   if (m.preVoteReply) {
     const { term, granted, standing } = scalars(m.preVoteReply);

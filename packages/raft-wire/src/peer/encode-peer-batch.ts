@@ -49,9 +49,9 @@ function checkedPayload(payload: Uint8Array): Uint8Array {
 function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Properties {
   switch (message.type) {
     case 'preVoteRequest': {
-      const { term, lastIndex, lastTerm, seat, standing } = message;
+      const { term, lastIndex, lastTerm, seat, standing, bindsOtherStore = false } = message;
       const acquaintance = { seat: seatToProto(seat), standing: seatToProto(standing) };
-      return { group, preVoteRequest: { term, lastIndex, lastTerm, ...acquaintance } };
+      return { group, preVoteRequest: { term, lastIndex, lastTerm, ...acquaintance, bindsOtherStore } };
     }
     case 'preVoteReply': {
       const { term, granted, standing } = message;

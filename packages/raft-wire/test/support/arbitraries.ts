@@ -107,12 +107,16 @@ const snapshotRecord: fc.Arbitrary<TaggedRecord> = fc
 
 /** Every type of message; the record makes the compiler ask for one that is missing. */
 const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessage> } = {
-  preVoteRequest: fc.record({
-    type: fc.constant('preVoteRequest'),
-    term: positive,
-    lastIndex: uint53,
-    lastTerm: uint53,
-  }),
+  preVoteRequest: fc.record(
+    {
+      type: fc.constant('preVoteRequest'),
+      term: positive,
+      lastIndex: uint53,
+      lastTerm: uint53,
+      bindsOtherStore: fc.constant(true),
+    },
+    { requiredKeys: ['type', 'term', 'lastIndex', 'lastTerm'] },
+  ),
   preVoteReply: fc.record({ type: fc.constant('preVoteReply'), term: positive, granted: fc.boolean() }),
   voteRequest: fc.record({
     type: fc.constant('voteRequest'),
