@@ -15,9 +15,12 @@ function listen<K extends keyof HostEvents>(
   log: Logger,
   line: HostLine<K>,
 ): void {
+  // A peer may repeat its fault with every message.
+  const isRepeated = line.event === 'peerFault' ? repetitions(events) : undefined;
   events.on(line.event, (event) => {
     const fields = line.read(event);
-    if (fields !== undefined) log[line.level](fields, line.message);
+    if (fields === undefined) return;
+    log[isRepeated?.(JSON.stringify(fields), '') === true ? 'debug' : line.level](fields, line.message);
   });
 }
 
@@ -25,14 +28,22 @@ export const REFUSAL_MESSAGE = 'connection refused';
 
 /** A peer that is away is dialled again and again: the same refusal is news once, until somebody is there again. */
 function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Logger): void {
-  const refused = new Map<string, string>();
-  events.on('peerUp', () => {
-    refused.clear();
-  });
+  const isRepeated = repetitions(events);
   events.on('connectionRefused', ({ reason, remote }) => {
-    const isKnown = refused.get(remote) === reason;
-    if (refused.size >= MAX_REMEMBERED) refused.clear();
-    refused.set(remote, reason);
-    log[isKnown ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
+    log[isRepeated(remote, reason) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
   });
+}
+
+/** Returns a function that says whether `text` was also the last one for `key`, since a peer has last connected. */
+function repetitions(events: RaftHost['events']): (key: string, text: string) => boolean {
+  const last = new Map<string, string>();
+  events.on('peerUp', () => {
+    last.clear();
+  });
+  return (key, text) => {
+    const isKnown = last.get(key) === text;
+    if (last.size >= MAX_REMEMBERED) last.clear();
+    last.set(key, text);
+    return isKnown;
+  };
 }

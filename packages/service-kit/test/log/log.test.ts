@@ -102,6 +102,15 @@ describe('the log', () => {
     expect(lines.map(({ level }) => level)).to.deep.equal(['warn', 'debug', 'warn', 'info', 'warn']);
   });
 
+  it('logs a repeated fault of a peer as an error only once for each connection', () => {
+    const lines = told((events) => {
+      for (const why of ['x', 'y', 'x']) events.emit('peerFault', { group, peer: n2, why });
+      events.emit('peerUp', { peer: n2 });
+      events.emit('peerFault', { group, peer: n2, why: 'x' });
+    });
+    expect(lines.map(({ level }) => level)).to.deep.equal(['error', 'error', 'debug', 'info', 'error']);
+  });
+
   it('writes no field that is not among those of its definition', () => {
     const samples: { readonly [K in keyof HostEvents]?: HostEvents[K] } = {
       state: { group, role: 'leader', term: 1, leader: n2 },
