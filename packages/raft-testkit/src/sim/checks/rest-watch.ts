@@ -79,6 +79,8 @@ export class RestWatch {
     if (state.leadership !== undefined)
       return state.leadership.heartbeatAt !== Infinity || ledger.newestLeadership <= state.term;
     if (state.atRest) return this.#leaderOf(node, state, group)?.blocked === false;
+    // A removed member holds no election. Its group ends once the app has applied the rest, which a hung disk delays.
+    if (state.stopped) return true;
     // With more groups than election slots, a group may wait for its slot as long as other elections take.
     if (state.leader === undefined || this.#around.ledgers.length > ELECTION_SLOTS) return true;
     const leader = this.#around.nodes.find(({ id }) => id === state.leader);
