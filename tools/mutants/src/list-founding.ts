@@ -146,9 +146,10 @@ export const FOUNDING: readonly Mutant[] = [
     'a-second-cluster-stops-the-unbound-older-node',
     'rule 21',
     'auto-bootstrap',
-    'm.bindsOtherStore === true',
-    "m.seat === 'none'",
+    'm.bindsOtherStore === true && ',
+    '',
   ),
+  core('a-new-member-stops-a-renewed-node', 'rule 21', 'auto-bootstrap', "true && m.seat === 'none'", 'true'),
   core(
     'any-store-of-a-leaving-member-is-seated',
     'rule 22',

@@ -141,7 +141,8 @@ export function isSecondCluster(s: ConsensusState, from: NodeId, m: ConsensusMes
   const { configuration, removed } = s.configurations.current;
   // A former member may know an earlier store of this node. A full list has forgotten some former members.
   if (findMember(configuration, from) !== undefined || removed.has(from) || removed.size >= MAX_REMOVED) return false;
-  if (m.type === 'preVoteRequest') return m.bindsOtherStore === true;
+  // A restart can set the sender's commit index back. Its log then still offers this store the seat.
+  if (m.type === 'preVoteRequest') return m.bindsOtherStore === true && m.seat === 'none';
   // Leaders of older builds only refuse. So does a leader that has added this node by mistake: a cluster that has
   // grown must not stop for that.
   const { node, initialMembers = [node] } = s.identity;

@@ -304,7 +304,15 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
     expect(codesOf(net, 'a')).to.deep.equal([]);
   });
 
-  it('is not what a node takes its cluster for when a removed member knows an earlier store of it', () => {
+  it('is not suspected if a new member has yet to commit the renewal of this node', () => {
+    const net = cluster('a', 'b', 'c');
+    const request = { type: 'preVoteRequest', term: 2, lastIndex: 9, lastTerm: 1 } as const;
+    tell(net, 'b', 'x', { ...request, seat: 'offered', standing: 'taken', bindsOtherStore: true });
+    net.settle();
+    expect(codesOf(net, 'b')).to.deep.equal([]);
+  });
+
+  it('is not suspected if a removed member knows an earlier store of this node', () => {
     const net = cluster('a', 'b', 'c');
     change(net, { type: 'remove', id: nodeId('c') });
     const request = { type: 'preVoteRequest', term: 2, lastIndex: 1, lastTerm: 1 } as const;
