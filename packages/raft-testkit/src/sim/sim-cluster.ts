@@ -215,7 +215,11 @@ export class SimCluster {
       const leading = state === undefined || process === undefined ? undefined : { process, state };
       // The bytes of snapshots say nothing about consensus.
       if (!isTransfer(message))
-        checkSent(found.ledger, sender, to, message, { leading, image: target?.disk.group(group) });
+        checkSent(found.ledger, sender, to, message, {
+          leading,
+          image: target?.disk.group(group),
+          store: target?.disk.store,
+        });
     };
   }
 

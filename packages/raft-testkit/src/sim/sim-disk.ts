@@ -263,10 +263,10 @@ export class SimDisk {
     this.#writes++;
     if (this.#busy) this.#kernel.violate('port', 'a second write while one is under way');
     if (this.full && given.some((write) => this.#needsRoom(write))) {
-      for (const { group, truncateFrom, hardState } of given) {
+      for (const { group, truncateFrom } of given) {
         const image = this.#groups.get(group);
         if (image === undefined || truncateFrom === undefined) continue;
-        image.refusedInTerm ??= (hardState ?? image.state?.hardState)?.term;
+        image.refusedInTerm ??= image.state?.hardState.term;
       }
       return new Promise((_, reject) => {
         this.later(process, false, () => {

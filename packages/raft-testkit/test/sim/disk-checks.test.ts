@@ -1,4 +1,4 @@
-import { groupId } from '@lolraft/raft-core';
+import { EntryBatch, EntryKind, type GroupWrite, groupId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { checkTruncation } from '../../src/sim/checks/disk-checks.js';
@@ -7,7 +7,7 @@ import type { GroupImage } from '../../src/sim/disk-image.js';
 import { Kernel } from '../../src/sim/kernel.js';
 
 /** Entry 1 is of term 4, and the leader of term 6 has committed it. A node in `term` removes it. */
-function violationIn(term: number, refusedInTerm?: number): string | undefined {
+function violationIn(term: number, refusedInTerm?: number, write: Partial<GroupWrite> = {}): string | undefined {
   const kernel = new Kernel(1);
   const ledger = new Ledger('main', kernel);
   ledger.commits(4, 6);
@@ -17,7 +17,7 @@ function violationIn(term: number, refusedInTerm?: number): string | undefined {
     refusedInTerm,
     state: { hardState: { term } },
   } as unknown as GroupImage;
-  checkTruncation(ledger, 'n1', image, { group: groupId('main'), truncateFrom: 1 });
+  checkTruncation(ledger, 'n1', image, { group: groupId('main'), truncateFrom: 1, ...write });
   return kernel.violation?.rule;
 }
 
@@ -33,5 +33,18 @@ describe('the check of truncations', () => {
   it('lets a node in an earlier term follow a deposed leader that lacks the entry', () => {
     expect(violationIn(5)).to.equal(undefined);
     expect(violationIn(6, 5), 'a full disk has delayed the write').to.equal(undefined);
+  });
+
+  it('judges a write that also stores a later term by the entries that replace the removed one', () => {
+    const by = (term: number) => ({
+      hardState: { term: 7, votedFor: undefined },
+      entries: [
+        EntryBatch.pack(1, term, 0, [{ kind: EntryKind.Command, session: 0, sequence: 0, payload: new Uint8Array(1) }]),
+      ],
+    });
+    expect([violationIn(4, undefined, by(5)), violationIn(4, undefined, by(7))]).to.deep.equal([
+      undefined,
+      'durability',
+    ]);
   });
 });

@@ -8,12 +8,15 @@ import type { Ledger } from './ledger.js';
  * lacks the entry (Raft §5.4.3).
  */
 export function checkTruncation(ledger: Ledger, node: string, image: GroupImage, write: GroupWrite): void {
-  const { truncateFrom, snapshot } = write;
+  const { truncateFrom, snapshot, entries } = write;
   if (truncateFrom === undefined) return;
   // What the snapshot of the same write stands for is not lost.
   const from = Math.max(truncateFrom, (snapshot?.index ?? 0) + 1);
   if (from > image.lastIndex) return;
-  const term = image.refusedInTerm ?? (write.hardState ?? image.state?.hardState)?.term ?? Infinity;
+  // One write may hold the truncation of one term and the vote of a later one. So its own hard state does not count.
+  const stored = image.refusedInTerm ?? image.state?.hardState.term ?? Infinity;
+  const [batch] = entries ?? [];
+  const term = Math.max(stored, batch?.term(batch.firstIndex) ?? 0);
   // If the first one may go, so may those behind it, by log matching.
   if (from <= ledger.committedBefore(term + 1) && image.termAt(from) === ledger.committedTerm(from))
     ledger.violate('durability', `${node} removes committed entry ${from} from its disk`);

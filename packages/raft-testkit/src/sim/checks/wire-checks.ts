@@ -5,6 +5,7 @@ import type {
   NodeId,
   ConsensusMessage,
   PeerMessage,
+  StoreId,
 } from '@lolraft/raft-core';
 import type { GroupImage } from '../disk-image.js';
 import type { SimProcess } from '../process.js';
@@ -21,6 +22,7 @@ export interface Receiver {
   readonly leading: Leading | undefined;
   /** What is synced at the receiver now. */
   readonly image: GroupImage | undefined;
+  readonly store?: StoreId | undefined;
 }
 
 export interface Sender {
@@ -72,6 +74,7 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
     case 'heartbeat':
       ledger.leads(sender.id, m.term);
       checkCommit(ledger, sender.id, m.commit);
+      if (isForEmptyTwin(sender, to, receiver)) break;
       // Rule 5: a heartbeat comes without a look at the log, so it tells of nothing that the receiver is not known to hold.
       if (m.commit > 0 && receiver.image?.held(m.commit, ledger.committedTerm(m.commit)) !== true)
         ledger.violate('commit', `${sender.id} tells ${to} of commit index ${m.commit}, where ${to} has another entry`);
@@ -152,6 +155,12 @@ function checkTakeover(
     ledger.violate('transfer', `${id} tells ${to} to take over, which is not a voter`);
   if (image?.held(log.lastIndex, log.lastTerm) !== true)
     ledger.violate('transfer', `${id} tells ${to} to take over, which does not have all up to ${log.lastIndex}`);
+}
+
+/** A leaving member counts for nothing, so a leader also replicates to a second process under its id. */
+function isForEmptyTwin({ state }: Sender, to: NodeId, { store }: Receiver): boolean {
+  const progress = state?.leadership?.peers.get(to);
+  return progress?.leaving !== undefined && progress.store !== store && state?.peerStores.get(to) !== store;
 }
 
 /** An acknowledged entry is synced at the sender, and it is the leader's (rules 2 and 5). */
