@@ -9,7 +9,7 @@ import { heardLeader } from './election.js';
 import { acknowledge } from './follower.js';
 import { checkVersion } from '../model/versions.js';
 import { hurryEntries } from './replication.js';
-import type { ConsensusState, Fetching } from './state.js';
+import type { ConsensusState, Fetching, Leadership } from './state.js';
 
 /** Two to this power is the number of heartbeats between two questions for a snapshot that fails again and again, at most. */
 const MAX_BACKOFF = 6;
@@ -29,11 +29,27 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
       to = Math.min(to, offer.record.index);
   }
   if (to <= log.baseIndex) return;
-  // What is held back for a follower must not cost it a snapshot.
-  const l = s.leadership;
-  if (l !== undefined) for (const id of l.peers.keys()) hurryEntries(s, l, id);
+  if (s.leadership !== undefined) to = Math.min(to, sendHeldEntries(s, s.leadership));
+  if (to <= log.baseIndex) return;
   log.compactTo(to);
   s.emit({ type: 'compact', to });
+}
+
+/**
+ * Entries that were held back for a follower must not cost it a snapshot. Those outside the cache leave only after a
+ * read from disk, so up to one message of them stays in the log.
+ * @returns The index up to which the log may be compacted.
+ */
+function sendHeldEntries(s: ConsensusState, l: Leadership): number {
+  let limit = Infinity;
+  for (const [id, p] of l.peers) {
+    if (p.state !== 'replicate' || !p.isSpare) continue;
+    hurryEntries(s, l, id);
+    const sent = p.nextIndex - 1;
+    const isUnsent = sent >= s.log.baseIndex && sent < s.log.lastIndex;
+    if (isUnsent && s.log.bytesAfter(sent) < s.options.maxAppendBytes) limit = Math.min(limit, sent);
+  }
+  return limit;
 }
 
 /** A later one or, where the resource of the former is damaged, another one of the same state: never an older one (rule 14). */

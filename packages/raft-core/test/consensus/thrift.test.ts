@@ -88,13 +88,17 @@ describe('a follower that the majority of a busy leader does not need', () => {
     expect(net.node('a').of('membershipChanged')).to.have.length(1);
   });
 
-  it('gets them before they are compacted, and needs no snapshot', () => {
-    const net = busy();
-    net.record('a');
-    net.advance(200);
-    expect(net.node('c').of('fetchSnapshot')).to.deep.equal([]);
-    expect(lacks(net, 'c')).to.equal(0);
-  });
+  for (const [from, options] of [
+    ['memory', {}],
+    ['disk', { logCacheBytes: 0 }],
+  ] as const)
+    it(`gets them from ${from} before they are compacted, and needs no snapshot`, () => {
+      const net = busy(options);
+      net.record('a');
+      net.advance(200);
+      expect(net.node('c').of('fetchSnapshot')).to.deep.equal([]);
+      expect(lacks(net, 'c')).to.equal(0);
+    });
 
   for (const [what, appendDelay, count, apart] of [
     ['the delay is 0', 0, 30, 1],
