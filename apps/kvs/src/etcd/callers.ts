@@ -11,6 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
 import { GrpcStatus } from '../grpc/status.js';
+import { withAppliedWrites } from '../http/applied-write.js';
 import { type KvsGroup, type Lessor, StoreCalls, untilRaised } from '../http/store-calls.js';
 import { USERS_SINCE } from '../state/commands-since.js';
 import type { Bounds } from '../state/keys.js';
@@ -18,7 +19,7 @@ import type { Store } from '../state/store.js';
 import { voucherOf } from '../users/asked.js';
 import { decodeUserAnswer, encodeEnvelope, type Voucher } from '../users/envelope.js';
 import { Passwords } from '../users/passwords.js';
-import { mayTouchKeysOf } from '../users/rights.js';
+import { mayReadLeasedKeys, mayTouchKeysOf } from '../users/rights.js';
 import { Tokens } from '../users/tokens.js';
 import type { UserChange } from '../users/user-change.js';
 import { FIRST_REVISION, NODE, type Users } from '../users/users.js';
@@ -27,8 +28,6 @@ import { EtcdError, isAboutCaller, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { STATS } from './requests.js';
 
-/** What anybody may ask, as with etcd: clients do so before they have logged in. */
-const OPEN: ReadonlySet<string> = new Set(['MemberList', 'Status', 'Alarm']);
 /** How often a call is tried whose rights have changed while it was under way. */
 const MAX_TRIES = 5;
 const CHANGE_MS = 10_000;
@@ -50,6 +49,7 @@ export interface CallersSite {
  */
 export class Callers {
   readonly #site: CallersSite;
+  readonly #group: KvsGroup;
   readonly #tokens: Tokens;
   /** Of connections that are open. */
   readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
@@ -59,7 +59,8 @@ export class Callers {
 
   constructor(site: CallersSite) {
     this.#site = site;
-    this.#open = new StoreCalls(DEFAULT_GROUP, site.group, site.lessor());
+    this.#group = withAppliedWrites(site.group);
+    this.#open = new StoreCalls(DEFAULT_GROUP, this.#group, site.lessor());
     this.#tokens = new Tokens(() => site.state().users);
   }
 
@@ -72,9 +73,22 @@ export class Callers {
     return this.users.areEnabled || this.#site.security.hasPolicy();
   }
 
-  /** Whether anybody may ask this, whoever it is. */
-  areFree(method: string): boolean {
-    return this.users.areEnabled && OPEN.has(method);
+  /**
+   * Compaction destroys the history of all keys, so of etcd's users only root may ask for it. The state machine lets
+   * every user compact, as older builds do. So this node first catches up with the leader.
+   * @throws {EtcdError | RaftError}
+   */
+  async checkCompaction(credential: Credential | undefined): Promise<void> {
+    if (this.#mayHaveUsers) await this.lookUp();
+    if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw refusal('permissionDenied');
+  }
+
+  /** As with etcd, a user lists leases only if it may read all keys that have one. @throws {EtcdError | RaftError} */
+  async checkLeaseList(credential: Credential | undefined): Promise<void> {
+    if (this.#mayHaveUsers) await this.lookUp();
+    if (!this.users.areEnabled) return;
+    const work = mayReadLeasedKeys(this.#site.state().clone(), this.userOf(credential), new Effort());
+    if (!(await new Slices().complete(work))) throw refusal('permissionDenied');
   }
 
   /**
@@ -160,7 +174,8 @@ export class Callers {
 
   /** The store, for this caller. */
   store(credential?: Credential): StoreCalls {
-    const { group, lessor } = this.#site;
+    const { lessor } = this.#site;
+    const group = this.#group;
     // For nobody, there is still what anybody may ask.
     if (credential === undefined) return this.#open;
     const token = tokenOf(credential);
@@ -182,9 +197,8 @@ export class Callers {
 
   /** Changes users or roles, for this caller. @throws {EtcdError | RaftError} @returns the store's revision. */
   async change(credential: Credential | undefined, change: UserChange): Promise<number> {
-    const { group } = this.#site;
     const write = (payload: Uint8Array, caller?: string): Promise<WriteResult> =>
-      untilRaised(() => group.write(payload, { credential: caller, timeout: CHANGE_MS }));
+      untilRaised(() => this.#group.write(payload, { credential: caller, timeout: CHANGE_MS }));
     const { value } = this.users.areEnabled
       ? await this.#vouch(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
       : await write(encodeEnvelope({ change }), tokenOf(credential));

@@ -1,21 +1,22 @@
 import { STATUS_CODES } from 'node:http';
+import { PassThrough } from 'node:stream';
 import { GrpcStatus } from '../grpc/status.js';
 import { InvalidArgumentError, type RaftGroup } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
-import type { Caller, EtcdConversation, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
-import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
+import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
+import { healthRoutes } from './health.js';
 import type { EtcdService } from './service.js';
 
 const CALL_MS = 30_000;
+/** These wait for their turn as long as it takes. This is the longest time that a timer takes, about 25 days. */
+const WAITING: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
+const WAITING_MS = 0x7fff_ffff;
 /** What a stream is begun with (bytes). */
 const MAX_STREAM_REQUEST = 256 * 1024;
-
-/** Some clients, Patroni among them, send a body where none is asked for. As with etcd, nobody reads it. */
-const MAX_UNREAD_BODY = 64 * 1024;
-const LOOK = { method: 'GET', maxBodyBytes: MAX_UNREAD_BODY } as const;
 
 /** As grpc-gateway tells them. */
 const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
@@ -37,31 +38,15 @@ export function gatewayRoutes(service: EtcdService, group: RaftGroup, maxBodyByt
   const routes = service.methods.flatMap((method) =>
     pathsOf(method).map((path): Route => {
       const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request);
-      return { method: 'POST', path, maxBodyBytes, timeout: CALL_MS, handle };
+      return { method: 'POST', path, maxBodyBytes, timeout: WAITING.has(method.name) ? WAITING_MS : CALL_MS, handle };
     }),
   );
   const streams = service.streams.flatMap((stream) => {
-    const handle = (request: HttpRequest): HttpAnswer => converse(service, stream, request);
-    return pathsOf(stream).map((path): Route => ({ method: 'POST', path, maxBodyBytes: MAX_STREAM_REQUEST, handle }));
+    const handle = (request: HttpRequest): Promise<HttpAnswer> => converse(service, stream, request);
+    const limits = { maxBodyBytes: MAX_STREAM_REQUEST, timeout: CALL_MS };
+    return pathsOf(stream).map((path): Route => ({ method: 'POST', path, ...limits, handle }));
   });
-  const health = (): HttpAnswer => {
-    const reason = group.status().leader === undefined ? 'RAFT NO LEADER' : '';
-    return jsonAnswer({ health: String(reason === ''), reason }, reason === '' ? 200 : 503);
-  };
-  const ready = (): HttpAnswer =>
-    group.status().leader === undefined ? { status: 503, body: 'no leader\n' } : { status: 200, body: 'ok\n' };
-  return [
-    ...routes,
-    ...streams,
-    {
-      ...LOOK,
-      path: '/version',
-      handle: () => jsonAnswer({ etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION, storage: STORAGE_VERSION }),
-    },
-    { ...LOOK, path: '/health', handle: health },
-    { ...LOOK, path: '/livez', handle: () => ({ status: 200, body: 'ok\n' }) },
-    { ...LOOK, path: '/readyz', handle: ready },
-  ];
+  return [...routes, ...streams, ...healthRoutes(group)];
 }
 
 /** Clients of older releases ask elsewhere: below `/v3beta`, and for some methods of leases below `kv`. */
@@ -81,41 +66,62 @@ async function answer(service: EtcdService, method: EtcdMethod, request: HttpReq
   }
 }
 
-/** The requests of a stream are all there when it begins, one on each line; its answers are lines too. */
-function converse(service: EtcdService, stream: EtcdStream, request: HttpRequest): HttpAnswer {
+/** The requests of a stream are all in its body. Its responses are lines. */
+async function converse(service: EtcdService, stream: EtcdStream, request: HttpRequest): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
-    const requests = new TextDecoder()
-      .decode(request.body)
-      .split('\n')
-      .filter((line) => line.trim() !== '')
-      .map((line) => readRequest(stream, Buffer.from(line)));
-    return {
-      ...{ status: 200, type: 'application/json', body: '' },
-      stream: (to) => {
-        let conversation: EtcdConversation | undefined;
-        const write = (line: object): boolean => to.write(`${JSON.stringify(line)}\n`);
-        const fail = (error: unknown): void => {
-          const { code, message } = service.failureOf(error);
-          const http = HTTP_STATUS[code] ?? 500;
-          write({ error: { grpc_code: code, http_code: http, message, http_status: STATUS_CODES[http] } });
-          to.end();
-        };
-        to.on('drain', () => conversation?.drained());
-        to.on('close', () => conversation?.end());
-        try {
-          const send = (response: object): boolean => write({ result: toJson(stream.responseName, response) });
-          conversation = service.open(stream, caller, { send, end: () => to.end(), fail });
-          for (const each of requests) conversation.receive(each);
-          conversation.heardAll?.();
-        } catch (error) {
-          fail(error);
-        }
-      },
-    };
+    const requests = parseJsonValues(request.body).map((json) => messageOf(stream, json));
+    const { lines, firstError } = openStream(service, stream, caller, requests);
+    // The status tells `curl -f` that a refusal is no backup. Other streams may be silent for long, so they begin now.
+    const refused = stream.name === 'Snapshot' ? await firstError : undefined;
+    if (refused !== undefined) return failure(refused);
+    return { status: 200, type: 'application/json', body: '', stream: (to) => void lines.pipe(to) };
   } catch (error) {
     return failure(service.failureOf(error));
   }
+}
+
+/** The stream ends when its caller has gone. `firstError` resolves at its first line, or its end. */
+function openStream(
+  service: EtcdService,
+  stream: EtcdStream,
+  caller: Caller,
+  requests: readonly object[],
+): { readonly lines: PassThrough; readonly firstError: Promise<EtcdError | undefined> } {
+  const lines = new PassThrough();
+  const firstError = new Promise<EtcdError | undefined>((begin) => {
+    const write = (line: object): boolean => lines.writableEnded || lines.write(`${JSON.stringify(line)}\n`);
+    const end = (): void => {
+      begin(undefined);
+      lines.end();
+    };
+    const fail = (error: unknown): void => {
+      const told = service.failureOf(error);
+      const { code, message } = told;
+      const http = HTTP_STATUS[code] ?? 500;
+      begin(told);
+      write({ error: { grpc_code: code, http_code: http, message, http_status: STATUS_CODES[http] } });
+      end();
+    };
+    const send = (response: object): boolean => {
+      begin(undefined);
+      return write({ result: toJson(stream.responseName, response) });
+    };
+    try {
+      caller.gone.throwIfAborted();
+      const conversation = service.open(stream, caller, { send, end, fail });
+      lines.on('drain', () => conversation.drained());
+      caller.gone.addEventListener('abort', () => {
+        conversation.end();
+        end();
+      });
+      for (const each of requests) conversation.receive(each);
+      conversation.heardAll?.();
+    } catch (error) {
+      fail(error === caller.gone.reason ? refusal('stopped') : error);
+    }
+  });
+  return { lines, firstError };
 }
 
 /** @throws {EtcdError} if a page of another site has a browser ask, whose answer it cannot read. */
@@ -127,14 +133,14 @@ function callerOf({ headers, certificate, signal }: HttpRequest): Caller {
 }
 
 /** @throws {RaftError} on what is no such message. */
-function readRequest({ request, requestName }: EtcdMethod | EtcdStream, body: Uint8Array): object {
-  const text = new TextDecoder().decode(body);
-  let json: unknown;
-  try {
-    json = JSON.parse(text === '' ? '{}' : text);
-  } catch (error) {
-    throw new InvalidArgumentError(`the request is no JSON: ${error instanceof Error ? error.message : String(error)}`);
-  }
+function readRequest(method: EtcdMethod, body: Uint8Array): object {
+  const [json = {}, ...others] = parseJsonValues(body);
+  if (others.length > 0) throw new InvalidArgumentError(`${method.name} takes one request, and the body has more`);
+  return messageOf(method, json);
+}
+
+/** @throws {RaftError} on what is no such message. */
+function messageOf({ request, requestName }: MethodDescription, json: unknown): object {
   // Written and read, it has the defaults of all fields that were left out.
   return decodeMessage(requestName, request, encodeMessage(request, fromJson(requestName, json)));
 }

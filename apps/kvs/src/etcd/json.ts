@@ -7,8 +7,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const PACKAGE = shapes.nested?.['etcdserverpb'] ?? {};
 const NUMBERS = new Set(['int64', 'uint64']);
-/** Longest number of 64 bits, with its sign. */
-const WHOLE = /^-?\d{1,20}$/;
+/** A number of up to 64 bits as JSON writes it: `10`, `10.0` and `1e1` are the same. */
+const NUMBER = /^-?\d{1,20}(\.0{1,20})?([eE]\+?\d{1,2})?$/;
 
 /** A message or an enum, named in a field of `scope`, or of the package. */
 function shapeOf(name: string, scope: Shape = {}): Shape | undefined {
@@ -49,7 +49,7 @@ function valueToJson({ type }: Field, value: unknown, scope: Shape): unknown {
   return shape === undefined ? value : messageToJson(shape, value as Fields);
 }
 
-/** The other way; takes names in camel case too. @throws {InvalidArgumentError} that names the field. */
+/** The other way. Like etcd, it takes names in camel case too, and skips unknown fields. @throws {InvalidArgumentError} that names the field. */
 export function fromJson(name: string, json: unknown): object {
   return messageFromJson(shapeOf(name) ?? {}, json, name);
 }
@@ -58,23 +58,39 @@ function messageFromJson(shape: Shape, json: unknown, where: string): object {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return wrong(where, 'an object');
   const message: Record<string, unknown> = {};
   for (const [given, value] of Object.entries(json)) {
-    const found = Object.entries(shape.fields ?? {}).find(([name]) => name === given || camelCase(name) === given);
-    if (found === undefined) throw new InvalidArgumentError(`unknown field ${JSON.stringify(given)} in ${where}`);
-    if (value === null) continue;
+    const found = fieldsByName(shape).get(given);
+    if (found === undefined || value === null) continue;
     const [name, field] = found;
     const place = `${where}.${name}`;
     if (field.rule !== 'repeated') message[name] = valueFromJson(field, value, shape, place);
     else if (Array.isArray(value)) message[name] = value.map((each) => valueFromJson(field, each, shape, place));
     else wrong(place, 'a list');
   }
+  for (const { oneof } of Object.values(shape.oneofs ?? {})) {
+    const chosen = oneof.filter((name) => name in message);
+    if (chosen.length > 1) wrong(where, `given only one of ${chosen.join(' and ')}`);
+  }
   return message;
+}
+
+const FIELDS_BY_NAME = new WeakMap<Shape, ReadonlyMap<string, readonly [string, Field]>>();
+
+/** Each field with its own name, under both spellings. */
+function fieldsByName(shape: Shape): ReadonlyMap<string, readonly [string, Field]> {
+  let fields = FIELDS_BY_NAME.get(shape);
+  if (fields === undefined) {
+    const entries = Object.entries(shape.fields ?? {});
+    fields = new Map(entries.flatMap((entry) => [entry[0], camelCase(entry[0])].map((name) => [name, entry] as const)));
+    FIELDS_BY_NAME.set(shape, fields);
+  }
+  return fields;
 }
 
 function valueFromJson({ type }: Field, value: unknown, scope: Shape, where: string): unknown {
   switch (type) {
     case 'int64':
     case 'uint64': {
-      const number = typeof value === 'string' && WHOLE.test(value) ? Number(value) : value;
+      const number = typeof value === 'string' && NUMBER.test(value) ? Number(value) : value;
       return Number.isSafeInteger(number) ? number : wrong(where, 'a whole number');
     }
     case 'bytes':
@@ -90,10 +106,15 @@ function valueFromJson({ type }: Field, value: unknown, scope: Shape, where: str
   return Number.isSafeInteger(number) ? number : wrong(where, `one of ${Object.keys(shape.values).join(', ')}`);
 }
 
-/** The usual letters, or those for URLs; padded or not. */
+/** The usual letters, or those for URLs; padded or not; with line breaks or not. */
 function bytesOf(text: string, where: string): Uint8Array {
-  if (!/^[A-Za-z0-9+/_-]*={0,2}$/.test(text)) return wrong(where, 'a text of base64');
-  return new Uint8Array(Buffer.from(text, 'base64'));
+  const joined = text.replaceAll(/[\r\n]+/g, '');
+  const padding = joined.endsWith('==') ? 2 : Number(joined.endsWith('='));
+  const letters = joined.slice(0, joined.length - padding);
+  // `Buffer.from` would drop a letter that is left over.
+  const hasValidLength = letters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
+  if (!hasValidLength || /[^A-Za-z0-9+/_-]/.test(letters)) return wrong(where, 'a text of base64');
+  return new Uint8Array(Buffer.from(letters, 'base64'));
 }
 
 function camelCase(name: string): string {

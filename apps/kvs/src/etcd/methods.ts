@@ -159,7 +159,10 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       '/v3/lease/leases',
       ['LeaseLeasesRequest', 'LeaseLeasesResponse'],
       'read',
-      (_, call) => leases.list(store(call)),
+      async (_, call) => {
+        await site.callers.checkLeaseList(call.credential);
+        return leases.list(store(call));
+      },
     ),
   ];
 }
@@ -195,7 +198,10 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       '/v3/kv/compaction',
       ['CompactionRequest', 'CompactionResponse'],
       'write',
-      (request, call) => kv.compact(store(call), request),
+      async (request, call) => {
+        await site.callers.checkCompaction(call.credential);
+        return kv.compact(store(call), request);
+      },
     ),
   ];
 }

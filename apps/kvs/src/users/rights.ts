@@ -25,7 +25,7 @@ export function* mayHave(store: Store, user: string, request: Command | Query, e
       return yield* mayTouchKeysOf(store, user, request.id, 'write', effort);
     case 'lease':
       return request.limit === 0 || (yield* mayTouchKeysOf(store, user, request.id, 'read', effort));
-    // As with etcd, these need a user, and no right.
+    // The node that serves the user checks the rights to list leases and to compact.
     case 'leaseGrant':
     case 'leases':
     case 'compact':
@@ -83,6 +83,16 @@ export function* mayTouchKeysOf(
     const key = toKey(bytes);
     if (!users.permits(user, access, { from: key, to: successor(key) })) return false;
     if (effort.spend(bytes.length)) yield;
+  }
+  return true;
+}
+
+/** Whether a user may read every key that is attached to any lease. */
+export function* mayReadLeasedKeys(store: Store, user: string, effort: Effort): Stepwise<boolean> {
+  if (store.users.isRoot(user)) return true;
+  for (const [id] of store.leases.after(0)) {
+    if (!(yield* mayTouchKeysOf(store, user, id, 'read', effort))) return false;
+    if (effort.spend()) yield;
   }
   return true;
 }

@@ -99,6 +99,24 @@ describe("etcd's API as JSON over HTTP", () => {
     expect(comparable(ours)).to.deep.equal(comparable(theirs));
   });
 
+  it('takes the requests of a stream on any number of lines', async () => {
+    const body = `${JSON.stringify({ ID: '77' }, null, 2)}{"ID":"78"}\n`;
+    const response = await fetch(`http://${kvs?.endpoints[0] ?? ''}/v3/lease/keepalive`, { method: 'POST', body });
+    expect((await response.text()).match(/"ID":"\d+"/g)).to.deep.equal(['"ID":"77"', '"ID":"78"']);
+  });
+
+  it("has etcd's probes, each also by itself", async () => {
+    const get = async (path: string): Promise<string> => {
+      const response = await fetch(`http://${kvs?.endpoints[0] ?? ''}${path}`);
+      return `${response.status} ${await response.text()}`;
+    };
+    for (const path of ['/livez', '/livez/serializable_read', '/readyz', '/readyz/linearizable_read'])
+      expect(await get(path), path).to.equal('200 ok\n');
+    expect(await get('/readyz?verbose&exclude=data_corruption&exclude=serializable_read')).to.equal(
+      '200 [+]linearizable_read ok\nok\n',
+    );
+  });
+
   it('goes back to no other release, and says so as etcd', async () => {
     const refusals = {
       'invalid downgrade target version': [{ version: '3.4' }, { action: 'ENABLE', version: '3.4.0' }],

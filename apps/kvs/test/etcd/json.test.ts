@@ -26,6 +26,7 @@ describe("messages of etcd's API as JSON", () => {
     const spellings = [
       { key: 'YQ==', range_end: 'AA==', limit: '5', sort_order: 'DESCEND', sort_target: 'VERSION' },
       { key: 'YQ', rangeEnd: 'AA==', limit: 5, sortOrder: 2, sortTarget: 1, revision: null },
+      { key: 'Y\r\nQ==\n', range_end: 'AA', limit: '5e0', sort_order: 2, sort_target: 1, unknown: [{}] },
     ];
     for (const json of spellings) expect(fromJson('RangeRequest', json)).to.deep.equal(expected);
   });
@@ -33,8 +34,7 @@ describe("messages of etcd's API as JSON", () => {
   it('say where they are wrong', () => {
     const wrong: readonly (readonly [unknown, string])[] = [
       [[], 'RangeRequest must be an object'],
-      [{ kye: 'YQ==' }, 'unknown field "kye" in RangeRequest'],
-      [{ key: 'ä' }, 'RangeRequest.key must be a text of base64'],
+      ...['ä', 'hello', '1', 'YQ=', 'Y=Q=', 'YWJj=='].map((key) => [{ key }, 'key must be a text of base64'] as const),
       [{ limit: '1.5' }, 'RangeRequest.limit must be a whole number'],
       [{ limit: '9223372036854775807' }, 'RangeRequest.limit must be a whole number'],
       [{ keys_only: 1 }, 'RangeRequest.keys_only must be true or false'],
@@ -45,6 +45,11 @@ describe("messages of etcd's API as JSON", () => {
     expect(() => fromJson('TxnRequest', { success: [{ request_put: { key: 1 } }] })).to.throw(
       'TxnRequest.success.request_put.key must be a text of base64',
     );
+  });
+
+  it('have only one member of a oneof', () => {
+    const success = [{ request_range: { key: 'YQ==' }, requestDeleteRange: { key: 'YQ==' } }];
+    expect(() => fromJson('TxnRequest', { success })).to.throw('only one of request_range and request_delete_range');
   });
 
   it('mean the same as their bytes', () => {

@@ -65,9 +65,10 @@ async function serve(
 }
 
 /** The number of the node that leads, as it says itself. @throws if there is none. */
-export async function leaderOf({ endpoints }: Served): Promise<number> {
+export async function leaderOf({ endpoints }: Served, token?: string): Promise<number> {
+  const headers = token === undefined ? {} : { authorization: token };
   for (const [i, endpoint] of endpoints.entries()) {
-    const answer = await fetch(`http://${endpoint}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+    const answer = await fetch(`http://${endpoint}/v3/maintenance/status`, { method: 'POST', body: '{}', headers });
     const status = (await answer.json()) as { leader?: string; header: { member_id: string } };
     if (status.leader === status.header.member_id) return i;
   }

@@ -189,7 +189,9 @@ describe("etcd's users and roles", () => {
     });
 
     it('close the own API of kvs, which has no users', async () => {
-      const { members } = (await ask(at(0), 'cluster/member/list', {})) as { members: { peerURLs: [string] }[] };
+      const { members } = JSON.parse(await must(...ALICE, 'member', 'list', '-w', 'json')) as {
+        members: { peerURLs: [string] }[];
+      };
       const endpoints = members.map(({ peerURLs: [url] }) => url).join();
       for (const args of [
         ['get', 'mine/1'],
@@ -214,12 +216,26 @@ describe("etcd's users and roles", () => {
         ['lease', 'keep-alive', '--once', id],
         ['lease', 'timetolive', id, '--keys'],
         ['put', 'mine/2', 'x', '--lease', id],
+        ['lease', 'list'],
       ])
         expect((await etcdctl(kvs.endpoints, [...ALICE, ...args])).error, args.join(' ')).to.include(
           'permission denied',
         );
       await must(...ALICE, 'lease', 'timetolive', id);
       await must(...ROOT, 'lease', 'revoke', id);
+      await must(...ALICE, 'lease', 'list');
+    });
+
+    it('let only root compact, and tell strangers nothing about the cluster', async () => {
+      expect((await etcdctl(kvs.endpoints, [...ALICE, 'compact', '2'])).error).to.include('permission denied');
+      await must(...ROOT, 'compact', '2');
+      for (const path of ['cluster/member/list', 'maintenance/status', 'maintenance/alarm'])
+        expect(await ask(at(0), path, {}), path).to.include({ message: 'etcdserver: user name is empty' });
+    });
+
+    it('refuse a snapshot over JSON by its status, so that the error is not kept as a backup', async () => {
+      const { status } = await fetch(`http://${at(0)}/v3/maintenance/snapshot`, { method: 'POST', body: '{}' });
+      expect(status).to.equal(400);
     });
 
     it('let leases end by themselves', async () => {
@@ -229,8 +245,9 @@ describe("etcd's users and roles", () => {
     });
 
     it('take a token on every node, also after the leader was killed and all were started again', async () => {
-      const leader = await leaderOf(kvs);
       const login = { name: 'alice', password: 'pw' };
+      const { token: first } = (await ask(at(0), 'auth/authenticate', login)) as { token: string };
+      const leader = await leaderOf(kvs, first);
       const { token } = (await ask(at(leader), 'auth/authenticate', login)) as { token: string };
       const put = (i: number): Promise<Record<string, unknown>> =>
         ask(at(i), 'kv/put', { key: base64('mine/3'), value: base64('x') }, token);

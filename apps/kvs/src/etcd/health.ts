@@ -1,0 +1,75 @@
+import { encodeQuery } from '@lolraft/kvs-client';
+import { RaftError, type RaftGroup } from '@lolraft/raft-core';
+import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
+import { STATS } from './requests.js';
+
+/** Some clients, Patroni among them, send a body with a GET. As with etcd, it is not read. */
+const GET = { method: 'GET', maxBodyBytes: 64 * 1024 } as const;
+const READ_MS = 3_000;
+
+/** Resolves to the reason of a failure, or to undefined. */
+type Check = () => Promise<string | undefined>;
+
+/** etcd's `/version`, `/health`, `/livez` and `/readyz`. */
+export function healthRoutes(group: RaftGroup): Route[] {
+  const local = readCheck(group, 'local');
+  const linearizable = readCheck(group, 'linearizable');
+  const health = async ({ query }: HttpRequest): Promise<HttpAnswer> => {
+    const isSerializable = query.get('serializable') === 'true';
+    const hasNoLeader = !isSerializable && group.status().leader === undefined;
+    const failure = hasNoLeader ? undefined : await (isSerializable ? local : linearizable)();
+    const reason = hasNoLeader ? 'RAFT NO LEADER' : failure === undefined ? '' : `RANGE ERROR:${failure}`;
+    return jsonAnswer({ health: String(reason === ''), reason }, reason === '' ? 200 : 503);
+  };
+  const version = { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION, storage: STORAGE_VERSION };
+  const corruption: Check = () => Promise.resolve(group.status().divergence?.message);
+  const nonLearner: Check = () => {
+    const { id, membership } = group.status();
+    const isLearner = membership.members.some((member) => member.id === id && member.role === 'learner');
+    return Promise.resolve(isLearner ? 'not supported for learner' : undefined);
+  };
+  return [
+    { ...GET, path: '/version', handle: () => jsonAnswer(version) },
+    { ...GET, path: '/health', handle: health },
+    // A node that installs a snapshot cannot read for a while, and a restart would not help it.
+    ...probeRoutes('/livez', { serializable_read: () => Promise.resolve(group.failure?.message) }),
+    ...probeRoutes('/readyz', {
+      data_corruption: corruption,
+      serializable_read: local,
+      linearizable_read: linearizable,
+    }),
+    probeRoute('/readyz/non_learner', { non_learner: nonLearner }),
+  ];
+}
+
+function readCheck(group: RaftGroup, level: 'local' | 'linearizable'): Check {
+  return async () => {
+    try {
+      await group.read(encodeQuery(STATS), { level, timeout: READ_MS });
+      return undefined;
+    } catch (error) {
+      if (error instanceof RaftError) return error.message;
+      throw error;
+    }
+  };
+}
+
+/** One route for all checks, and one below it for each. */
+function probeRoutes(path: string, checks: Readonly<Record<string, Check>>): Route[] {
+  const single = Object.entries(checks).map(([name, check]) => probeRoute(`${path}/${name}`, { [name]: check }));
+  return [probeRoute(path, checks), ...single];
+}
+
+function probeRoute(path: string, checks: Readonly<Record<string, Check>>): Route {
+  const handle = async ({ query }: HttpRequest): Promise<HttpAnswer> => {
+    const wanted = Object.entries(checks).filter(([name]) => !query.getAll('exclude').includes(name));
+    const failures = await Promise.all(wanted.map(([, check]) => check()));
+    const lines = wanted
+      .map(([name], i) => (failures[i] === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${failures[i]}\n`))
+      .join('');
+    if (failures.some((failure) => failure !== undefined)) return { status: 503, body: lines };
+    return { status: 200, body: `${query.has('verbose') ? lines : ''}ok\n` };
+  };
+  return { ...GET, path, handle };
+}
