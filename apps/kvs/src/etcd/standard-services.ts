@@ -1,3 +1,4 @@
+import { decodeWith } from '@lolraft/proto-kit';
 import type { GrpcConversation, GrpcStreamMethod } from '../grpc/contract.js';
 import { LibraryServices } from '../grpc/library-services.js';
 
@@ -19,17 +20,27 @@ export function standardServices(): Methods {
 }
 
 async function loadServices(): Promise<Methods> {
-  const [{ HealthImplementation }, { ReflectionService }, { loadFileDescriptorSetFromBuffer }, { descriptors }] =
-    await Promise.all([
-      import('grpc-health-check'),
-      import('@grpc/reflection'),
-      import('@grpc/proto-loader'),
-      import('./descriptors.js'),
-    ]);
+  const [{ HealthImplementation, protoPath }, { ReflectionService }, { loadSync }, { descriptors }] = await Promise.all(
+    [import('grpc-health-check'), import('@grpc/reflection'), import('@grpc/proto-loader'), import('./descriptors.js')],
+  );
   const services = new LibraryServices();
   new HealthImplementation({ '': 'SERVING' }).addToServer(services);
-  new ReflectionService(loadFileDescriptorSetFromBuffer(Buffer.from(descriptors))).addToServer(services);
+  // The loader would write these files anew, without their imports. Tools then cannot call Lock and Election.
+  const etcd = { format: 'Protocol Buffer 3 EnumDescriptorProto', type: {} } as const;
+  new ReflectionService({
+    ...loadSync(protoPath, { keepCase: true }),
+    etcd: { ...etcd, fileDescriptorProtos: filesOf(descriptors) },
+  }).addToServer(services);
   return services.methods;
+}
+
+/** The files of a `FileDescriptorSet`, which has no other field. */
+function filesOf(set: Uint8Array): Buffer[] {
+  return decodeWith('the descriptors', set, {}, (reader) => {
+    const files: Buffer[] = [];
+    while (reader.pos < reader.len) files.push(Buffer.from(reader.skip(1).bytes()));
+    return files;
+  });
 }
 
 /** A method that is there from the beginning on, and answers once it is loaded. */

@@ -23,7 +23,7 @@ type AnyClient = Client & Record<string, (...args: any[]) => any>;
 
 const SERVICES = [
   ...['Auth', 'Cluster', 'KV', 'Lease', 'Maintenance', 'Watch'].map((name) => `etcdserverpb.${name}`),
-  ...['v3electionpb.Election', 'v3lockpb.Lock'],
+  ...['grpc.health.v1.Health', 'v3electionpb.Election', 'v3lockpb.Lock'],
 ];
 
 /** The message `FileDescriptorSet` of these files. */
@@ -94,9 +94,9 @@ describe("tools at the port of etcd's API", () => {
       );
       expect(described.map(({ originalRequest }) => originalRequest.fileContainingSymbol)).to.deep.equal(symbols);
 
-      const definitions = loadFileDescriptorSetFromBuffer(
-        setOf(described[SERVICES.indexOf('v3lockpb.Lock')].fileDescriptorResponse.fileDescriptorProto),
-      );
+      const files = described[SERVICES.indexOf('v3lockpb.Lock')].fileDescriptorResponse.fileDescriptorProto;
+      expect(files[0].toString(), 'tools resolve types by the imports').to.include('etcdserverpb/rpc.proto');
+      const definitions = loadFileDescriptorSetFromBuffer(setOf(files));
       expect(loadPackageDefinition(definitions)).to.have.property('v3lockpb');
       const kv = open(definitions['etcdserverpb.KV'] as ServiceDefinition);
       const key = Buffer.from(version);
