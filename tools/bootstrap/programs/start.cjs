@@ -1,7 +1,7 @@
 'use strict';
 // What the files in apps/*/bin load. It is put beside the bundles of its program, client.cjs and whole.cjs, and runs the one that is
 // needed; or the modules as they are compiled, if the bundles were made of others.
-const { existsSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
+const { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
 const nodeModule = require('node:module');
 const path = require('node:path');
 
@@ -71,11 +71,36 @@ function keepCode(script, cache) {
   });
 }
 
+/**
+ * A folder for compiled code that only this user can write; undefined if there is none. Node's default is in the
+ * shared temporary folder, in which another user could plant code.
+ */
+function cacheFolder() {
+  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env;
+  const base = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && path.join(HOME, '.cache'));
+  if (!base || !path.isAbsolute(base)) return undefined;
+  const folder = path.join(base, 'lolraft');
+  // Under sudo, HOME may be another user's. Windows has no such owners, and its folder is private.
+  const isOwn = (name) => {
+    const found = statSync(name, { throwIfNoEntry: false });
+    return found === undefined || !process.getuid || (found.uid === process.getuid() && (found.mode & 0o022) === 0);
+  };
+  try {
+    if (![path.dirname(base), base].every(isOwn)) return undefined;
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    return isOwn(folder) ? folder : undefined;
+  } catch {
+    // A service may have no home, or one that it cannot write. Its start only takes longer.
+    return undefined;
+  }
+}
+
 /** Loads a bundle with the code that V8 has made of it before. Newer versions of Node keep that by themselves. */
 function load(bundle) {
   const file = path.join(__dirname, bundle);
   if (nodeModule.enableCompileCache !== undefined) {
-    nodeModule.enableCompileCache();
+    const folder = cacheFolder();
+    if (folder !== undefined) nodeModule.enableCompileCache(folder);
     // Node writes it when the process ends, which a node may never do in order.
     setTimeout(() => nodeModule.flushCompileCache?.(), STARTED_MS).unref();
     return require(file);

@@ -1,6 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
+  chmodSync,
   cpSync,
   mkdirSync,
   mkdtempSync,
@@ -135,6 +136,19 @@ describe('a command', function () {
     rmSync(at('dist'), { recursive: true });
     const error = await version().catch((thrown: unknown) => thrown);
     expect(error).to.include({ code: 1 }).and.to.have.property('stderr').that.includes('run "npm run build"');
+  });
+
+  it('gives a newer Node a private folder for compiled code, or none', async () => {
+    const home = mkdtempSync(path.join(folder, 'home-'));
+    const tell = path.join(home, 'tell.cjs');
+    writeFileSync(tell, "require('node:module').enableCompileCache = (folder) => process._rawDebug(folder);");
+    const args = ['--require', tell, path.join(folder, 'apps/kvs/bin/kvs.cjs'), '--version'];
+    const used = async (): Promise<string> => (await run(process.execPath, args, { env: { HOME: home } })).stderr;
+    const cache = path.join(home, '.cache/lolraft');
+    expect(await used()).to.equal(`${cache}\n`);
+    expect(statSync(cache).mode & 0o777).to.equal(0o700);
+    chmodSync(cache, 0o777);
+    expect(await used()).to.equal('');
   });
 
   it('leaves what V8 has compiled for the next start, also if it is a node that never ends by itself', async function () {
