@@ -1,3 +1,4 @@
+import type { StatsFs } from 'node:fs';
 import { constants, type Stats } from 'node:fs';
 import * as fs from 'node:fs/promises';
 
@@ -49,7 +50,8 @@ export const nodeFileSystem: FileSystem = {
   lstat: (file) => fs.lstat(file),
   realpath: (file) => fs.realpath(file),
   async freeBytes(directory) {
-    const { bavail, bsize } = await fs.statfs(directory);
-    return bavail * bsize;
+    const stats: StatsFs & { readonly frsize?: number } = await fs.statfs(directory);
+    // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
+    return stats.bavail * (stats.frsize ?? stats.bsize);
   },
 };

@@ -160,7 +160,7 @@ describe('the work that a store does by itself', () => {
     it('nothing is moved if the disk has no room for it', async () => {
       await prepare(2, 4);
       const storage = await open(FULL);
-      Object.assign(fs, { statfs: () => Promise.resolve({ bavail: 2, bsize: MIB }) });
+      Object.assign(fs, { statfs: () => Promise.resolve({ bavail: 2, frsize: MIB, bsize: 256 * MIB }) });
       syncBuiltinESMExports();
       const writes = countWrites();
       await refuse(storage);

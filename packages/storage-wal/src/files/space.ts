@@ -1,3 +1,4 @@
+import type { StatsFs } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { StorageFullError } from '@lolraft/raft-core';
 
@@ -57,8 +58,9 @@ export class SpaceGuard {
 
   async #refresh(): Promise<void> {
     this.#askedAt = performance.now();
-    const { bavail, bsize } = await statfs(this.#path);
-    this.#free = bavail * bsize;
+    const stats: StatsFs & { readonly frsize?: number } = await statfs(this.#path);
+    // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
+    this.#free = stats.bavail * (stats.frsize ?? stats.bsize);
     this.#spent = 0;
   }
 }
