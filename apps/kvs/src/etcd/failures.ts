@@ -6,8 +6,6 @@ import { EtcdError, refusal, type RefusalName } from './errors.js';
 const OF_STORE: Partial<Readonly<Record<KvsErrorCode, RefusalName>>> = {
   COMPACTED: 'compacted',
   FUTURE_REVISION: 'futureRevision',
-  TOO_MANY_KEYS: 'requestTooLarge',
-  RESPONSE_TOO_LARGE: 'requestTooLarge',
   QUOTA_EXCEEDED: 'noSpace',
   LEASE_NOT_FOUND: 'leaseNotFound',
   LEASE_EXISTS: 'leaseExists',
@@ -33,9 +31,11 @@ export function asEtcdError(error: unknown): EtcdError {
   const known = asKvsError(error);
   if (known instanceof KvsError) {
     const name = OF_STORE[known.code];
-    return name === undefined
-      ? new EtcdError(GrpcStatus.INVALID_ARGUMENT, known.message, { cause: error })
-      : refusal(name, error);
+    if (name !== undefined) return refusal(name, error);
+    // etcd has no such limits, so no client compares these texts, and they can name the limit.
+    const isLimit = known.code === 'TOO_MANY_KEYS' || known.code === 'RESPONSE_TOO_LARGE';
+    const text = isLimit ? `request is too large: ${known.message}` : known.message;
+    return new EtcdError(GrpcStatus.INVALID_ARGUMENT, text, { cause: error });
   }
   if (error instanceof NotLeaderError) return refusal(error.leader === undefined ? 'noLeader' : 'leaderChanged', error);
   if (error instanceof RaftError) {

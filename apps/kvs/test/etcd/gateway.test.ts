@@ -151,6 +151,8 @@ describe("etcd's API as JSON over HTTP", () => {
     const range = { key: of('many/'), range_end: of('many0') };
     const before = (await (await ask(kvs, '/v3/kv/range', { ...range, count_only: true })).json()) as Counted;
     expect(before.count).to.equal(String(transactions * size));
+    const refused = await ask(kvs, '/v3/kv/txn', { success: [{ request_delete_range: range }] });
+    expect(await refused.text()).to.include('request is too large: it would change more than 32768 keys');
     const deleted = (await (await ask(kvs, '/v3/kv/deleterange', range)).json()) as Counted;
     expect(deleted.deleted).to.equal(before.count);
     expect(Number(deleted.header.revision)).to.equal(Number(before.header.revision) + 1);
