@@ -5,6 +5,8 @@ import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { refusal } from './errors.js';
+import { pagedMessage } from './paged-encoding.js';
+import { viewOf } from './pages.js';
 import type { EtcdService } from './service.js';
 import { standardServices } from './standard-services.js';
 
@@ -26,11 +28,13 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
 }
 
 function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
-  const { request, response, requestName } = method;
+  const { request, response, requestName, responseName } = method;
   return {
     answer: async (message, caller) => {
       const asked = decodeMessage(requestName, request, message);
-      return encodeMessage(response, await service.answer(method, asked, new ServedCaller(caller)));
+      const answered = await service.answer(method, asked, new ServedCaller(caller));
+      const view = viewOf(answered);
+      return view === undefined ? encodeMessage(response, answered) : pagedMessage(responseName, answered, view);
     },
   };
 }

@@ -1,96 +1,89 @@
-import { KvsError, nextKey, type KeyValue, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
+import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
+import { GrpcStatus } from '../grpc/status.js';
 import type { ChangeTerms, StoreCalls } from '../http/store-calls.js';
 import { writes } from '../state/check.js';
-import { keyValueOf, previous, rangeAnswer, txnAnswer } from './answers.js';
+import { boundsOf } from '../state/keys.js';
+import { keyValueOf, previous, rangeAnswer, type RangeBody } from './answers.js';
 import type { Answered } from './contract.js';
-import { refusal } from './errors.js';
+import { EtcdError, refusal } from './errors.js';
+import { asEtcdError } from './failures.js';
+import { LongRange } from './long-range.js';
+import { type MaybePaged, Pages, VIEW } from './pages.js';
 import { EtcdRange } from './range.js';
-import { deletionOf, putOf, txnOf } from './requests.js';
-import type { proto } from './wire.js';
+import { deletionOf, isSerializable, putOf, STATS, txnOf } from './requests.js';
+import { type TxnBody, TxnResponse } from './txn-response.js';
+import type { View, Views } from './views.js';
+import { proto } from './wire.js';
 
 /** Of a change that is told nothing beside. */
 export const NO_TERMS: ChangeTerms = { guard: undefined, session: undefined, sequence: undefined };
 /** How often a long answer is begun anew because the history that it needs was compacted meanwhile. */
 const MAX_TRIES = 5;
+/** The first page of a sorted or filtered range. It is short, since it is of no use if the range has more keys. */
+const PROBE_KEYS = 256;
 
-/** @throws {EtcdError | KvsError | RaftError} as all functions here. */
+/** What a read works on. */
+export interface ReadSite {
+  readonly store: StoreCalls;
+  readonly views: Views;
+}
+
+/** Only a long response asks for the signal, which is made on demand. */
+interface Call {
+  readonly gone: AbortSignal;
+}
+
+/**
+ * The first read waits for the read barrier and checks the caller's rights. Most responses need nothing else.
+ * @throws {EtcdError | KvsError | RaftError} as all functions here.
+ */
 export async function range(
-  store: StoreCalls,
+  { store, views }: ReadSite,
   request: proto.RangeRequest.$Properties,
-): Promise<Answered<proto.RangeResponse.$Properties>> {
+  call: Call,
+): Promise<Answered<RangeBody & MaybePaged>> {
   const wanted = new EtcdRange(request);
+  const query = wanted.needsAll ? { ...wanted.request, limit: PROBE_KEYS } : wanted.request;
   for (let tries = 1; ; tries++) {
-    try {
-      const { revision, result } = await readAll(store, wanted);
-      return { revision, answer: rangeAnswer(wanted.answer(result)) };
-    } catch (error) {
-      const isPassing = error instanceof KvsError && error.code === 'COMPACTED' && wanted.request.revision === 0;
-      if (!isPassing || tries === MAX_TRIES) throw error;
-    }
+    const { revision, result } = await store.read(query, wanted.isSerializable ? 'local' : 'linearizable');
+    if (wanted.isAnsweredBy(result)) return { revision, answer: rangeAnswer(wanted.answer(result)) };
+    // The closure below must not keep the first page in memory.
+    const { count } = result;
+    const view = await views.pin(call.gone);
+    if (query.revision === 0 && mayRetry(view, revision, tries)) continue;
+    const segment = { bounds: boundsOf(query), revision: query.revision || revision };
+    const body = await closeOnFailure(view, () => new LongRange(view, wanted, [segment]).evaluate(count, true));
+    if (body.kvs instanceof Pages) return { revision, answer: { ...body, [VIEW]: view } };
+    view.close();
+    return { revision, answer: body };
   }
 }
 
-async function readAll(store: StoreCalls, wanted: EtcdRange): Promise<FirstPage> {
-  const first = await readFirst(store, wanted);
-  // Most answers have one page, and are there at once.
-  if (restOf(wanted, first, first.result, first.result.kvs.length) === undefined) return first;
-  const kvs: KeyValue[] = [];
-  for await (const { revision, result, isLast } of pagesFrom(store, wanted, first)) {
-    for (const kv of result.kvs) kvs.push(kv);
-    if (isLast) return { revision, result: { ...result, kvs } };
+/** The first key of a range, in its order. */
+export async function first(
+  site: ReadSite & Call,
+  request: proto.RangeRequest.$Properties,
+): Promise<{ readonly revision: number; readonly first: proto.KeyValue.$Properties | undefined }> {
+  const { revision, answer } = await range(site, new proto.RangeRequest({ ...request, limit: 1 }), site);
+  if (answer.kvs instanceof Pages) throw new InternalError('a range of one key has pages');
+  return { revision, first: answer.kvs[0] };
+}
+
+/** Whether to read again because the revision of the first read is compacted by now. If so, it closes the view. */
+function mayRetry(view: View, revision: number, tries: number): boolean {
+  if (revision >= view.store.oldestRevision || tries === MAX_TRIES) return false;
+  view.close();
+  return true;
+}
+
+async function closeOnFailure<T>(view: View, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    view.close();
+    throw error;
   }
-  throw new InternalError('a range without a last page');
-}
-
-export interface RangePage {
-  /** The store's when the first page was read. */
-  readonly revision: number;
-  /** `count` is that of the whole range. */
-  readonly result: RangeResult;
-  readonly isLast: boolean;
-}
-
-/** As many pages as it takes, all of one revision: the one that is wanted, or that of the first page. */
-export async function* pagesOf(store: StoreCalls, wanted: EtcdRange): AsyncGenerator<RangePage, void, undefined> {
-  yield* pagesFrom(store, wanted, await readFirst(store, wanted));
-}
-
-type FirstPage = Pick<RangePage, 'revision' | 'result'>;
-
-function readFirst(store: StoreCalls, { request, isSerializable }: EtcdRange): Promise<FirstPage> {
-  return store.read(request, isSerializable ? 'local' : 'linearizable');
-}
-
-async function* pagesFrom(
-  store: StoreCalls,
-  wanted: EtcdRange,
-  first: FirstPage,
-): AsyncGenerator<RangePage, void, undefined> {
-  const { count } = first.result;
-  let { result } = first;
-  for (let found = 0; ; ) {
-    found += result.kvs.length;
-    const rest = restOf(wanted, first, result, found);
-    yield { revision: first.revision, result: { ...result, count }, isLast: rest === undefined };
-    if (rest === undefined) return;
-    // This node had that revision when it answered before.
-    ({ result } = await store.read(rest, 'local'));
-  }
-}
-
-/** What is still to be read behind a page; undefined: nothing. @param found keys so far. */
-function restOf(
-  { request, limit }: EtcdRange,
-  first: FirstPage,
-  { more, kvs }: RangeResult,
-  found: number,
-): RangeRequest | undefined {
-  const last = more && (limit === 0 || found < limit) ? kvs.at(-1) : undefined;
-  const key = last && nextKey(last.key);
-  if (key === undefined) return undefined;
-  const revision = request.revision === 0 ? first.revision : request.revision;
-  return { ...request, key, revision, limit: limit === 0 ? 0 : limit - found };
 }
 
 export async function put(
@@ -115,12 +108,45 @@ export async function deleteRange(
 }
 
 export async function txn(
-  store: StoreCalls,
+  site: ReadSite,
   request: proto.TxnRequest.$Properties,
-): Promise<Answered<proto.TxnResponse.$Properties>> {
+  call: Call,
+): Promise<Answered<TxnBody & MaybePaged>> {
   const wanted = txnOf(request);
-  const { revision, result } = await (writes(wanted) ? store.change(wanted, NO_TERMS) : store.read(wanted));
-  return { revision, answer: txnAnswer(request, result, revision) };
+  if (writes(wanted)) return await writingTxn(site, request, wanted, call);
+  for (let tries = 1; ; tries++) {
+    const { revision, result } = await site.store.read(wanted, isSerializable(request) ? 'local' : 'linearizable');
+    const response = new TxnResponse(request, result, revision);
+    if (!response.isCut) return { revision, answer: response.body };
+    const view = await site.views.pin(call.gone);
+    if (!mayRetry(view, revision, tries)) return { revision, answer: await completed(response, view) };
+  }
+}
+
+async function writingTxn(
+  { store, views }: ReadSite,
+  request: proto.TxnRequest.$Properties,
+  wanted: TxnRequest,
+  call: Call,
+): Promise<Answered<TxnBody & MaybePaged>> {
+  const { revision, result } = await store.change(wanted, NO_TERMS);
+  const response = new TxnResponse(request, result, revision);
+  if (!response.isCut) return { revision, answer: response.body };
+  try {
+    // A follower may have the leader's response before it has applied the transaction.
+    if (views.revision < revision) await store.read(STATS);
+    return { revision, answer: await completed(response, await views.pin(call.gone)) };
+  } catch (error) {
+    // The original error could make this node or the client repeat a transaction that is applied.
+    const { code, message } = asEtcdError(error);
+    const text = `the transaction was applied at revision ${revision}, but its ranges could not be read (${message}): do not repeat it`;
+    throw new EtcdError(code === GrpcStatus.INTERNAL ? code : GrpcStatus.UNKNOWN, text, { cause: error });
+  }
+}
+
+async function completed(response: TxnResponse, view: View): Promise<TxnBody & MaybePaged> {
+  await closeOnFailure(view, () => response.complete(view));
+  return { ...response.body, [VIEW]: view };
 }
 
 /** Frees the memory at once, whether that is asked for or not. */

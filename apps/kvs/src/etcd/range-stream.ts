@@ -1,7 +1,7 @@
+import { nextKey, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
 import type { StoreCalls } from '../http/store-calls.js';
-import { rangeAnswer } from './answers.js';
+import { keyValueOf } from './answers.js';
 import { unsupported } from './errors.js';
-import { pagesOf, type RangePage } from './kv.js';
 import type { Listener } from './long-answer.js';
 import { EtcdRange } from './range.js';
 import type { proto } from './wire.js';
@@ -29,8 +29,59 @@ export async function tellRange(
   });
   for (let next = first; next.done !== true; next = await others.next()) {
     const { revision, result, isLast } = next.value;
-    const { kvs, more, count } = rangeAnswer(result);
+    const { more, count } = result;
+    const kvs = result.kvs.map(keyValueOf);
     // What is of the whole range comes once, at its end.
     await listener.tell({ range_response: isLast ? { header: header(revision), kvs, more, count } : { kvs } });
   }
+}
+
+interface RangePage {
+  /** The store's when the first page was read. */
+  readonly revision: number;
+  /** `count` is that of the whole range. */
+  readonly result: RangeResult;
+  readonly isLast: boolean;
+}
+
+/** As many pages as it takes, all of one revision: the one that is wanted, or that of the first page. */
+async function* pagesOf(store: StoreCalls, wanted: EtcdRange): AsyncGenerator<RangePage, void, undefined> {
+  yield* pagesFrom(store, wanted, await readFirst(store, wanted));
+}
+
+type FirstPage = Pick<RangePage, 'revision' | 'result'>;
+
+function readFirst(store: StoreCalls, { request, isSerializable }: EtcdRange): Promise<FirstPage> {
+  return store.read(request, isSerializable ? 'local' : 'linearizable');
+}
+
+async function* pagesFrom(
+  store: StoreCalls,
+  wanted: EtcdRange,
+  first: FirstPage,
+): AsyncGenerator<RangePage, void, undefined> {
+  const { count } = first.result;
+  let { result } = first;
+  for (let found = 0; ; ) {
+    found += result.kvs.length;
+    const rest = restOf(wanted, first, result, found);
+    yield { revision: first.revision, result: { ...result, count }, isLast: rest === undefined };
+    if (rest === undefined) return;
+    // This node had that revision when it answered before.
+    ({ result } = await store.read(rest, 'local'));
+  }
+}
+
+/** What is still to be read behind a page; undefined: nothing. @param found keys so far. */
+function restOf(
+  { request, limit }: EtcdRange,
+  first: FirstPage,
+  { more, kvs }: RangeResult,
+  found: number,
+): RangeRequest | undefined {
+  const last = more && (limit === 0 || found < limit) ? kvs.at(-1) : undefined;
+  const key = last && nextKey(last.key);
+  if (key === undefined) return undefined;
+  const revision = request.revision === 0 ? first.revision : request.revision;
+  return { ...request, key, revision, limit: limit === 0 ? 0 : limit - found };
 }

@@ -19,9 +19,13 @@ const FIELD_OF = {
   [SortTarget.MOD]: 'modRevision',
 } as const;
 
-/**
- * A range as etcd has it. The store gives keys in their order, so what is sorted in another way or filtered has to be there as a whole.
- */
+/** What the filters and the orders look at: a `KeyValue` or a `Version`. */
+interface Sortable extends Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'value'> {
+  /** The value without a copy. */
+  readonly valueView?: Uint8Array;
+}
+
+/** A range as etcd has it. The state machine knows neither its orders nor its filters: the serving node applies them. */
 export class EtcdRange {
   readonly #wanted: Scalars<proto.RangeRequest.$Properties>;
   readonly #order: proto.RangeRequest.SortOrder;
@@ -40,11 +44,32 @@ export class EtcdRange {
     return this.#wanted.serializable;
   }
 
+  get keysOnly(): boolean {
+    return this.#wanted.keys_only;
+  }
+
+  get isByKey(): boolean {
+    return this.#wanted.sort_target === SortTarget.KEY;
+  }
+
+  get isDescending(): boolean {
+    return this.#order === SortOrder.DESCEND;
+  }
+
+  /** Every key passes a negative minimum, and no key passes a negative maximum. */
+  get isFiltered(): boolean {
+    const { min_mod_revision, max_mod_revision, min_create_revision, max_create_revision } = this.#wanted;
+    return min_mod_revision > 0 || min_create_revision > 0 || max_mod_revision !== 0 || max_create_revision !== 0;
+  }
+
   /** Whether the answer depends on keys that it does not have. */
   get needsAll(): boolean {
-    const { sort_target, min_mod_revision, max_mod_revision, min_create_revision, max_create_revision } = this.#wanted;
-    const isSorted = this.#order === SortOrder.DESCEND || sort_target !== SortTarget.KEY;
-    return isSorted || min_mod_revision + max_mod_revision + min_create_revision + max_create_revision > 0;
+    return this.isDescending || !this.isByKey || this.isFiltered;
+  }
+
+  /** How many keys the response may have. */
+  get maxKeys(): number {
+    return this.#wanted.limit > 0 ? this.#wanted.limit : Infinity;
   }
 
   /** How many keys are wanted from the store; 0: all. */
@@ -66,11 +91,16 @@ export class EtcdRange {
     };
   }
 
-  /** @param all as far as `limit` goes. */
+  /** Whether the first page has all keys that the response depends on. */
+  isAnsweredBy({ more, kvs }: RangeResult): boolean {
+    return !more || (!this.needsAll && kvs.length >= this.maxKeys);
+  }
+
+  /** @param all a page for which `isAnsweredBy` holds. */
   answer(all: RangeResult): Found {
     const { limit, keys_only } = this.#wanted;
     if (!this.needsAll) return all;
-    const kvs = this.#sorted(all.kvs.filter((kv) => this.#isWanted(kv)));
+    const kvs = this.#sorted(all.kvs.filter((kv) => this.accepts(kv)));
     const isCut = limit > 0 && kvs.length > limit;
     const shown = isCut ? kvs.slice(0, limit) : kvs;
     return {
@@ -80,7 +110,8 @@ export class EtcdRange {
     };
   }
 
-  #isWanted({ modRevision, createRevision }: KeyValue): boolean {
+  /** Whether a key passes the filters. */
+  accepts({ modRevision, createRevision }: Sortable): boolean {
     const { min_mod_revision, max_mod_revision, min_create_revision, max_create_revision } = this.#wanted;
     return (
       modRevision >= min_mod_revision &&
@@ -90,13 +121,19 @@ export class EtcdRange {
     );
   }
 
-  #sorted(kvs: KeyValue[]): KeyValue[] {
+  /** The order of two keys by a target other than the key. */
+  compare(a: Sortable, b: Sortable): number {
     const { sort_target } = this.#wanted;
-    const sign = this.#order === SortOrder.DESCEND ? -1 : 1;
-    if (sort_target === SortTarget.KEY) return sign < 0 ? kvs.reverse() : kvs;
-    if (sort_target === SortTarget.VALUE) return kvs.sort((a, b) => sign * Buffer.compare(a.value, b.value));
+    const sign = this.isDescending ? -1 : 1;
+    if (sort_target === SortTarget.KEY) return 0;
+    if (sort_target === SortTarget.VALUE) return sign * Buffer.compare(a.valueView ?? a.value, b.valueView ?? b.value);
     const field = FIELD_OF[sort_target];
-    return kvs.sort((a, b) => sign * (a[field] - b[field]));
+    return sign * (a[field] - b[field]);
+  }
+
+  #sorted(kvs: KeyValue[]): KeyValue[] {
+    if (this.isByKey) return this.isDescending ? kvs.reverse() : kvs;
+    return kvs.sort((a, b) => this.compare(a, b));
   }
 }
 

@@ -111,3 +111,9 @@ export function isReadOnly({ success, failure }: proto.TxnRequest.$Properties): 
       !request_put && !request_delete_range && (!request_txn || isReadOnly(request_txn)),
   );
 }
+
+/** Whether a transaction has ranges, all of them serializable, and no other operation. */
+export function isSerializable({ success, failure }: proto.TxnRequest.$Properties): boolean {
+  const operations = [...(success ?? []), ...(failure ?? [])];
+  return operations.length > 0 && operations.every(({ request_range }) => request_range?.serializable === true);
+}

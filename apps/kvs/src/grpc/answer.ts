@@ -50,6 +50,20 @@ export class GrpcAnswer {
     return this.#stream.write(withPrefix(message));
   }
 
+  /** Begins a message whose bytes follow by `sendChunk`. @returns as `send`. */
+  sendLength(length: number): boolean {
+    const prefix = Buffer.from(withPrefix(new Uint8Array(0)));
+    prefix.writeUInt32BE(length, 1);
+    return this.sendChunk(prefix);
+  }
+
+  /** @returns as `send`. */
+  sendChunk(chunk: Uint8Array): boolean {
+    if (this.#hasEnded || chunk.length === 0) return true;
+    this.begin();
+    return this.#stream.write(chunk);
+  }
+
   succeed(): void {
     if (this.#hasEnded) return;
     this.begin();

@@ -31,9 +31,21 @@ export interface GrpcConversation {
   end(): void;
 }
 
+/** A long response fails if its caller reads nothing for so long (milliseconds): it keeps memory meanwhile. */
+export const STALL_MS = 30_000;
+
+/** A message that is too large to build whole. */
+export interface LongMessage {
+  /** Of all chunks together (bytes). */
+  readonly length: number;
+  readonly chunks: () => AsyncIterable<Uint8Array>;
+  /** Frees what the chunks are made from. */
+  readonly close: () => void;
+}
+
 /** Asked once, and answers once. */
 export interface GrpcMethod {
-  readonly answer: (message: Uint8Array, caller: GrpcCaller) => Promise<Uint8Array>;
+  readonly answer: (message: Uint8Array, caller: GrpcCaller) => Promise<Uint8Array | LongMessage>;
 }
 
 /** For messages both ways. */

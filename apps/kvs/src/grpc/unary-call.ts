@@ -1,9 +1,12 @@
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { GrpcAnswer } from './answer.js';
 import type { SocketCaller } from './caller.js';
-import type { FailureOf, GrpcMethod } from './contract.js';
+import { type FailureOf, type GrpcMethod, type LongMessage, STALL_MS } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
+
+/** The largest message that gRPC's clients take. */
+const MAX_MESSAGE_BYTES = 0x7fff_ffff;
 
 /** A call that is asked once, and answered once. */
 export class UnaryCall implements StreamHandler {
@@ -14,6 +17,8 @@ export class UnaryCall implements StreamHandler {
   readonly #answer: GrpcAnswer;
   #request: Uint8Array | undefined;
   #isRunning = false;
+  /** Continues a long response that waits for room. */
+  #resume: (() => void) | undefined;
 
   constructor(
     stream: Http2Stream,
@@ -28,6 +33,7 @@ export class UnaryCall implements StreamHandler {
     this.#answer = new GrpcAnswer(stream, caller.headers, () => {
       this.#refuse(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, 'context deadline exceeded'));
       caller.leave();
+      this.#resume?.();
     });
   }
 
@@ -59,17 +65,52 @@ export class UnaryCall implements StreamHandler {
     this.#isRunning = true;
     this.#method.answer(request, this.#caller).then(
       (response) => {
-        this.#answer.send(response);
-        this.#answer.succeed();
+        if (response instanceof Uint8Array) {
+          this.#answer.send(response);
+          this.#answer.succeed();
+        } else void this.#sendLong(response);
       },
       (error: unknown) => this.#refuse(error),
     );
   }
 
-  drained(): void {}
+  async #sendLong({ length, chunks, close }: LongMessage): Promise<void> {
+    try {
+      if (length > MAX_MESSAGE_BYTES)
+        throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, `a response of ${length} bytes is too large: set a limit`);
+      if (!this.#answer.sendLength(length)) await this.#room();
+      for await (const chunk of chunks()) {
+        if (this.#caller.gone.aborted) throw new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone');
+        if (!this.#answer.sendChunk(chunk)) await this.#room();
+      }
+      this.#answer.succeed();
+    } catch (error) {
+      this.#refuse(error);
+    } finally {
+      close();
+    }
+  }
+
+  /** Resolves if there is room again, or the caller has gone. */
+  #room(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const stalled = (): void =>
+        reject(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, `the caller has read nothing for ${STALL_MS} ms`));
+      const timer = setTimeout(stalled, STALL_MS).unref();
+      this.#resume = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+
+  drained(): void {
+    this.#resume?.();
+  }
 
   closed(): void {
     this.#caller.leave();
+    this.#resume?.();
     // What has begun goes on, and counts among the calls of its connection until it is done.
     if (!this.#isRunning) this.#refuse(new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone'));
   }

@@ -22,6 +22,7 @@ type Chunk = proto.RangeResponse.$Properties;
 
 interface KvClient extends Client {
   put(request: object, callback: (error: Error | null) => void): void;
+  range(request: object, callback: (error: Error | null, response: Chunk) => void): void;
   rangeStream(request: object): AsyncIterable<{ readonly range_response: Chunk }>;
 }
 
@@ -81,6 +82,21 @@ describe('a range of etcd as a stream', () => {
     expect(some.at(-1)).to.deep.include({ more: true, count: 3 });
     expect(await ask({ count_only: true, revision: 3 })).to.have.length(1);
     expect((await ask({ count_only: true, revision: 3 }))[0]).to.deep.include({ kvs: [], count: 2 });
+  });
+
+  it('has the keys that one long response has, over gRPC and as JSON', async () => {
+    const keys = keysOf(await ask({}));
+    const whole = await new Promise<Chunk>((resolve, reject) =>
+      client?.range({ key: Buffer.from('a'), range_end: Buffer.from('z') }, (error, response) =>
+        error === null ? resolve(response) : reject(error),
+      ),
+    );
+    expect(keysOf([whole])).to.equal(keys);
+    const body = JSON.stringify({ key: btoa('a'), range_end: btoa('z') });
+    const response = await fetch(`http://${kvs?.endpoints[0]}/v3/kv/range`, { method: 'POST', body });
+    expect(response.headers.get('transfer-encoding')).to.equal('chunked');
+    const json = (await response.json()) as { readonly kvs: readonly { readonly key: string }[] };
+    expect(json.kvs.map(({ key }) => atob(key)).join('')).to.equal(keys);
   });
 
   it('refuses what needs all keys before the first one, and what every range refuses', async () => {
