@@ -7,6 +7,8 @@ import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
 import type { Caller, EtcdConversation, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
+import { writePagedJson } from './paged-encoding.js';
+import { viewOf } from './pages.js';
 import type { EtcdService } from './service.js';
 
 const CALL_MS = 30_000;
@@ -75,7 +77,12 @@ async function answer(service: EtcdService, method: EtcdMethod, request: HttpReq
   try {
     const caller = callerOf(request);
     const answered = await service.answer(method, readRequest(method, request.body), caller);
-    return jsonAnswer(toJson(method.responseName, answered));
+    const view = viewOf(answered);
+    if (view === undefined) return jsonAnswer(toJson(method.responseName, answered));
+    return {
+      ...{ status: 200, type: 'application/json', body: '' },
+      stream: (to) => void writePagedJson(method.responseName, answered, view, to, (error) => service.failureOf(error)),
+    };
   } catch (error) {
     return failure(service.failureOf(error));
   }

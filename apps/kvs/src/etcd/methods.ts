@@ -19,6 +19,7 @@ import type { QueueSite } from './queue.js';
 import { type RangeStreamSite, tellRange } from './range-stream.js';
 import { isReadOnly, STATS } from './requests.js';
 import { userMethods } from './user-methods.js';
+import type { Views } from './views.js';
 import type { proto } from './wire.js';
 
 /**
@@ -38,6 +39,7 @@ export interface EtcdSite {
   readonly state: () => Store;
   /** The store, for a caller. */
   readonly store: (credential?: Credential) => StoreCalls;
+  readonly views: Views;
   readonly urls: ClientUrls;
   /** Of the node that waits at an address to be added. @throws {EtcdError | RaftError} */
   readonly nameAt: (address: string, call: EtcdCall) => Promise<NodeId>;
@@ -69,6 +71,7 @@ export function streamsOf({
   callers,
   watch,
   store,
+  views,
   changed,
   patiently,
   header,
@@ -99,7 +102,7 @@ export function streamsOf({
       ...describe('Election', 'Observe', '/v3/election/observe', 'LeaderRequest', 'LeaderResponse'),
       open: (call, reader) => {
         call.needs('read');
-        const site = { store: store(call.credential), changed };
+        const site = { store: store(call.credential), views, changed };
         return new LongAnswer<proto.LeaderRequest.$Properties>(reader, (request, to) =>
           ownership.observe(site, header, request, to),
         );
@@ -168,7 +171,7 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
   const store = ({ credential }: EtcdCall): StoreCalls => site.store(credential);
   return [
     method(['KV', 'Range'], '/v3/kv/range', ['RangeRequest', 'RangeResponse'], 'read', (request, call) =>
-      kv.range(store(call), request),
+      kv.range({ store: store(call), views: site.views }, request, call),
     ),
     method(['KV', 'Put'], '/v3/kv/put', ['PutRequest', 'PutResponse'], 'write', (request, call) =>
       kv.put(store(call), request),
@@ -187,7 +190,7 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       'read',
       (request: proto.TxnRequest.$Properties, call) => {
         if (!isReadOnly(request)) call.needs('write');
-        return kv.txn(store(call), request);
+        return kv.txn({ store: store(call), views: site.views }, request, call);
       },
     ),
     method(
@@ -334,8 +337,9 @@ function maintenanceMethods({ group, store }: EtcdSite): EtcdMethod[] {
   ];
 }
 
-function ownershipMethods({ store, changed }: EtcdSite): EtcdMethod[] {
+function ownershipMethods({ store, views, changed }: EtcdSite): EtcdMethod[] {
   const site = ({ credential, gone }: EtcdCall): QueueSite => ({
+    views,
     store: store(credential),
     changed,
     gone,

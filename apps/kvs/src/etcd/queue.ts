@@ -1,6 +1,5 @@
 import { prefixEnd, type TxnRequest } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
-import type { StoreCalls } from '../http/store-calls.js';
 import { boundsOf } from '../state/keys.js';
 import type { WatchTerms } from '../watch/watch-sink.js';
 import { refusal } from './errors.js';
@@ -21,8 +20,7 @@ export interface Place {
   readonly lease: number;
 }
 
-export interface QueueSite {
-  readonly store: StoreCalls;
+export interface QueueSite extends kv.ReadSite {
   /** Waits until this node has seen such a change. */
   readonly changed: (terms: WatchTerms, gone: AbortSignal) => Promise<void>;
   /** Fires if whoever waits gives up. */
@@ -82,12 +80,10 @@ export class Queue {
     }
   }
 
-  async #find(
+  #find(
     terms: proto.RangeRequest.$Properties,
   ): Promise<{ readonly revision: number; readonly first: proto.KeyValue.$Properties | undefined }> {
-    const request = new proto.RangeRequest({ ...this.#range, sort_target: SortTarget.CREATE, limit: 1, ...terms });
-    const { revision, answer } = await kv.range(this.#site.store, request);
-    return { revision, first: answer.kvs?.[0] };
+    return kv.first(this.#site, { ...this.#range, sort_target: SortTarget.CREATE, ...terms });
   }
 
   /** Whoever was there first. */
@@ -97,8 +93,8 @@ export class Queue {
 
   /** Whether a place is still there: it goes with its lease. */
   async look({ key, since }: Place): Promise<{ readonly revision: number; readonly isThere: boolean }> {
-    const { revision, answer } = await kv.range(this.#site.store, new proto.RangeRequest({ key }));
-    return { revision, isThere: answer.kvs?.[0]?.create_revision === since };
+    const { revision, first } = await kv.first(this.#site, { key });
+    return { revision, isThere: first?.create_revision === since };
   }
 
   /** Waits until something in the queue has changed since a revision. */

@@ -9,6 +9,7 @@ import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdSt
 import { ServedCall } from './served-call.js';
 import { type EtcdSite, methodsOf, streamsOf } from './methods.js';
 import { nextChange } from './next-change.js';
+import { Views } from './views.js';
 import { watchStreams } from './watching.js';
 import type { proto } from './wire.js';
 
@@ -22,7 +23,7 @@ function wantsLeader(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'UNAVAILABLE' && error.outcome === 'not_applied';
 }
 
-export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' | 'patiently' | 'header'> {
+export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
   readonly watches: WatchService;
   /** Of this node, now. */
   readonly term: () => number;
@@ -47,7 +48,8 @@ export class EtcdService {
     const { watches, callers } = options;
     const changed: EtcdSite['changed'] = (terms, gone) => nextChange(watches, terms, gone);
     const patiently: EtcdSite['patiently'] = (call, attempt) => this.#patiently(call, attempt);
-    const site = { ...options, header, changed, patiently, watch: watchStreams(watches, callers, header) };
+    const views = new Views(options.state);
+    const site = { ...options, views, header, changed, patiently, watch: watchStreams(watches, callers, header) };
     this.methods = methodsOf(site);
     this.streams = streamsOf(site);
   }
