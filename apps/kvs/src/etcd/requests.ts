@@ -19,6 +19,9 @@ export const STATS = { type: 'stats' } as const;
 
 const { CompareResult, CompareTarget: Target } = proto.Compare;
 
+/** No key reaches this version, and no store this revision. */
+const UNREACHABLE = Number.MAX_SAFE_INTEGER;
+
 const RELATIONS: Readonly<Record<proto.Compare.CompareResult, Relation>> = {
   [CompareResult.EQUAL]: '=',
   [CompareResult.GREATER]: '>',
@@ -68,7 +71,11 @@ function convert({ compare, success, failure }: proto.TxnRequest.$Properties): T
 
 function compareOf(given: proto.Compare.$Properties): Compare {
   const { range_end, result } = scalars(given);
-  return { key: keyOf(given), rangeEnd: range_end, relation: RELATIONS[result], target: targetOf(given) };
+  const compare = { key: keyOf(given), rangeEnd: range_end, relation: RELATIONS[result], target: targetOf(given) };
+  if (compare.target.field === 'value' || compare.target.number >= 0) return compare;
+  // Native numbers have no sign. No field of a key is negative, so the comparison holds for every key or for none.
+  const holds = compare.relation === '>' || compare.relation === '!=';
+  return { ...compare, relation: '<', target: { field: 'version', number: holds ? UNREACHABLE : 0 } };
 }
 
 /** Of the values only that one counts which the target names. */
@@ -98,10 +105,21 @@ function targetOf({
 function operationOf(given: proto.RequestOp.$Properties): Operation {
   const { request_range, request_put, request_delete_range, request_txn } = given;
   if (request_range) return new EtcdRange(request_range).request;
-  if (request_put) return putOf(request_put);
+  if (request_put) return (request_put.lease ?? 0) < 0 ? failingPut(request_put) : putOf(request_put);
   if (request_delete_range) return deletionOf(request_delete_range);
   if (request_txn) return convert(request_txn);
   throw refusal('keyNotFound');
+}
+
+/**
+ * A put with a negative lease fails only if its branch is taken. Native ids have no sign, so it names the largest id.
+ * If somebody has granted that lease, the read of an unreachable revision still fails the transaction.
+ * @throws {EtcdError}
+ */
+function failingPut(given: proto.PutRequest.$Properties): TxnRequest {
+  const put = putOf(new proto.PutRequest({ ...given, lease: Number.MAX_SAFE_INTEGER }));
+  const { request: read } = new EtcdRange(new proto.RangeRequest({ key: put.key, revision: UNREACHABLE }));
+  return { type: 'txn', compare: [], success: [put, read], failure: [] };
 }
 
 /** Whether a transaction can change nothing, whichever branch is done. */

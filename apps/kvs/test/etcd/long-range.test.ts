@@ -124,6 +124,13 @@ describe('a long range of etcd', () => {
         );
   });
 
+  it('takes negative filters', async () => {
+    const node = new Node();
+    const records = [...node.state.records()];
+    for (const request of [{ max_create_revision: -1 }, { min_mod_revision: -900, max_create_revision: 600 }])
+      expect(summary(await node.range(request))).to.deep.equal(expected(records, request));
+  });
+
   it('has the revision of its first read', async () => {
     const node = new Node();
     const records = [...node.state.records()];
@@ -222,6 +229,28 @@ describe('a transaction of etcd', () => {
     const failure = await failureOf(node.txn({ success: [{ request_range: ALL }, { request_put: { key: B('a') } }] }));
     expect(failure).to.match(/was applied at revision \d+.*compacted/);
     expect((await node.range({})).kvs).to.have.length(KEYS);
+  });
+
+  it('compares with negative numbers', async () => {
+    const node = new Node();
+    for (const key of [keyOf(1), B('missing')])
+      for (const operand of [{ version: -1 }, { target: 2, mod_revision: -5 }, { target: 4, lease: -1 }]) {
+        const outcomes: boolean[] = [];
+        // Equal, greater, less, not equal.
+        for (const result of [0, 1, 2, 3])
+          outcomes.push((await node.txn({ compare: [{ key, result, ...operand }] })).succeeded);
+        expect(outcomes).to.deep.equal([false, true, false, true]);
+      }
+  });
+
+  it('fails for a negative lease only in the branch that is taken', async () => {
+    const node = new Node();
+    const put = { request_put: { key: B('a'), lease: -1 } };
+    expect((await node.txn({ failure: [put] })).succeeded).to.equal(true);
+    expect(await failureOf(node.txn({ success: [put] }))).to.contain('lease');
+    execute(node.state, { type: 'leaseGrant', id: Number.MAX_SAFE_INTEGER, ttl: 1_000 });
+    expect(await failureOf(node.txn({ success: [put] }))).not.to.equal('none');
+    expect(node.state.get('a')).to.equal(undefined);
   });
 
   it('is read locally only if all its ranges are serializable', async () => {
