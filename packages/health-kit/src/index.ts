@@ -9,6 +9,7 @@ export {
   type FailureBody,
   type JsonAnswer,
 } from './http/app-call.js';
+export type { RawHttpRequest, RawHttpResponse } from './http/responder.js';
 export { HttpServer, type HttpServerOptions } from './http/server.js';
 export type { HttpTls, Pem } from './http/tls.js';
 export { askHealth, type AskHealth, type AskTls } from './health/ask.js';

@@ -6,11 +6,14 @@ function tooLarge(maxBytes: number): HttpError {
 }
 
 /** Bytes that the body of a request may have: as it says, or else as many as are taken. @throws {HttpError} 413 */
-export function announcedBytes({ headers }: IncomingMessage, maxBytes: number): number {
-  const isChunked = headers['transfer-encoding'] !== undefined;
-  const size = Number(headers['content-length'] ?? 0);
-  if (size > maxBytes || (isChunked && maxBytes === 0)) throw tooLarge(maxBytes);
-  return isChunked ? maxBytes : size;
+export function announcedBytes(bodyBytes: number | undefined, maxBytes: number): number {
+  if (bodyBytes === undefined ? maxBytes === 0 : bodyBytes > maxBytes) throw tooLarge(maxBytes);
+  return bodyBytes ?? maxBytes;
+}
+
+/** The length of the body of a request of HTTP/1; undefined if it comes in chunks. */
+export function bodyBytesOf({ headers }: IncomingMessage): number | undefined {
+  return headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : undefined;
 }
 
 /**
@@ -18,7 +21,7 @@ export function announcedBytes({ headers }: IncomingMessage, maxBytes: number): 
  * @throws {HttpError} 413
  */
 export async function readBody(message: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
-  if (announcedBytes(message, maxBytes) === 0) return new Uint8Array(0);
+  if (bodyBytesOf(message) === 0) return new Uint8Array(0);
   const endedEarly = (): HttpError => new HttpError(400, 'the body ended early');
   // Its caller left while nobody listened.
   if (message.destroyed) throw endedEarly();

@@ -2,13 +2,12 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
-import { type PeerCertificate, TLSSocket } from 'node:tls';
 import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { listenAddress, localUrl } from './address.js';
-import { announcedBytes, readBody } from './body.js';
+import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
-import { type HttpAnswer, HttpError, type HttpMethod, type HttpRequest, type Route } from './route.js';
-import { Router } from './router.js';
+import { type RawHttpRequest, type RawHttpResponse, Responder } from './responder.js';
+import type { Route } from './route.js';
 import { type HttpTls, secureOptions } from './tls.js';
 
 export interface HttpServerOptions {
@@ -25,7 +24,6 @@ export interface HttpServerOptions {
 }
 
 const DEFAULT_MAX_CONNECTIONS = 256;
-const DEFAULT_ROUTE_MS = 10_000;
 /** How long answers that are on their way may take once the server is to close. */
 const CLOSE_MS = 1_000;
 
@@ -41,31 +39,19 @@ const LIMITS = {
 /** No permission for the port, and names that are none: waiting does not help. */
 const LASTING = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
-/** Larger bodies are read only if their route admits them. */
-const SMALL_BODY_BYTES = 64 * 1024;
-/** Of larger bodies that are being read or answered; one is taken whatever its size. */
-const MAX_BODIES_BYTES = 64 * 1024 * 1024;
-const NO_BODY = new Uint8Array(0);
 /** For callers that still send what is not read. */
 const LINGER_MS = 500;
 
 /** A small HTTP server for routes that answer with a whole text: health, metrics, and what an app adds to them. */
 export class HttpServer implements AsyncDisposable {
   readonly #server: Server | TlsServer;
-  readonly #router: Router;
-  readonly #onError: (error: unknown) => void;
-  /** What each request that is being answered is told by, where nobody reads its answer any more. */
-  readonly #running = new Set<AbortController>();
-  #isClosing = false;
-  /** Of large bodies, see `MAX_BODIES_BYTES`. */
-  #bodyBytes = 0;
+  readonly #responder: Responder;
   readonly #isTls: boolean;
   #url = '';
   #closed: Promise<void> | undefined;
 
   private constructor({ routes, tls, maxConnections, onError, onHttp2 }: HttpServerOptions) {
-    this.#router = new Router(routes);
-    this.#onError = onError ?? (() => undefined);
+    this.#responder = new Responder(routes, onError ?? (() => undefined));
     this.#isTls = tls !== undefined;
     const listener = (message: IncomingMessage, response: ServerResponse): void => {
       void this.#serve(message, response);
@@ -118,7 +104,7 @@ export class HttpServer implements AsyncDisposable {
 
   /** Answers for these too, from now on. @throws {InvalidArgumentError} where one of them is there already. */
   mount(routes: readonly Route[]): void {
-    this.#router.add(routes);
+    this.#responder.mount(routes);
   }
 
   /** Connections that begin from now on see these certificates. @throws {InvalidArgumentError} */
@@ -136,8 +122,7 @@ export class HttpServer implements AsyncDisposable {
   async #close(): Promise<void> {
     const closed = once(this.#server, 'close');
     this.#server.close();
-    this.#isClosing = true;
-    for (const ended of this.#running) ended.abort();
+    this.#responder.close();
     const timer = setTimeout(() => {
       this.#server.closeAllConnections();
     }, CLOSE_MS);
@@ -150,112 +135,42 @@ export class HttpServer implements AsyncDisposable {
     return this.close();
   }
 
+  /** Responds by the routes and limits of this server to a request from a connection of `onHttp2`. Never rejects. */
+  respond(request: RawHttpRequest): Promise<RawHttpResponse> {
+    return this.#responder.respond(request);
+  }
+
   async #serve(message: IncomingMessage, response: ServerResponse): Promise<void> {
     // That a caller has gone is no failure of ours.
     response.on('error', () => undefined);
-    try {
-      write(message, response, await this.#answer(message, response), this.#isClosing);
-    } catch (error) {
-      const told = error instanceof HttpError ? error : new HttpError(500, 'internal error');
-      if (told !== error) this.#onError(error);
-      const body = `${told.message}\n`;
-      // What is left of the request was not read, so that nothing can follow it on this connection.
-      write(message, response, { status: told.status, headers: told.headers, body }, true);
-    }
-  }
-
-  async #answer(message: IncomingMessage, response: ServerResponse): Promise<HttpAnswer> {
-    const { method = '', headers, socket } = message;
-    const url = targetOf(message);
-    const { route, parameters } = this.#router.find(method, url.pathname);
-    // One for each request, which three sides end: what `AbortSignal.any` makes stays with its longest-lived source.
+    const { method = '', url: target = '', headers, socket } = message;
     const ended = new AbortController();
-    const { signal } = ended;
     response.once('close', () => {
       ended.abort();
     });
-    const request: HttpRequest = {
-      method: route.method,
-      path: url.pathname,
-      parameters,
-      query: url.searchParams,
-      headers,
-      body: NO_BODY,
-      signal,
-      remote: socket.remoteAddress ?? '',
-      certificate: certificateOf(message),
-    };
-    const maxBytes = route.maxBodyBytes ?? 0;
-    const bytes = announcedBytes(message, maxBytes);
-    const large = bytes > SMALL_BODY_BYTES ? bytes : 0;
-    if (large > 0) {
-      const refusal = await route.admit?.(request);
-      if (refusal !== undefined) return refusal;
-      if (this.#bodyBytes > 0 && this.#bodyBytes + large > MAX_BODIES_BYTES)
-        throw new HttpError(503, 'too many large bodies are on their way', { 'retry-after': '1' });
-    }
-    this.#bodyBytes += large;
-    try {
-      return await this.#handle(route, { ...request, body: await readBody(message, maxBytes) }, ended);
-    } finally {
-      this.#bodyBytes -= large;
-    }
-  }
-
-  async #handle(route: Route, request: HttpRequest, ended: AbortController): Promise<HttpAnswer> {
-    if (this.#isClosing) ended.abort();
-    this.#running.add(ended);
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<never>((_resolve, reject) => {
-      timer = setTimeout(() => {
-        // First, since whoever hears of the end may answer at once.
-        reject(new HttpError(503, 'it takes too long'));
-        ended.abort();
-      }, route.timeout ?? DEFAULT_ROUTE_MS);
+    const raw = await this.respond({
+      ...{ method, target, headers, socket, ended },
+      bodyBytes: bodyBytesOf(message),
+      readBody: (maxBytes) => readBody(message, maxBytes),
     });
     try {
-      return await Promise.race([Promise.resolve(route.handle(request)), late]);
-    } finally {
-      clearTimeout(timer);
-      this.#running.delete(ended);
+      write(message, response, raw);
+    } catch (error) {
+      write(message, response, this.#responder.failure(error, method));
     }
   }
 }
 
-function targetOf({ url = '' }: IncomingMessage): URL {
-  // Only what is relative to this server: a proxy's requests are for others.
-  if (!url.startsWith('/') || !URL.canParse(url, 'http://localhost'))
-    throw new HttpError(400, 'no path of this server');
-  return new URL(`http://localhost${url}`);
-}
-
-function certificateOf({ socket }: IncomingMessage): PeerCertificate | undefined {
-  if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  const certificate = socket.getPeerCertificate();
-  return Object.keys(certificate).length > 0 ? certificate : undefined;
-}
-
-function write(message: IncomingMessage, response: ServerResponse, answer: HttpAnswer, isLast: boolean): void {
+function write(message: IncomingMessage, response: ServerResponse, raw: RawHttpResponse): void {
   if (response.destroyed || response.headersSent) return;
   // Behind a body that was not read, nothing can follow on this connection.
   const isCut = !message.complete;
-  const { status, body: content, type = 'text/plain; charset=utf-8', headers, stream } = answer;
-  const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-  response.writeHead(status, {
-    'content-type': type,
-    ...(stream === undefined ? { 'content-length': bytes.byteLength } : undefined),
-    'cache-control': 'no-store',
-    'x-content-type-options': 'nosniff',
-    ...headers,
-    ...(isLast || isCut ? { connection: 'close' } : undefined),
-  });
+  const { status, headers, body, stream, isLast } = raw;
+  response.writeHead(status, { ...headers, ...(isLast || isCut ? { connection: 'close' } : undefined) });
   if (stream !== undefined) {
-    response.write(bytes);
+    response.write(body);
     stream(response);
-    return;
-  }
-  const body = (message.method as HttpMethod | 'HEAD') === 'HEAD' ? NO_BODY : bytes;
-  if (isCut) endLate(message, response, body);
+  } else if (isCut) endLate(message, response, body);
   else response.end(body);
 }
 

@@ -1,0 +1,158 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import type { Socket } from 'node:net';
+import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { announcedBytes } from './body.js';
+import { type HttpAnswer, HttpError, type HttpRequest, type Route } from './route.js';
+import { Router } from './router.js';
+
+/** A request of any version of HTTP, before its route is known. */
+export interface RawHttpRequest {
+  readonly method: string;
+  /** The path and the query. */
+  readonly target: string;
+  readonly headers: IncomingHttpHeaders;
+  readonly socket: Socket;
+  /** The length of the body; undefined if the client has not said it. */
+  readonly bodyBytes: number | undefined;
+  /** Is called only if `bodyBytes` is within the route's limit. */
+  readonly readBody: (maxBytes: number) => Promise<Uint8Array>;
+  /** The connection aborts it if the client leaves. The server aborts it on a timeout, and when it closes. */
+  readonly ended: AbortController;
+}
+
+/** A response with all its headers, for any version of HTTP. */
+export interface RawHttpResponse {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Uint8Array;
+  readonly stream: HttpAnswer['stream'];
+  /** Whether a connection of HTTP/1 has to end after it. */
+  readonly isLast: boolean;
+}
+
+const DEFAULT_ROUTE_MS = 10_000;
+/** Larger bodies are read only if their route admits them. */
+const SMALL_BODY_BYTES = 64 * 1024;
+/** Of larger bodies that are being read or answered; one is taken whatever its size. */
+const MAX_BODIES_BYTES = 64 * 1024 * 1024;
+const NO_BODY = new Uint8Array(0);
+
+/** Runs the route of each request within its limits and its timeout, whatever protocol carries the request. */
+export class Responder {
+  readonly #router: Router;
+  readonly #onError: (error: unknown) => void;
+  /** The abort controllers of the requests that routes work on. */
+  readonly #running = new Set<AbortController>();
+  #isClosing = false;
+  /** Of large bodies, see `MAX_BODIES_BYTES`. */
+  #bodyBytes = 0;
+
+  constructor(routes: readonly Route[], onError: (error: unknown) => void) {
+    this.#router = new Router(routes);
+    this.#onError = onError;
+  }
+
+  mount(routes: readonly Route[]): void {
+    this.#router.add(routes);
+  }
+
+  /** Aborts the signals of all requests, also of later ones. */
+  close(): void {
+    this.#isClosing = true;
+    for (const ended of this.#running) ended.abort();
+  }
+
+  /** Never rejects: a failure is a response too. */
+  async respond(raw: RawHttpRequest): Promise<RawHttpResponse> {
+    try {
+      return responseOf(await this.#answer(raw), raw.method, this.#isClosing);
+    } catch (error) {
+      return this.failure(error, raw.method);
+    }
+  }
+
+  /** The response to an error. One that is no `HttpError` is reported, and the client gets no details. */
+  failure(error: unknown, method: string): RawHttpResponse {
+    const told = error instanceof HttpError ? error : new HttpError(500, 'internal error');
+    if (told !== error) this.#onError(error);
+    // The rest of the request was not read, so nothing can follow it on a connection of HTTP/1.
+    return responseOf({ status: told.status, headers: told.headers, body: `${told.message}\n` }, method, true);
+  }
+
+  async #answer(raw: RawHttpRequest): Promise<HttpAnswer> {
+    const { method, headers, socket, ended } = raw;
+    const url = targetOf(raw.target);
+    const { route, parameters } = this.#router.find(method, url.pathname);
+    const request: HttpRequest = {
+      method: route.method,
+      path: url.pathname,
+      parameters,
+      query: url.searchParams,
+      headers,
+      body: NO_BODY,
+      signal: ended.signal,
+      remote: socket.remoteAddress ?? '',
+      certificate: certificateOf(socket),
+    };
+    const maxBytes = route.maxBodyBytes ?? 0;
+    const bytes = announcedBytes(raw.bodyBytes, maxBytes);
+    const large = bytes > SMALL_BODY_BYTES ? bytes : 0;
+    if (large > 0) {
+      const refusal = await route.admit?.(request);
+      if (refusal !== undefined) return refusal;
+      if (this.#bodyBytes > 0 && this.#bodyBytes + large > MAX_BODIES_BYTES)
+        throw new HttpError(503, 'too many large bodies are on their way', { 'retry-after': '1' });
+    }
+    this.#bodyBytes += large;
+    try {
+      return await this.#handle(route, { ...request, body: await raw.readBody(maxBytes) }, ended);
+    } finally {
+      this.#bodyBytes -= large;
+    }
+  }
+
+  async #handle(route: Route, request: HttpRequest, ended: AbortController): Promise<HttpAnswer> {
+    if (this.#isClosing) ended.abort();
+    this.#running.add(ended);
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise<never>((_resolve, reject) => {
+      timer = setTimeout(() => {
+        // First, since whoever hears of the end may answer at once.
+        reject(new HttpError(503, 'it takes too long'));
+        ended.abort();
+      }, route.timeout ?? DEFAULT_ROUTE_MS);
+    });
+    try {
+      return await Promise.race([Promise.resolve(route.handle(request)), late]);
+    } finally {
+      clearTimeout(timer);
+      this.#running.delete(ended);
+    }
+  }
+}
+
+function targetOf(url: string): URL {
+  // Only what is relative to this server: a proxy's requests are for others.
+  if (!url.startsWith('/') || !URL.canParse(url, 'http://localhost'))
+    throw new HttpError(400, 'no path of this server');
+  return new URL(`http://localhost${url}`);
+}
+
+function certificateOf(socket: Socket): PeerCertificate | undefined {
+  if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
+  const certificate = socket.getPeerCertificate();
+  return Object.keys(certificate).length > 0 ? certificate : undefined;
+}
+
+function responseOf(answer: HttpAnswer, method: string, isLast: boolean): RawHttpResponse {
+  const { status, body, type = 'text/plain; charset=utf-8', stream } = answer;
+  const bytes = typeof body === 'string' ? Buffer.from(body) : body;
+  const headers = {
+    'content-type': type,
+    ...(stream === undefined ? { 'content-length': String(bytes.byteLength) } : undefined),
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+    ...answer.headers,
+  };
+  return { status, headers, body: method === 'HEAD' ? NO_BODY : bytes, stream, isLast };
+}
