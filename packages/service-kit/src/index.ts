@@ -23,6 +23,8 @@ export {
   type AskHealth,
   type AskTls,
   type Barrier,
+  type RawHttpRequest,
+  type RawHttpResponse,
   checkReport,
   type Check,
   type CheckResult,

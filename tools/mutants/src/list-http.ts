@@ -25,7 +25,7 @@ export const HTTP: readonly Mutant[] = [
   kit(
     'large-bodies-of-strangers-are-read',
     'HTTP: a stranger costs no memory',
-    'server',
+    'responder',
     'const refusal = await route.admit?.(request);',
     'const refusal = bytes < 0 ? await route.admit?.(request) : undefined;',
   ),
