@@ -35,10 +35,11 @@ export interface EtcdServerOptions {
 }
 
 /**
- * etcd's API v3 for the default group of a node: gRPC, and JSON over HTTP/1, on one port.
+ * etcd's API v3 for the default group of a node: gRPC, and JSON over HTTP/1 and HTTP/2, on one port.
  *
  *     connection ──▶ HttpServer ──HTTP/2──▶ GrpcServer ──▶ EtcdService ──▶ methods ──▶ RaftGroup
- *                        └─────────HTTP/1──▶ gatewayRoutes ──▲
+ *                        │                     ▼ not gRPC       ▲
+ *                        └─────────HTTP/1──▶ gatewayRoutes ─────┘
  */
 export class EtcdServer implements AsyncDisposable {
   readonly #http: HttpServer;
@@ -95,13 +96,15 @@ export class EtcdServer implements AsyncDisposable {
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group);
-    const http = await HttpServer.start({
+    // Bytes take a third more in base64.
+    const routes = [...gatewayRoutes(service, group, 2 * maxRequestBytes), metrics.route];
+    const maxBodyBytes = Math.max(...routes.map((route) => route.maxBodyBytes ?? 0));
+    const http: HttpServer = await HttpServer.start({
       listen: address,
-      // Bytes take a third more in base64.
-      routes: [...gatewayRoutes(service, group, 2 * maxRequestBytes), metrics.route],
+      routes,
       maxConnections: MAX_CONNECTIONS,
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
-      onHttp2: (socket) => grpc.take(socket),
+      onHttp2: (socket) => grpc.take(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
       onError: onFault,
     });
     security.onTls((renewed) => {

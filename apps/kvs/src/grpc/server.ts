@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { Http2Connection } from '../http2/connection.js';
 import { headerBlock } from '../http2/headers.js';
+import { HttpCall, type HttpRoutes } from '../http2/http-call.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { Peer, SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, GrpcStreamMethod } from './contract.js';
@@ -52,12 +53,20 @@ export class GrpcServer {
     this.#budget = { maxBytes: options.maxRequestBytes, reserve };
   }
 
-  take(socket: Socket): void {
+  /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */
+  take(socket: Socket, routes?: HttpRoutes): void {
     const peer = new Peer(socket);
+    const { onFault } = this.#options;
     const connection: Http2Connection = new Http2Connection(socket, {
-      open: (stream, headers) => this.#open(stream, new SocketCaller(headers, peer)),
+      open: (stream, headers) => {
+        if (headers.get('content-type')?.startsWith('application/grpc') === true)
+          return this.#open(stream, new SocketCaller(headers, peer));
+        if (routes !== undefined) return new HttpCall(stream, headers, { routes, socket, onFault });
+        stream.end(NO_GRPC);
+        return ANSWERED;
+      },
       closed: () => void this.#connections.delete(connection),
-      onFault: this.#options.onFault,
+      onFault,
     });
     this.#connections.add(connection);
   }
@@ -66,10 +75,6 @@ export class GrpcServer {
     const { methods, failureOf, stopped } = this.#options;
     const terms = { budget: this.#budget, failureOf, stopped };
     const { headers } = caller;
-    if (headers.get('content-type')?.startsWith('application/grpc') !== true) {
-      stream.end(NO_GRPC);
-      return ANSWERED;
-    }
     const path = headers.get(':path') ?? '';
     const method = methods.get(path) ?? unknownMethod(path);
     return 'open' in method

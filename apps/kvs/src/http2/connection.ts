@@ -47,6 +47,11 @@ export interface Http2Handler {
 }
 
 const NOTHING = new Uint8Array(0);
+/**
+ * Sets the size of the header table for responses to 0, which suits every limit that a client sets. A client with a
+ * limit below the default requires such an update (RFC 7541, section 4.2).
+ */
+const EMPTY_TABLE = Uint8Array.of(0x20);
 
 interface Open {
   readonly stream: Http2Stream;
@@ -76,6 +81,7 @@ export class Http2Connection implements StreamCarrier {
   #maxFrameBytes = DEFAULT_FRAME_BYTES;
   #unreported = 0;
   #unreadReplies = 0;
+  #hasSentHeaders = false;
   #isFlushing = false;
   #pingTimer: NodeJS.Timeout | undefined;
   #isClosing = false;
@@ -122,7 +128,10 @@ export class Http2Connection implements StreamCarrier {
 
   send(type: number, flags: number, stream: number, payload: Uint8Array): void {
     if (this.#hasClosed) return;
-    this.#output.frame(type, flags, stream, payload);
+    if (type === FrameType.Headers && !this.#hasSentHeaders) {
+      this.#hasSentHeaders = true;
+      this.#output.frame(type, flags, stream, Buffer.concat([EMPTY_TABLE, payload]));
+    } else this.#output.frame(type, flags, stream, payload);
     if (type === FrameType.Data) this.#window -= payload.length;
     if (this.#isFlushing) return;
     this.#isFlushing = true;

@@ -1,5 +1,8 @@
 import { ErrorCode, Flag, FrameType, numberPayload } from './frames.js';
 
+/** Ends a response that has its headers already, and no trailers. */
+export const NO_TRAILERS = new Uint8Array(0);
+
 /** What a server does with one request, and with the answer that it is giving. */
 export interface StreamHandler {
   /** @param bytes A view of what was received. */
@@ -96,7 +99,8 @@ export class Http2Stream {
   }
 
   #finish(trailers: Uint8Array): void {
-    this.#carrier.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
+    if (trailers === NO_TRAILERS) this.#carrier.send(FrameType.Data, Flag.EndStream, this.id, trailers);
+    else this.#carrier.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
     // It need not send the rest of a request that has its answer.
     if (!this.#hasHeardAll) this.#carrier.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
     this.#isGone = true;

@@ -1,0 +1,116 @@
+import type { Socket } from 'node:net';
+import { Writable } from 'node:stream';
+import type { RawHttpRequest, RawHttpResponse } from '@lolraft/service-kit';
+import { headerBlock, type Headers } from './headers.js';
+import { type Http2Stream, NO_TRAILERS, type StreamHandler } from './stream.js';
+
+/** Serves the requests that are not gRPC. */
+export interface HttpRoutes {
+  /** The largest body that any route takes. */
+  readonly maxBodyBytes: number;
+  readonly respond: (request: RawHttpRequest) => Promise<RawHttpResponse>;
+}
+
+interface HttpCallDeps {
+  readonly routes: HttpRoutes;
+  readonly socket: Socket;
+  readonly onFault: (error: unknown) => void;
+}
+
+/** A plain HTTP request on a stream of HTTP/2. Its route runs when the body is complete, or known to be too long. */
+export class HttpCall implements StreamHandler {
+  readonly #stream: Http2Stream;
+  readonly #headers: Headers;
+  readonly #deps: HttpCallDeps;
+  readonly #ended = new AbortController();
+  #parts: Buffer[] = [];
+  #bodyBytes = 0;
+  #hasStarted = false;
+  /** The body of a response that streams. */
+  #output: Writable | undefined;
+  #onDrained: (() => void) | undefined;
+
+  constructor(stream: Http2Stream, headers: Headers, deps: HttpCallDeps) {
+    this.#stream = stream;
+    this.#headers = headers;
+    this.#deps = deps;
+  }
+
+  data(bytes: Buffer): void {
+    if (this.#hasStarted) return;
+    this.#parts.push(bytes);
+    this.#bodyBytes += bytes.length;
+    if (this.#bodyBytes > this.#deps.routes.maxBodyBytes) this.#start();
+  }
+
+  heardAll(): void {
+    if (!this.#hasStarted) this.#start();
+  }
+
+  #start(): void {
+    this.#hasStarted = true;
+    const headers = this.#headers;
+    const parts = this.#parts;
+    this.#parts = [];
+    const { routes, socket, onFault } = this.#deps;
+    const fields = [...headers].filter(([name]) => !name.startsWith(':'));
+    routes
+      .respond({
+        method: headers.get(':method') ?? '',
+        target: headers.get(':path') ?? '',
+        headers: { host: headers.get(':authority'), ...Object.fromEntries(fields) },
+        socket,
+        bodyBytes: this.#bodyBytes,
+        readBody: () => Promise.resolve(Buffer.concat(parts)),
+        ended: this.#ended,
+      })
+      .then((response) => this.#send(response))
+      .catch((error: unknown) => {
+        onFault(error);
+        socket.destroy();
+      });
+  }
+
+  #send({ status, headers, body, stream: produce }: RawHttpResponse): void {
+    const stream = this.#stream;
+    const fields = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value] as const);
+    stream.respond(headerBlock([[':status', String(status)], ...fields]));
+    if (body.length > 0) stream.write(body);
+    if (produce === undefined || stream.isOver) {
+      this.#end();
+      return;
+    }
+    this.#output = new Writable({
+      write: (chunk: Buffer, _encoding, done) => {
+        if (chunk.length === 0 || stream.write(chunk)) done();
+        else this.#onDrained = done;
+      },
+    });
+    this.#output.on('close', () => this.#end());
+    // As with HTTP/1, a write after the end is dropped. The output closes then.
+    this.#output.on('error', () => undefined);
+    produce(this.#output);
+  }
+
+  #end(): void {
+    this.#stream.end(NO_TRAILERS);
+    this.#ended.abort();
+  }
+
+  drained(): void {
+    const done = this.#onDrained;
+    this.#onDrained = undefined;
+    done?.();
+  }
+
+  closed(): void {
+    this.#ended.abort();
+    this.#output?.destroy();
+    // A route that runs counts among the requests of its connection until it is done.
+    if (!this.#hasStarted) this.#end();
+  }
+
+  stopping(): void {
+    this.#output?.destroy();
+  }
+}
