@@ -1,14 +1,13 @@
+import { BUFFER_OVERHEAD_BYTES, retainable } from '../http2/memory.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
 /** Before each message: a byte that says whether it is compressed, and its length. */
 const PREFIX_BYTES = 5;
 
-/** Memory for messages of which only a part has come. */
+/** The limits of a reader. The stream counts the memory. */
 export interface MessageBudget {
   /** The largest message (bytes). */
   readonly maxBytes: number;
-  /** Takes memory, or gives it back. @returns false if there is not so much, and takes none. */
-  reserve(bytes: number): boolean;
 }
 
 /** Puts the messages of one stream together from what comes at a time. */
@@ -16,8 +15,8 @@ export class MessageReader {
   readonly #budget: MessageBudget;
   #parts: Buffer[] = [];
   #bytes = 0;
-  /** With its prefix; 0: not known yet. */
-  #wanted = 0;
+  /** The bytes of the message with its prefix; of the prefix alone until that is complete. */
+  #wanted = PREFIX_BYTES;
 
   constructor(budget: MessageBudget) {
     this.#budget = budget;
@@ -25,24 +24,32 @@ export class MessageReader {
 
   /** @throws {GrpcError} */
   push(chunk: Buffer, take: (message: Uint8Array) => void): void {
-    let rest = chunk;
-    if (this.#parts.length > 0) {
-      this.#keep(chunk);
-      if (this.#bytes < Math.max(this.#wanted, PREFIX_BYTES)) return;
-      rest = Buffer.concat(this.#parts);
-      this.clear();
-    }
-    while (rest.length >= PREFIX_BYTES) {
-      const length = this.#lengthOf(rest);
-      const end = PREFIX_BYTES + length;
-      if (rest.length < end) {
-        this.#wanted = end;
-        break;
+    let used = this.read(chunk, take);
+    while (used < chunk.length) used += this.read(chunk.subarray(used), take);
+  }
+
+  /**
+   * Reads no further than to the end of one message.
+   * @returns how many bytes it has used.
+   * @throws {GrpcError}
+   */
+  read(chunk: Buffer, take: (message: Uint8Array) => void): number {
+    if (this.#bytes === 0 && chunk.length >= PREFIX_BYTES) {
+      const end = PREFIX_BYTES + this.#lengthOf(chunk);
+      if (chunk.length >= end) {
+        take(chunk.subarray(PREFIX_BYTES, end));
+        return end;
       }
-      take(rest.subarray(PREFIX_BYTES, end));
-      rest = rest.subarray(end);
+      this.#wanted = end;
     }
-    if (rest.length > 0) this.#keep(rest);
+    const used = Math.min(chunk.length, this.#wanted - this.#bytes);
+    this.#parts.push(retainable(chunk.subarray(0, used)));
+    this.#bytes += used;
+    if (this.#bytes < this.#wanted) return used;
+    const joined = Buffer.concat(this.#parts);
+    this.clear();
+    this.read(joined, take);
+    return used;
   }
 
   #lengthOf(bytes: Buffer): number {
@@ -57,11 +64,9 @@ export class MessageReader {
     return length;
   }
 
-  #keep(part: Buffer): void {
-    if (!this.#budget.reserve(part.length))
-      throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, 'too many requests are on their way');
-    this.#parts.push(part);
-    this.#bytes += part.length;
+  /** The memory of the unfinished message. */
+  get bufferedBytes(): number {
+    return this.#bytes + this.#parts.length * BUFFER_OVERHEAD_BYTES;
   }
 
   /** Whether a message has begun, and not ended. */
@@ -71,10 +76,9 @@ export class MessageReader {
 
   /** Gives up what has come of a message. */
   clear(): void {
-    this.#budget.reserve(-this.#bytes);
     this.#parts = [];
     this.#bytes = 0;
-    this.#wanted = 0;
+    this.#wanted = PREFIX_BYTES;
   }
 }
 

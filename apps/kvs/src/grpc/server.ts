@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
-import { Http2Connection } from '../http2/connection.js';
+import { CHECK_INTERVAL_MS, Http2Connection } from '../http2/connection.js';
 import { headerBlock } from '../http2/headers.js';
 import { HttpCall, type HttpRoutes } from '../http2/http-call.js';
+import { MemoryBudget } from '../http2/memory.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { Peer, SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, GrpcStreamMethod } from './contract.js';
@@ -10,8 +11,6 @@ import { GrpcError, GrpcStatus } from './status.js';
 import { StreamCall } from './stream-call.js';
 import { UnaryCall } from './unary-call.js';
 
-/** Memory for messages that have not come as a whole, of all connections (bytes). */
-const PARTIAL_BYTES = 256 * 1024 * 1024;
 const NO_GRPC = headerBlock([[':status', '415']]);
 
 /** For a request that has its answer: nothing that follows matters. */
@@ -28,6 +27,8 @@ export interface GrpcServerOptions {
   readonly methods: ReadonlyMap<string, GrpcMethod | GrpcStreamMethod>;
   /** Larger messages are refused before they are read. */
   readonly maxRequestBytes: number;
+  /** Milliseconds between checks of the timeouts, which are multiples of it. Default: 5,000. */
+  readonly checkInterval?: number;
   readonly failureOf: FailureOf;
   /** What those are told who have a stream when the server ends. */
   readonly stopped: () => Error;
@@ -40,35 +41,45 @@ export class GrpcServer {
   readonly #options: GrpcServerOptions;
   readonly #budget: MessageBudget;
   readonly #connections = new Set<Http2Connection>();
+  readonly #memory = new MemoryBudget();
+  /** Runs while there are connections. */
+  #checks: NodeJS.Timeout | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: GrpcServerOptions) {
     this.#options = options;
-    let free = PARTIAL_BYTES;
-    const reserve = (bytes: number): boolean => {
-      if (bytes > free) return false;
-      free -= bytes;
-      return true;
-    };
-    this.#budget = { maxBytes: options.maxRequestBytes, reserve };
+    this.#budget = { maxBytes: options.maxRequestBytes };
   }
 
   /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */
   take(socket: Socket, routes?: HttpRoutes): void {
     const peer = new Peer(socket);
     const { onFault } = this.#options;
-    const connection: Http2Connection = new Http2Connection(socket, {
-      open: (stream, headers) => {
-        if (headers.get('content-type')?.startsWith('application/grpc') === true)
-          return this.#open(stream, new SocketCaller(headers, peer));
-        if (routes !== undefined) return new HttpCall(stream, headers, { routes, socket, onFault });
-        stream.end(NO_GRPC);
-        return ANSWERED;
+    const connection: Http2Connection = new Http2Connection(
+      socket,
+      {
+        open: (stream, headers) => {
+          if (headers.get('content-type')?.startsWith('application/grpc') === true)
+            return this.#open(stream, new SocketCaller(headers, peer));
+          if (routes !== undefined) return new HttpCall(stream, headers, { routes, socket, onFault });
+          stream.end(NO_GRPC);
+          return ANSWERED;
+        },
+        closed: () => {
+          this.#connections.delete(connection);
+          if (this.#connections.size === 0) clearInterval(this.#checks);
+        },
+        onFault,
       },
-      closed: () => void this.#connections.delete(connection),
-      onFault,
-    });
+      this.#memory,
+    );
+    if (this.#connections.size === 0)
+      this.#checks = setInterval(() => this.#checkTimeouts(), this.#options.checkInterval ?? CHECK_INTERVAL_MS).unref();
     this.#connections.add(connection);
+  }
+
+  #checkTimeouts(): void {
+    for (const connection of this.#connections) connection.checkTimeouts();
   }
 
   #open(stream: Http2Stream, caller: SocketCaller): StreamHandler {

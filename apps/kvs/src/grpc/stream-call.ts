@@ -48,13 +48,18 @@ export class StreamCall implements StreamHandler, GrpcReader {
     this.#conversation?.end();
   }
 
-  data(bytes: Buffer): void {
-    if (this.#answer.hasEnded) return;
+  read(bytes: Buffer): number {
+    if (this.#answer.hasEnded) return bytes.length;
     try {
-      this.#reader.push(bytes, (message) => this.#conversation?.receive(message));
+      return this.#reader.read(bytes, (message) => this.#conversation?.receive(message));
     } catch (error) {
       this.fail(error);
+      return bytes.length;
     }
+  }
+
+  get bufferedBytes(): number {
+    return this.#reader.bufferedBytes;
   }
 
   heardAll(): void {

@@ -14,18 +14,32 @@ import {
   withoutPadding,
 } from './frames.js';
 import { HeaderDecoder, type Headers } from './headers.js';
+import { STREAM_WINDOW, StreamInput } from './input.js';
+import { MemoryAccount, MemoryBudget } from './memory.js';
 import { FrameOutput } from './output.js';
 import { Http2Stream, type StreamCarrier, type StreamHandler } from './stream.js';
 
 /** Requests at a time; those count too whose answers nobody wants any more. */
 const MAX_STREAMS = 65_536;
-/** Bytes that the other side may send before it hears that they were read: for one request, and for all. */
-const STREAM_WINDOW = 1024 * 1024;
+/** Bytes that a client may send on all streams before it gets credit for them. */
 const CONNECTION_WINDOW = 8 * STREAM_WINDOW;
 /** Of one request, as they are sent. */
 const MAX_HEADER_BYTES = 64 * 1024;
 /** Data beyond this waits until the socket has room (bytes). */
 const MAX_UNSENT = 256 * 1024;
+/** Headers and control frames have no flow control. If they fill the socket beyond this, it is not read (bytes). */
+const MAX_SOCKET_BYTES = 4 * MAX_UNSENT;
+/** The memory of an open stream without its headers and data. */
+const STREAM_BYTES = 1024;
+/** The memory of a header field without its text. */
+const FIELD_BYTES = 64;
+/** After this many deliveries to handlers, the event loop gets a turn. */
+const DELIVERIES_PER_TURN = 1024;
+/** Timeouts count the calls of `checkTimeouts`, so a blocked event loop is not held against clients. */
+export const CHECK_INTERVAL_MS = 5_000;
+export const REQUEST_TIMEOUT_CHECKS = 60_000 / CHECK_INTERVAL_MS;
+/** Long, since a slow reader shows its progress only after it has read a good part of its window. */
+export const RESPONSE_TIMEOUT_CHECKS = 300_000 / CHECK_INTERVAL_MS;
 /** Answers to what the other side asks of the connection itself, while it does not read them. */
 const MAX_UNREAD_REPLIES = 10_000;
 /** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
@@ -56,8 +70,7 @@ const EMPTY_TABLE = Uint8Array.of(0x20);
 interface Open {
   readonly stream: Http2Stream;
   readonly handler: StreamHandler;
-  /** Bytes that were read, of which the other side has not heard. */
-  unreported: number;
+  readonly input: StreamInput;
 }
 
 /**
@@ -72,6 +85,21 @@ export class Http2Connection implements StreamCarrier {
   readonly #output = new FrameOutput();
   readonly #streams = new Map<number, Open>();
   readonly #waiting = new Set<Http2Stream>();
+  /** Streams whose input waits for the connection: for the next turn, or for the end of the backpressure. */
+  readonly #deferred = new Set<Open>();
+  readonly #requestMemory: MemoryAccount;
+  readonly #responseMemory: MemoryAccount;
+  /** With more bytes of responses waiting, the connection takes no input. */
+  readonly #backpressureBytes: number;
+  #deliveries = 0;
+  #isTurnScheduled = false;
+  /** Whether input or credit was held back because of backpressure. */
+  #hasHeldBack = false;
+  /** Since the last check. */
+  #hasSentData = false;
+  /** The bytes that the socket had passed on at the last check, and for how many checks that has not changed. */
+  #flushedBytes = 0;
+  #stalledChecks = 0;
   /** Headers that go on in the next frame. */
   #unfinished: { readonly frame: Frame; readonly parts: Buffer[]; bytes: number } | undefined;
   #lastStream = 0;
@@ -85,15 +113,22 @@ export class Http2Connection implements StreamCarrier {
   #isFlushing = false;
   #pingTimer: NodeJS.Timeout | undefined;
   #isClosing = false;
+  #hasFailed = false;
   #hasClosed = false;
 
-  constructor(socket: Socket, handler: Http2Handler) {
+  constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
+    this.#requestMemory = new MemoryAccount(memory);
+    this.#responseMemory = new MemoryAccount(memory);
+    this.#backpressureBytes = memory.share / 2;
     this.#socket = socket;
     this.#handler = handler;
     socket.setNoDelay(true);
     socket.setKeepAlive(true, KEEP_ALIVE_MS);
     socket.on('data', this.#receive);
-    socket.on('drain', () => this.#resume());
+    socket.on('drain', () => {
+      socket.resume();
+      this.#resume();
+    });
     socket.on('end', () => this.destroy());
     // It closes then.
     socket.on('error', () => undefined);
@@ -132,7 +167,10 @@ export class Http2Connection implements StreamCarrier {
       this.#hasSentHeaders = true;
       this.#output.frame(type, flags, stream, Buffer.concat([EMPTY_TABLE, payload]));
     } else this.#output.frame(type, flags, stream, payload);
-    if (type === FrameType.Data) this.#window -= payload.length;
+    if (type === FrameType.Data) {
+      this.#window -= payload.length;
+      this.#hasSentData = true;
+    }
     if (this.#isFlushing) return;
     this.#isFlushing = true;
     setImmediate(this.#flush);
@@ -147,6 +185,7 @@ export class Http2Connection implements StreamCarrier {
     if (parts.length > 1) socket.cork();
     for (const part of parts) socket.write(part);
     if (parts.length > 1) socket.uncork();
+    if (socket.writableLength > MAX_SOCKET_BYTES) socket.pause();
     if (this.#isClosing && this.#streams.size === 0) socket.end();
     else if (!socket.writableNeedDrain) this.#resume();
   };
@@ -155,7 +194,34 @@ export class Http2Connection implements StreamCarrier {
     this.#waiting.add(stream);
   }
 
+  mayQueue(bytes: number): boolean {
+    return this.#responseMemory.allows(bytes);
+  }
+
+  queued(bytes: number): void {
+    this.#responseMemory.add(bytes);
+    if (bytes < 0 && this.#hasHeldBack) this.#scheduleTurn();
+  }
+
+  reset(stream: Http2Stream, code: ErrorCode): void {
+    this.send(FrameType.Reset, 0, stream.id, numberPayload(code));
+    this.#abandon(stream);
+    // The handler may be in the middle of a write.
+    queueMicrotask(() => this.#streams.get(stream.id)?.handler.closed());
+  }
+
+  #abandon(stream: Http2Stream): void {
+    this.#streams.get(stream.id)?.input.discard();
+    this.#waiting.delete(stream);
+    stream.gone();
+  }
+
   ended(stream: Http2Stream): void {
+    const open = this.#streams.get(stream.id);
+    if (open !== undefined) {
+      open.input.release();
+      this.#deferred.delete(open);
+    }
     this.#streams.delete(stream.id);
     this.#waiting.delete(stream);
     if (this.#isClosing && this.#streams.size === 0 && !this.#isFlushing) this.#flush();
@@ -163,35 +229,128 @@ export class Http2Connection implements StreamCarrier {
 
   /** Sends what has waited, in turn, so that a long answer holds up no short one. */
   #resume(): void {
-    for (let hasSent = true; hasSent && this.#waiting.size > 0; ) {
-      hasSent = false;
-      for (const stream of this.#waiting) {
-        if (this.room <= 0) return;
-        if (stream.resume(SLICE_BYTES)) hasSent = true;
-        if (stream.isWaiting) continue;
-        this.#waiting.delete(stream);
-        this.#streams.get(stream.id)?.handler.drained();
-      }
+    for (const stream of this.#waiting) {
+      if (this.room <= 0) return;
+      if (!stream.resume(SLICE_BYTES)) continue;
+      this.#waiting.delete(stream);
+      if (stream.isWaiting) this.#waiting.add(stream);
+      else this.#drained(stream);
     }
+  }
+
+  #drained(stream: Http2Stream): void {
+    const open = this.#streams.get(stream.id);
+    if (open === undefined) return;
+    // Input first: a handler that always has more to send would otherwise never get its next request.
+    this.#deliver(open);
+    if (!stream.isWaiting && !stream.isOver) open.handler.drained();
+  }
+
+  /** One long response alone holds up no other call. */
+  get #hasBackpressure(): boolean {
+    return this.#waiting.size > 1 && this.#responseMemory.bytes > this.#backpressureBytes;
+  }
+
+  /** Whether the connection takes input now. If not, `#nextTurn` runs when it may again. */
+  #takesInput(): boolean {
+    if (this.#hasBackpressure) this.#hasHeldBack = true;
+    else if (this.#deliveries >= DELIVERIES_PER_TURN) this.#scheduleTurn();
+    else return true;
+    return false;
+  }
+
+  /** Gives a handler the input that waits, unless its client has yet to read earlier responses. */
+  #deliver(open: Open): void {
+    const { stream, input } = open;
+    try {
+      while (input.isPending && !stream.isWaiting) {
+        if (!this.#takesInput()) {
+          this.#deferred.add(open);
+          break;
+        }
+        // A request that is refused for its memory must not have run.
+        if (input.isAtEnd && !input.charge()) break;
+        this.#deliveries++;
+        input.deliver();
+      }
+    } catch (error) {
+      this.#fail(error);
+      return;
+    }
+    if (stream.isOver) return;
+    if (!input.charge()) {
+      this.reset(stream, ErrorCode.EnhanceYourCalm);
+      return;
+    }
+    const credit = stream.isWaiting ? 0 : input.takeCredit();
+    if (credit > 0) this.send(FrameType.WindowUpdate, 0, stream.id, numberPayload(credit));
+  }
+
+  #scheduleTurn(): void {
+    if (!this.#isTurnScheduled) setImmediate(this.#nextTurn);
+    this.#isTurnScheduled = true;
+  }
+
+  readonly #nextTurn = (): void => {
+    this.#isTurnScheduled = this.#hasHeldBack = false;
+    this.#deliveries = 0;
+    for (const open of this.#deferred) {
+      if (!this.#takesInput()) break;
+      this.#deferred.delete(open);
+      this.#deliver(open);
+    }
+    this.#returnCredit();
+  };
+
+  /** Data that waits for one stream gets the connection's credit, so that it holds up no other stream. */
+  #returnCredit(): void {
+    if (this.#unreported <= CONNECTION_WINDOW / 2 || !this.#takesInput()) return;
+    this.send(FrameType.WindowUpdate, 0, 0, numberPayload(this.#unreported));
+    this.#unreported = 0;
+  }
+
+  /** Ends the streams, or the connection, that a client has left unfinished or unread for too long. */
+  checkTimeouts(): void {
+    const socket = this.#socket;
+    const flushedBytes = socket.bytesWritten - socket.writableLength;
+    const isStalled = socket.writableLength > 0 && flushedBytes === this.#flushedBytes;
+    this.#flushedBytes = flushedBytes;
+    this.#stalledChecks = isStalled ? this.#stalledChecks + 1 : 0;
+    if (this.#stalledChecks > RESPONSE_TIMEOUT_CHECKS) this.destroy();
+    const isReading = !this.#hasBackpressure && !socket.isPaused();
+    for (const { stream, input } of this.#streams.values()) {
+      if (stream.isOver) continue;
+      if (stream.check(this.#hasSentData) > RESPONSE_TIMEOUT_CHECKS) this.reset(stream, ErrorCode.Internal);
+      else if (isReading && !stream.isWaiting && input.check() > REQUEST_TIMEOUT_CHECKS)
+        this.reset(stream, ErrorCode.Cancel);
+    }
+    this.#hasSentData = false;
   }
 
   readonly #receive = (chunk: Buffer): void => {
     try {
       this.#reader.push(chunk, this.#take);
     } catch (error) {
-      // Nobody knows where the next frame begins.
-      this.#socket.off('data', this.#receive);
-      if (!(error instanceof Http2Error)) this.#handler.onFault(error);
-      this.#sayGoodbye(error instanceof Http2Error ? error.code : ErrorCode.Internal);
-      this.#flush();
-      this.#socket.destroySoon();
+      this.#fail(error);
     }
   };
+
+  #fail(error: unknown): void {
+    if (!(error instanceof Http2Error)) this.#handler.onFault(error);
+    if (this.#hasFailed) return;
+    this.#hasFailed = true;
+    // Nobody knows where the next frame begins.
+    this.#socket.off('data', this.#receive);
+    for (const { input } of this.#streams.values()) input.discard();
+    this.#sayGoodbye(error instanceof Http2Error ? error.code : ErrorCode.Internal);
+    this.#flush();
+    this.#socket.destroySoon();
+  }
 
   /** @throws {Http2Error} */
   readonly #take = (frame: Frame): void => {
     const { type, flags, stream, payload } = frame;
-    if (this.#hasClosed) return;
+    if (this.#hasClosed || this.#hasFailed) return;
     if (this.#unfinished !== undefined && (type !== FrameType.Continuation || stream !== this.#unfinished.frame.stream))
       throw new Http2Error(ErrorCode.Protocol, 'headers are not finished');
     switch (type) {
@@ -205,8 +364,7 @@ export class Http2Connection implements StreamCarrier {
         this.#onMoreHeaders(frame);
         return;
       case FrameType.Reset:
-        this.#streams.get(stream)?.stream.gone();
-        this.#streams.get(stream)?.handler.closed();
+        this.#onReset(stream);
         return;
       case FrameType.Settings:
         if ((flags & Flag.Ack) === 0) this.#onSettings(payload);
@@ -254,43 +412,51 @@ export class Http2Connection implements StreamCarrier {
     // The other side knows from the goodbye that this was not heard.
     if (this.#isClosing) return;
     this.#lastStream = id;
-    if (this.#streams.size >= MAX_STREAMS) {
+    const streamBytes = STREAM_BYTES + block.length + headers.size * FIELD_BYTES;
+    if (this.#streams.size >= MAX_STREAMS || !this.#requestMemory.allows(streamBytes)) {
       this.send(FrameType.Reset, 0, id, numberPayload(ErrorCode.RefusedStream));
       return;
     }
     const stream = new Http2Stream(id, this);
     if (isWhole) stream.heardAll();
     const handler = this.#handler.open(stream, headers);
-    if (stream.isOver) return;
-    this.#streams.set(id, { stream, handler, unreported: 0 });
-    if (isWhole) handler.heardAll();
+    if (stream.isOver) {
+      handler.closed();
+      return;
+    }
+    const open = { stream, handler, input: new StreamInput(handler, this.#requestMemory, streamBytes) };
+    this.#streams.set(id, open);
+    if (isWhole) open.input.end();
+    this.#deliver(open);
   }
 
   #heardAll(id: number): void {
     const open = this.#streams.get(id);
     if (open === undefined || open.stream.hasHeardAll) return;
     open.stream.heardAll();
-    open.handler.heardAll();
+    open.input.end();
+    this.#deliver(open);
   }
 
   #onData(frame: Frame): void {
     const { stream: id, flags, payload } = frame;
     this.#unreported += payload.length;
-    if (this.#unreported > CONNECTION_WINDOW / 2) {
-      this.send(FrameType.WindowUpdate, 0, 0, numberPayload(this.#unreported));
-      this.#unreported = 0;
-    }
+    if (this.#unreported > CONNECTION_WINDOW)
+      throw new Http2Error(ErrorCode.FlowControl, 'a client exceeds the window of its connection');
+    this.#returnCredit();
     const open = this.#streams.get(id);
-    if (open === undefined || open.stream.hasHeardAll) return;
+    if (open === undefined || open.stream.hasHeardAll || open.stream.isOver) return;
     const isLast = (flags & Flag.EndStream) !== 0;
-    open.unreported += payload.length;
-    if (!isLast && open.unreported > STREAM_WINDOW / 2) {
-      this.send(FrameType.WindowUpdate, 0, id, numberPayload(open.unreported));
-      open.unreported = 0;
-    }
-    const data = withoutPadding(frame);
-    if (data.length > 0) open.handler.data(data);
+    open.input.push(withoutPadding(frame), payload.length, isLast);
     if (isLast) this.#heardAll(id);
+    else this.#deliver(open);
+  }
+
+  #onReset(id: number): void {
+    const open = this.#streams.get(id);
+    if (open === undefined) return;
+    this.#abandon(open.stream);
+    this.#streams.get(id)?.handler.closed();
   }
 
   #onSettings(payload: Buffer): void {
@@ -359,7 +525,7 @@ export class Http2Connection implements StreamCarrier {
     this.#hasClosed = true;
     clearTimeout(this.#pingTimer);
     for (const { stream, handler } of [...this.#streams.values()]) {
-      stream.gone();
+      this.#abandon(stream);
       handler.closed();
     }
     this.#waiting.clear();

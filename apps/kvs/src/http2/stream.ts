@@ -1,12 +1,23 @@
 import { ErrorCode, Flag, FrameType, numberPayload } from './frames.js';
+import { BUFFER_OVERHEAD_BYTES } from './memory.js';
+
+/** A stream may always queue this much, so that the short response to a write is never dropped. */
+const SMALL_OUTPUT_BYTES = 16 * 1024;
 
 /** Ends a response that has its headers already, and no trailers. */
 export const NO_TRAILERS = new Uint8Array(0);
 
 /** What a server does with one request, and with the answer that it is giving. */
 export interface StreamHandler {
-  /** @param bytes A view of what was received. */
-  data(bytes: Buffer): void;
+  /** For a handler that needs the complete request. The bytes count as kept until the stream ends. */
+  data?(bytes: Buffer): void;
+  /**
+   * In place of `data`, for a handler that works on each message as it comes.
+   * @returns how many of the bytes it took: at least one, and no more than finish one message.
+   */
+  read?(bytes: Buffer): number;
+  /** With `read`: the memory that the handler keeps. The request timeout runs while this is not 0. */
+  readonly bufferedBytes?: number;
   /** The other side has said everything. */
   heardAll(): void;
   /** All that was written is on its way. */
@@ -28,6 +39,12 @@ export interface StreamCarrier {
   send(type: number, flags: number, stream: number, payload: Uint8Array): void;
   /** Has `resume` called when there may be room again. */
   waits(stream: Http2Stream): void;
+  /** Whether the connection may hold so many more bytes of responses. */
+  mayQueue(bytes: number): boolean;
+  /** Counts bytes of responses that wait; negative if they wait no more. */
+  queued(bytes: number): void;
+  /** Ends the stream at once. Its handler is told later. */
+  reset(stream: Http2Stream, code: ErrorCode): void;
   /** This stream has ended. */
   ended(stream: Http2Stream): void;
 }
@@ -41,6 +58,10 @@ export class Http2Stream {
   #queue: Uint8Array[] = [];
   /** Of the first one in the queue, so much is sent. */
   #sent = 0;
+  /** The memory of the queue, as the carrier has counted it. */
+  #queuedBytes = 0;
+  /** Checks in a row that found the client not reading. */
+  #stalledChecks = 0;
   #trailers: Uint8Array | undefined;
   #hasHeardAll = false;
   #isGone = false;
@@ -57,15 +78,38 @@ export class Http2Stream {
 
   /**
    * @param bytes At least one; they may not change any more.
-   * @returns whether all is on its way. Otherwise the handler hears when it is.
+   * @returns whether all is on its way. Otherwise the handler hears when it is, or that the stream has closed.
    */
   write(bytes: Uint8Array): boolean {
     if (this.#isGone) return true;
     this.#queue.push(bytes);
     if (this.#queue.length === 1) this.resume(Infinity);
-    const isSent = this.#queue.length === 0;
-    if (!isSent) this.#carrier.waits(this);
-    return isSent;
+    if (this.#queue.length === 0) return true;
+    const cost = bytes.length + BUFFER_OVERHEAD_BYTES;
+    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.mayQueue(cost)) {
+      // Not "resource exhausted": the request may have been applied, and etcd's clients resume a watch after this code.
+      this.#carrier.reset(this, ErrorCode.Internal);
+      return false;
+    }
+    this.#count(cost);
+    this.#carrier.waits(this);
+    return false;
+  }
+
+  #count(bytes: number): void {
+    this.#queuedBytes += bytes;
+    this.#carrier.queued(bytes);
+  }
+
+  /**
+   * Counts a periodic check.
+   * @param hasConnectionSent Whether the connection has sent data since the last check.
+   * @returns for how many checks in a row the client has read nothing of the output that waits.
+   */
+  check(hasConnectionSent: boolean): number {
+    // With a window of its own on a connection that moves, the stream only waits for its turn.
+    if (this.isWaiting && (this.window <= 0 || !hasConnectionSent)) this.#stalledChecks++;
+    return this.#stalledChecks;
   }
 
   /** Behind everything that was written. These are the headers too if there have been none. */
@@ -90,8 +134,11 @@ export class Http2Stream {
       this.#credit -= size;
       left -= size;
       this.#sent = end;
+      this.#stalledChecks = 0;
       if (end < first.length) continue;
       this.#queue.shift();
+      // A write that is sent at once was never counted.
+      if (this.#queuedBytes > 0) this.#count(-first.length - BUFFER_OVERHEAD_BYTES);
       this.#sent = 0;
     }
     if (this.#trailers !== undefined) this.#finish(this.#trailers);
@@ -140,6 +187,7 @@ export class Http2Stream {
   gone(): void {
     this.#isGone = true;
     this.#queue = [];
+    this.#count(-this.#queuedBytes);
     if (this.#trailers !== undefined) this.#carrier.ended(this);
   }
 }

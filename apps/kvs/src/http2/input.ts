@@ -1,0 +1,126 @@
+import { ErrorCode, Http2Error } from './frames.js';
+import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from './memory.js';
+import type { StreamHandler } from './stream.js';
+
+/** Bytes that a client may send on one stream before it gets credit for them. */
+export const STREAM_WINDOW = 1024 * 1024;
+
+/** The request side of one stream: the data that waits for the handler, its flow control, and its memory. */
+export class StreamInput {
+  readonly #handler: StreamHandler;
+  readonly #account: MemoryAccount;
+  /** The data that waits begins at `#head`. */
+  #queue: (Buffer | undefined)[] = [];
+  #head = 0;
+  #queuedBytes = 0;
+  #end: 'open' | 'received' | 'delivered' = 'open';
+  /** Bytes that the client may still send. */
+  #window = STREAM_WINDOW;
+  /** The memory of the stream itself, and of the data that a handler without `bufferedBytes` keeps. */
+  #keptBytes: number;
+  #chargedBytes = 0;
+  /** Checks in a row that found the same message unfinished. */
+  #lateChecks = 0;
+
+  /** @param streamBytes The memory of the stream and its headers. */
+  constructor(handler: StreamHandler, account: MemoryAccount, streamBytes: number) {
+    this.#handler = handler;
+    this.#account = account;
+    this.#keptBytes = streamBytes;
+  }
+
+  /** Whether data or the end of the request waits for the handler. */
+  get isPending(): boolean {
+    return this.#queuedBytes > 0 || this.#end === 'received';
+  }
+
+  /** Whether only the end of the request waits. */
+  get isAtEnd(): boolean {
+    return this.#queuedBytes === 0 && this.#end === 'received';
+  }
+
+  /**
+   * @param frameBytes With the padding.
+   * @throws {Http2Error} if the client ignores the window.
+   */
+  push(data: Buffer, frameBytes: number, isLast: boolean): void {
+    this.#window -= frameBytes;
+    if (this.#window < 0) throw new Http2Error(ErrorCode.FlowControl, 'a client exceeds the window of a stream');
+    if (data.length === 0) return;
+    // The last frame is not copied: it is the only one of a small call.
+    this.#queue.push(isLast ? data : retainable(data));
+    this.#queuedBytes += data.length;
+  }
+
+  end(): void {
+    if (this.#end === 'open') this.#end = 'received';
+  }
+
+  /** Gives the handler the next data, or the end of the request. Only while `isPending`. */
+  deliver(): void {
+    const handler = this.#handler;
+    const data = this.#queue[this.#head];
+    if (data === undefined) {
+      this.#end = 'delivered';
+      handler.heardAll();
+      return;
+    }
+    const used = handler.read?.(data) ?? this.#deliverAll(data);
+    // The handler may have ended the stream.
+    if (this.#queuedBytes === 0) return;
+    if (handler.bufferedBytes === 0) this.#lateChecks = 0;
+    this.#queuedBytes -= used;
+    if (used < data.length) this.#queue[this.#head] = data.subarray(used);
+    else this.#queue[this.#head++] = undefined;
+    if (this.#head * 2 < this.#queue.length) return;
+    this.#queue = this.#queue.slice(this.#head);
+    this.#head = 0;
+  }
+
+  #deliverAll(data: Buffer): number {
+    this.#keptBytes += data.length + BUFFER_OVERHEAD_BYTES;
+    this.#handler.data?.(data);
+    return data.length;
+  }
+
+  /** The credit that is due for delivered bytes. The caller sends it unless it is 0. */
+  takeCredit(): number {
+    const credit = STREAM_WINDOW - this.#window - this.#queuedBytes;
+    if (this.#end !== 'open' || credit <= STREAM_WINDOW / 2) return 0;
+    this.#window += credit;
+    return credit;
+  }
+
+  /** Brings the account up to date. @returns false if the account does not allow what the stream now holds. */
+  charge(): boolean {
+    const queued = this.#queuedBytes + (this.#queue.length - this.#head) * BUFFER_OVERHEAD_BYTES;
+    const more = this.#keptBytes + queued + (this.#handler.bufferedBytes ?? 0) - this.#chargedBytes;
+    if (more > 0 && !this.#account.allows(more)) return false;
+    this.#account.add(more);
+    this.#chargedBytes += more;
+    return true;
+  }
+
+  /** Counts a periodic check. @returns for how many checks in a row the client has left a message unfinished. */
+  check(): number {
+    const isUnfinished = this.#end === 'open' && this.#handler.bufferedBytes !== 0;
+    if (!isUnfinished) this.#lateChecks = 0;
+    // While data waits here, the delay is not the client's.
+    else if (!this.isPending) this.#lateChecks++;
+    return this.#lateChecks;
+  }
+
+  /** Drops what waits. */
+  discard(): void {
+    this.#queue = [];
+    this.#head = this.#queuedBytes = 0;
+    this.#end = 'delivered';
+  }
+
+  /** The stream is over. */
+  release(): void {
+    this.discard();
+    this.#account.add(-this.#chargedBytes);
+    this.#chargedBytes = 0;
+  }
+}

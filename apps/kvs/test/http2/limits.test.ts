@@ -1,0 +1,226 @@
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { SocketCaller, Peer } from '../../src/grpc/caller.js';
+import type { GrpcStreamMethod } from '../../src/grpc/contract.js';
+import { withPrefix } from '../../src/grpc/messages.js';
+import { GrpcServer } from '../../src/grpc/server.js';
+import { GrpcStatus } from '../../src/grpc/status.js';
+import { StreamCall } from '../../src/grpc/stream-call.js';
+import { UnaryCall } from '../../src/grpc/unary-call.js';
+import { Http2Connection, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/connection.js';
+import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
+import { headerBlock } from '../../src/http2/headers.js';
+import { MemoryBudget } from '../../src/http2/memory.js';
+import { nextTurn, RawClient } from './support.js';
+
+const MIB = 1024 * 1024;
+const BUDGET = 4 * MIB;
+const FRAME = Buffer.alloc(16_384);
+const DEPS = {
+  budget: { maxBytes: 8 * MIB },
+  failureOf: () => ({ code: GrpcStatus.INTERNAL, message: 'failed' }),
+  stopped: () => new Error('stopped'),
+};
+
+/** A request for a response of so many bytes. */
+const request = (bytes: number): Uint8Array => withPrefix(numberPayload(bytes));
+
+/** `/unary` is a call with one request. On any other path, each message gets a response of the size that it names. */
+function connect(memory = new MemoryBudget(BUDGET)) {
+  const client = new RawClient();
+  const seen = { messages: 0, ends: 0 };
+  const method: GrpcStreamMethod = {
+    open: (_, reader) => ({
+      receive: (message) => {
+        seen.messages++;
+        const bytes = Buffer.from(message).readUInt32BE();
+        if (bytes > 0) reader.send(Buffer.alloc(bytes));
+      },
+      heardAll: () => reader.end(),
+      drained: () => undefined,
+      end: () => seen.ends++,
+    }),
+  };
+  const connection = new Http2Connection(
+    client.socket,
+    {
+      open: (stream, headers) => {
+        const caller = new SocketCaller(headers, new Peer(client.socket));
+        return headers.get(':path') === '/unary'
+          ? new UnaryCall(stream, { answer: () => Promise.resolve(Buffer.alloc(++seen.messages)) }, caller, DEPS)
+          : new StreamCall(stream, method, caller, DEPS);
+      },
+      closed: () => undefined,
+      onFault: (error) => expect.fail(String(error)),
+    },
+    memory,
+  );
+  client.write(PREFACE);
+  const data = (stream: number, bytes: Uint8Array): void => {
+    for (let at = 0; at < bytes.length; at += FRAME.length)
+      client.send(FrameType.Data, 0, stream, bytes.subarray(at, at + FRAME.length));
+  };
+  return {
+    ...{ client, seen, memory, data },
+    start: (stream: number, bytes: Uint8Array, path = '/stream'): void => {
+      client.open(stream, path);
+      data(stream, bytes);
+    },
+    credit: (stream: number, bytes: number): void => {
+      for (const id of [0, stream]) client.send(FrameType.WindowUpdate, 0, id, numberPayload(bytes));
+    },
+    check: async (times: number): Promise<void> => {
+      for (let i = 0; i < times; i++) connection.checkTimeouts();
+      await nextTurn();
+    },
+    resets: (stream: number): number[] => client.numbers(FrameType.Reset, stream),
+  };
+}
+
+describe('the limits of an HTTP/2 connection', () => {
+  it('keep one connection with unfinished requests from starving another, and release its memory', async () => {
+    const greedy = connect();
+    const unfinished = withPrefix(Buffer.alloc(400_000)).subarray(0, -1);
+    for (let id = 1; id < 40; id += 2) greedy.start(id, unfinished, id % 4 === 1 ? '/unary' : '/stream');
+    await nextTurn();
+    expect(greedy.resets(5)).to.deep.equal([ErrorCode.EnhanceYourCalm]);
+    expect(greedy.memory.free).to.be.at.least(BUDGET * 0.75);
+    const other = connect(greedy.memory);
+    other.start(1, withPrefix(Buffer.alloc(900_000)));
+    expect(other.seen.messages).to.equal(1);
+    for (const { client } of [greedy, other]) client.socket.destroy();
+    await until(() => greedy.memory.free === BUDGET, 'all memory is released');
+  });
+
+  it('hold for all connections together, and still let small calls through', () => {
+    const memory = new MemoryBudget(BUDGET);
+    for (let i = 0; i < 8; i++) connect(memory).start(1, withPrefix(Buffer.alloc(MIB)).subarray(0, 900_000));
+    expect(memory.free).to.be.above(0);
+    memory.free = 0;
+    const small = connect(memory);
+    small.start(1, withPrefix(Buffer.alloc(30_000)));
+    expect(small.seen.messages).to.equal(1);
+  });
+
+  it('do not run a request that they refuse', async () => {
+    const { client, start, memory, seen, resets } = connect();
+    const message = withPrefix(Buffer.alloc(70_000));
+    start(1, message.subarray(0, -1), '/unary');
+    memory.free = 0;
+    client.send(FrameType.Data, Flag.EndStream, 1, message.subarray(-1));
+    await nextTurn();
+    expect(resets(1)).to.deep.equal([ErrorCode.EnhanceYourCalm]);
+    expect(seen.messages).to.equal(0);
+  });
+
+  it('end unfinished requests after the timeout, but no idle or busy stream', async () => {
+    const { start, data, check, resets } = connect();
+    start(1, request(0), '/unary');
+    start(3, withPrefix(FRAME).subarray(0, 9));
+    start(5, request(0));
+    start(7, request(0).subarray(0, 4));
+    for (let i = 0; i <= REQUEST_TIMEOUT_CHECKS; i++) {
+      expect([1, 3].flatMap(resets)).to.deep.equal([]);
+      data(3, Buffer.alloc(1));
+      data(7, Buffer.concat([request(0).subarray(4), request(0).subarray(0, 4)]));
+      await check(1);
+    }
+    expect([1, 3, 5, 7].map(resets)).to.deep.equal([[ErrorCode.Cancel], [ErrorCode.Cancel], [], []]);
+  });
+
+  it('take no messages of a stream, and return no credit, while its output waits', async () => {
+    const { client, start, data, credit, seen } = connect();
+    start(1, request(100_000));
+    data(1, withPrefix(Buffer.alloc(600_000)));
+    start(3, request(0));
+    await nextTurn();
+    expect(seen.messages).to.equal(2);
+    expect(client.numbers(FrameType.WindowUpdate, 1)).to.deep.equal([]);
+    credit(1, 100_000);
+    await nextTurn();
+    expect(seen.messages).to.equal(3);
+    expect(client.numbers(FrameType.WindowUpdate, 1)).to.have.length(1);
+  });
+
+  it('end a connection that ignores the window of a stream', async () => {
+    const { client, start, data } = connect(new MemoryBudget());
+    start(1, request(100_000));
+    data(1, Buffer.alloc(MIB));
+    await nextTurn();
+    expect(client.numbers(FrameType.GoAway, 0)).to.deep.equal([ErrorCode.FlowControl]);
+  });
+
+  it('take nothing of a connection while much of its output waits', async () => {
+    const { client, start, data, credit, seen } = connect();
+    for (const id of [1, 3]) start(id, request(400_000));
+    start(5, request(0));
+    data(99, Buffer.alloc(5 * MIB));
+    await nextTurn();
+    expect(seen.messages).to.equal(2);
+    expect(client.numbers(FrameType.WindowUpdate, 0), 'only the first window').to.have.length(1);
+    credit(1, MIB);
+    await until(() => seen.messages === 3 && client.numbers(FrameType.WindowUpdate, 0).length === 2, 'input resumes');
+  });
+
+  it('end a connection that ignores its own window', () => {
+    const { client, start, data } = connect();
+    for (const id of [1, 3]) start(id, request(400_000));
+    data(99, Buffer.alloc(8 * MIB));
+    expect(client.numbers(FrameType.GoAway, 0)).to.deep.equal([ErrorCode.FlowControl]);
+  });
+
+  it('allow one response of any size, and drop a long one beside it, but no short one', async () => {
+    const { start, resets, seen, memory } = connect();
+    start(1, request(2 * BUDGET));
+    start(3, request(100_000));
+    start(5, request(100));
+    await nextTurn();
+    expect([1, 3, 5].map(resets)).to.deep.equal([[], [ErrorCode.Internal], []]);
+    expect(seen).to.deep.equal({ messages: 3, ends: 1 });
+    expect(memory.free).to.be.above(BUDGET / 2);
+  });
+
+  it('end a stream that is not read after the timeout, but not a slow one', async () => {
+    const { start, credit, check, resets } = connect();
+    for (const id of [1, 3]) start(id, request(100_000));
+    for (let i = 0; i < 4; i++) {
+      await check(RESPONSE_TIMEOUT_CHECKS - 1);
+      credit(3, 10);
+    }
+    expect([1, 3].map(resets)).to.deep.equal([[ErrorCode.Internal], []]);
+  });
+
+  it('stop reading a socket that is not read, and close it after the timeout', async () => {
+    const { client, check } = connect();
+    client.isReading = false;
+    const headers = headerBlock([[':path', '/unary']]);
+    for (let id = 1; id < 100_000 && !client.socket.isPaused(); id += 2) {
+      client.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, id, headers);
+      if (id % 1_000 === 1) await nextTurn();
+    }
+    expect(client.socket.isPaused()).to.equal(true);
+    await check(RESPONSE_TIMEOUT_CHECKS + 2);
+    expect(client.socket.destroyed).to.equal(true);
+  });
+
+  it('deliver many messages over several turns of the event loop', async () => {
+    const { start, seen } = connect();
+    start(1, Buffer.concat(Array.from({ length: 5_000 }, () => request(0))));
+    expect(seen.messages).to.be.below(2_000);
+    await until(() => seen.messages === 5_000, 'all messages');
+  });
+
+  it('are checked by the server', async () => {
+    const { failureOf, stopped } = DEPS;
+    const onFault = (error: unknown): void => expect.fail(String(error));
+    const options = { methods: new Map(), maxRequestBytes: 1, checkInterval: 1, failureOf, stopped, onFault };
+    const server = new GrpcServer(options);
+    const client = new RawClient();
+    server.take(client.socket);
+    client.write(PREFACE);
+    client.send(FrameType.Headers, Flag.EndHeaders, 1, headerBlock([['content-type', 'application/grpc']]));
+    await until(() => client.numbers(FrameType.Reset, 1).includes(ErrorCode.Cancel), 'the stream is reset');
+    server.destroy();
+  });
+});
