@@ -1,23 +1,20 @@
 import { scalars } from '@lolraft/proto-kit';
 import { type Bounds, boundsOf } from '../state/keys.js';
 import { WATCH_BYTES } from '../watch/stream-watch.js';
+import { BlockedWatches } from '../watch/blocked-watches.js';
 import type { Watch } from '../watch/cohort.js';
 import type { WatchHub } from '../watch/watch-hub.js';
 import type { WatchedRevision, WatchSink } from '../watch/watch-sink.js';
-import type { WatchedChange } from '../watch/watched-change.js';
-import { keyValueOf } from './answers.js';
 import { cancelReason, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
+import { EventEncoding, EventsResponse } from './watch-events.js';
 import { proto } from './wire.js';
 
-const { EventType } = proto.Event;
 const { FilterType } = proto.WatchCreateRequest;
 
 /** Stands for no watch, or for all of them. */
 const NO_WATCH = -1;
 const FIRST_KEY = Uint8Array.of(0);
-/** A revision with more than this is sent in fragments, if its reader wants that (bytes). */
-const FRAGMENT_BYTES = 1024 * 1024;
 /** Between two looks whether all watches have caught up (milliseconds). */
 const LOOK_MS = 10;
 
@@ -39,29 +36,26 @@ export interface WatchSite {
   readonly reserve: (bytes: number) => void;
 }
 
-function bare(change: WatchedChange): proto.Event.$Properties {
-  const { kv, key, revision } = change;
-  if (kv === undefined) return { type: EventType.DELETE, kv: { key, mod_revision: revision } };
-  return { type: EventType.PUT, kv: keyValueOf(kv) };
-}
-
-function withPrevious(change: WatchedChange): proto.Event.$Properties {
-  const { previous } = change;
-  const event = change.once(bare);
-  return previous === undefined ? event : { ...event, prev_kv: keyValueOf(previous) };
-}
-
 /** The watches of one call. Each reads the history at the speed of its reader; nothing is queued for it here. */
 export class EtcdWatches {
   readonly #site: WatchSite;
   readonly #reader: WatchReader;
   readonly #watches = new Map<number, EtcdWatch>();
-  readonly #blocked = new Set<EtcdWatch>();
+  readonly #blocked = new BlockedWatches(() => this.#hasRoom);
   #nextId = 0;
   #reserved = 0;
   #hasRoom = true;
+  /** A progress request waits for its response. One response answers all that have come by then. */
+  #owesProgress = false;
   #progress: NodeJS.Timeout | undefined;
   #hasEnded = false;
+
+  readonly #output: WatchOutput = {
+    hasRoom: () => this.#hasRoom,
+    take: (watch, revision) => this.#take(watch, revision),
+    send: (watch, revision) => this.#sendEvents(watch, revision),
+    compacted: (watch) => this.#compacted(watch),
+  };
 
   constructor(site: WatchSite, reader: WatchReader) {
     this.#site = site;
@@ -72,7 +66,7 @@ export class EtcdWatches {
   receive({ create_request, cancel_request, progress_request }: proto.WatchRequest.$Properties): void {
     if (create_request) this.#create(create_request);
     else if (cancel_request) this.#cancel(cancel_request.watch_id ?? 0);
-    else if (progress_request) this.#tellProgress();
+    else if (progress_request && !this.#owesProgress) this.#tellProgress();
   }
 
   #create(request: proto.WatchCreateRequest.$Properties): void {
@@ -98,7 +92,7 @@ export class EtcdWatches {
     }
     const id = watch_id === 0 ? this.#freeId() : watch_id;
     this.#send({ watch_id: id, created: true, header: this.#site.header(hub.revision) });
-    const watch = new EtcdWatch(id, bytes, request, (response) => this.#tell(id, response));
+    const watch = new EtcdWatch(id, bytes, request, this.#output);
     this.#watches.set(id, watch);
     watch.begin(hub, { bounds, from: start_revision === 0 ? hub.revision + 1 : start_revision });
   }
@@ -130,16 +124,29 @@ export class EtcdWatches {
     this.#reserved += bytes;
   }
 
-  /** @returns whether the reader has taken it. */
-  #tell(id: number, { revision, isDue = false, ...response }: Told): boolean {
-    const watch = this.#watches.get(id);
-    if (!this.#hasRoom && !isDue) {
-      if (watch !== undefined) this.#blocked.add(watch);
+  #take(watch: EtcdWatch, revision: WatchedRevision): boolean {
+    if (!this.#hasRoom) {
+      this.#blocked.add(watch, revision.bytes);
       return false;
     }
-    if (response.canceled === true) this.#forget(id);
-    this.#send({ ...response, watch_id: id, header: this.#site.header(revision) });
+    this.#sendEvents(watch, revision);
     return true;
+  }
+
+  /** Sends all fragments, whatever room there is: a client cannot use half a revision. */
+  #sendEvents({ id, encoding, isFragmented }: EtcdWatch, { revision, changes }: WatchedRevision): void {
+    const fragments = encoding.fragments(changes);
+    const header = this.#site.header(revision);
+    if (!isFragmented) this.#send(new EventsResponse(header, id, fragments, false));
+    else
+      for (const [i, fragment] of fragments.entries())
+        this.#send(new EventsResponse(header, id, [fragment], i < fragments.length - 1));
+  }
+
+  #compacted({ id }: EtcdWatch): void {
+    const { hub, header } = this.#site;
+    this.#forget(id);
+    this.#send({ watch_id: id, canceled: true, compact_revision: hub.oldest, header: header(hub.revision) });
   }
 
   #send(response: proto.WatchResponse.$Properties): void {
@@ -149,19 +156,23 @@ export class EtcdWatches {
   /** The reader has room again. */
   drained(): void {
     this.#hasRoom = true;
-    const blocked = [...this.#blocked];
-    this.#blocked.clear();
-    for (const watch of blocked) watch.resume();
+    if (this.#owesProgress) this.#tellProgress();
+    this.#blocked.resume();
   }
 
-  /** Once for all watches, as soon as each of them has told all that there is. */
+  /** Once for all watches, as soon as each of them has told all that there is, and the reader has room. */
   #tellProgress(): void {
     clearTimeout(this.#progress);
+    this.#owesProgress = true;
+    if (!this.#hasRoom) return;
     const { hub, header } = this.#site;
     const { revision } = hub;
-    if ([...this.#watches.values()].every((watch) => watch.revision >= revision))
-      this.#send({ watch_id: NO_WATCH, header: header(revision) });
-    else this.#progress = setTimeout(() => this.#tellProgress(), LOOK_MS);
+    if ([...this.#watches.values()].some((watch) => watch.revision < revision)) {
+      this.#progress = setTimeout(() => this.#tellProgress(), LOOK_MS);
+      return;
+    }
+    this.#owesProgress = false;
+    this.#send({ watch_id: NO_WATCH, header: header(revision) });
   }
 
   /** To be called now and then: says how far quiet watches are, and looks whether the reader still may read. */
@@ -195,20 +206,23 @@ export class EtcdWatches {
   }
 }
 
-/** What a watch has to say. */
-interface Told extends Omit<proto.WatchResponse.$Properties, 'header' | 'watch_id'> {
-  readonly revision: number;
-  /** Whether it has to be said even if the reader has no room. */
-  readonly isDue?: boolean;
+/** The stream, as its watches use it. */
+interface WatchOutput {
+  hasRoom(): boolean;
+  /** Sends the events if it can. Otherwise it returns false, and resumes or ends the watch later. */
+  take(watch: EtcdWatch, revision: WatchedRevision): boolean;
+  /** Sends the events even if the reader has no room. */
+  send(watch: EtcdWatch, revision: WatchedRevision): void;
+  compacted(watch: EtcdWatch): void;
 }
 
 class EtcdWatch implements WatchSink {
   readonly id: number;
   /** Memory that it takes, about. */
   readonly bytes: number;
-  readonly #tell: (told: Told) => boolean;
-  readonly #toEvent: typeof bare;
-  readonly #isFragmented: boolean;
+  readonly encoding: EventEncoding;
+  readonly isFragmented: boolean;
+  readonly #output: WatchOutput;
   readonly #wantsNotices: boolean;
   readonly #only: 'puts' | 'deletions' | undefined;
   readonly #wantsNothing: boolean;
@@ -216,15 +230,15 @@ class EtcdWatch implements WatchSink {
   #watch: Watch | undefined;
   #hasSpoken = false;
 
-  constructor(id: number, bytes: number, request: proto.WatchCreateRequest.$Properties, tell: (told: Told) => boolean) {
+  constructor(id: number, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
     const { prev_kv, fragment, progress_notify } = scalars(request);
     const filters = request.filters ?? [];
     const [noPuts, noDeletions] = [filters.includes(FilterType.NOPUT), filters.includes(FilterType.NODELETE)];
     this.id = id;
     this.bytes = bytes;
-    this.#tell = tell;
-    this.#toEvent = prev_kv ? withPrevious : bare;
-    this.#isFragmented = fragment;
+    this.#output = output;
+    this.encoding = prev_kv ? EventEncoding.WITH_PREVIOUS : EventEncoding.BARE;
+    this.isFragmented = fragment;
     this.#wantsNotices = progress_notify;
     this.#wantsNothing = noPuts && noDeletions;
     this.#only = noPuts ? 'deletions' : noDeletions ? 'puts' : undefined;
@@ -234,7 +248,7 @@ class EtcdWatch implements WatchSink {
   begin(hub: WatchHub, { bounds, from }: Pick<Watch, 'bounds' | 'from'>): void {
     const terms = { bounds, from, only: this.#only };
     const boundary = hub.boundary(terms);
-    if (boundary !== undefined && boundary.changes.length > 0) this.#take(boundary, true);
+    if (boundary !== undefined && boundary.changes.length > 0 && !this.#wantsNothing) this.#output.send(this, boundary);
     this.#hub = hub;
     this.#watch = hub.begin({ ...terms, from: boundary === undefined ? from : from + 1 }, this);
   }
@@ -255,28 +269,19 @@ class EtcdWatch implements WatchSink {
     return isQuiet;
   }
 
+  get encoder(): WatchSink['encoder'] {
+    return this.#output.hasRoom() && !this.#wantsNothing ? this.encoding.encode : undefined;
+  }
+
   take(revision: WatchedRevision): number {
-    return this.#take(revision, false);
-  }
-
-  /** @param isDue see `Told`. */
-  #take({ revision, changes }: WatchedRevision, isDue: boolean): number {
-    if (this.#wantsNothing) return changes.length;
-    const parts = this.#isFragmented ? fragmentsOf(changes) : [changes];
-    let taken = 0;
-    for (const [i, part] of parts.entries()) {
-      const events = part.map((change) => change.once(this.#toEvent));
-      // With room for the first one, the others follow: half a revision is of no use to anybody.
-      if (!this.#tell({ revision, events, fragment: i < parts.length - 1, isDue: isDue || i > 0 })) return 0;
-      taken += part.length;
-    }
+    if (this.#wantsNothing) return revision.changes.length;
+    if (!this.#output.take(this, revision)) return 0;
     this.#hasSpoken = true;
-    return taken;
+    return revision.changes.length;
   }
 
-  compacted(oldest: number): void {
-    const compact_revision = this.#hub?.oldest ?? oldest;
-    this.#tell({ revision: this.#hub?.revision ?? 0, canceled: true, compact_revision, isDue: true });
+  compacted(): void {
+    this.#output.compacted(this);
   }
 
   resume(): void {
@@ -286,19 +291,4 @@ class EtcdWatch implements WatchSink {
   end(): void {
     if (this.#watch !== undefined) this.#hub?.end(this.#watch);
   }
-}
-
-function fragmentsOf(changes: readonly WatchedChange[]): WatchedChange[][] {
-  const parts: WatchedChange[][] = [[]];
-  let bytes = 0;
-  for (const change of changes) {
-    const size = change.keyLength + change.valueLength + change.previousLength;
-    if (bytes > 0 && bytes + size > FRAGMENT_BYTES) {
-      parts.push([]);
-      bytes = 0;
-    }
-    bytes += size;
-    parts.at(-1)?.push(change);
-  }
-  return parts;
 }

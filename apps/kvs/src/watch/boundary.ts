@@ -36,11 +36,11 @@ export class Boundary {
   }
 
   /** What is wanted of them, without what the keys were before. @param store is compacted up to this revision. */
-  *changes({ history }: Store, { bounds, only }: Pick<WatchTerms, 'bounds' | 'only'>): Generator<WatchedChange> {
+  *changes(store: Store, { bounds, only }: Pick<WatchTerms, 'bounds' | 'only'>): Generator<WatchedChange> {
     for (let number = this.#changes.first; number < this.#changes.end; number++) {
       const change = this.#changes.at(number) as LoggedChange;
       const isWanted = only === undefined || change.exists === (only === 'puts');
-      if (isWanted && within(change.replaced.key, bounds)) yield new WatchedChange(history, change, change.replaced);
+      if (isWanted && within(change.replaced.key, bounds)) yield new WatchedChange(store, change, change.replaced);
     }
   }
 }

@@ -8,7 +8,7 @@ export class Watch {
   readonly bounds: Bounds;
   readonly only: WatchTerms['only'];
   readonly sink: WatchSink;
-  /** Nothing before this revision is wanted any more. Up to date while the watch waits, and before it begins. */
+  /** Nothing before this revision is wanted any more. Its cohort may have come further. */
   from: number;
   /** So many changes of that revision have been taken. */
   taken = 0;
@@ -40,6 +40,8 @@ export class Interest {
   cohort: Cohort;
   /** What was found of the revision that is being looked at. */
   found: WatchedChange[] = [];
+  /** See `WatchedRevision.bytes`. */
+  foundBytes = 0;
 
   constructor(bounds: Bounds, cohort: Cohort) {
     this.bounds = bounds;

@@ -1,4 +1,6 @@
+import type { Stepwise } from '@lolraft/app-kit';
 import type { LoggedChange } from '../state/chunk.js';
+import type { History } from '../state/history.js';
 import type { Store } from '../state/store.js';
 import { Boundary } from './boundary.js';
 import type { Seer } from './sight.js';
@@ -8,12 +10,46 @@ import { WatchedChange } from './watched-change.js';
 
 /** Cohorts that are behind stop at multiples of it, where they meet others and go on with them. */
 const MILESTONE = 256;
-/** A step is over when so many changes were read, or brought to a watch: after a millisecond, about. */
+/**
+ * A step ends with the revision in which it has done so much work. One unit of work is a change that is read, an event
+ * that is brought to a watch, or `UNIT_BYTES` of such events.
+ */
 const STEP = 4_096;
+const UNIT_BYTES = 256;
+/** The work of encoding one event, beside its bytes. */
+const ENCODE_WORK = 4;
+/** After so much work, a step pauses within its revision until the next turn of the event loop. */
+const PAUSE = 2 * STEP;
+/** What an event takes beside its key and values, about (bytes). */
+const EVENT_BYTES = 32;
 /** After so long, others have their turn (milliseconds). */
 const SLICE_MS = 5;
 /** So long after a compaction, readers who were behind go on all the same (milliseconds). */
 const KEEP_MS = 5_000;
+
+/** The progress of one step of a cohort. */
+class Step {
+  /** The store's, or after a pause that of a view, which does not change. */
+  history: History;
+  /** Since the step began. */
+  work = 0;
+  #pauseAt = PAUSE;
+  #liveStore: Store | undefined;
+
+  constructor(store: Store) {
+    this.history = store.history;
+    this.#liveStore = store;
+  }
+
+  /** @returns whether the step has to yield now. The changes that it has read stay valid meanwhile. */
+  pauses(): boolean {
+    if (this.work < this.#pauseAt) return false;
+    this.#pauseAt = this.work + PAUSE;
+    if (this.#liveStore !== undefined) this.history = this.#liveStore.clone().history;
+    this.#liveStore = undefined;
+    return true;
+  }
+}
 
 /**
  * All watches on one store, from what this node has applied.
@@ -27,6 +63,8 @@ export class WatchHub {
   readonly #keep: number;
   /** By the revision that they have come to; those that have waited longest come first. */
   readonly #cohorts = new Map<number, Cohort>();
+  /** The step under way. Its cohort is not in `#cohorts`, so no watch joins it in the middle of a revision. */
+  #current: { readonly cohort: Cohort; readonly step: Stepwise<void> } | undefined;
   /** Views of the store from before its last compactions. */
   readonly #former = new Set<Store>();
   /** As it was before a compaction of which nobody was told yet. */
@@ -63,7 +101,12 @@ export class WatchHub {
   boundary({ from, ...terms }: WatchTerms): WatchedRevision | undefined {
     const boundary = this.#knownBoundary;
     if (from !== boundary?.revision) return undefined;
-    return this.#revision(from, [...boundary.changes(this.#store(), terms)]);
+    const changes = [...boundary.changes(this.#store(), terms)];
+    return this.#revision(
+      from,
+      changes,
+      changes.reduce((bytes, change) => bytes + bytesOf(change), 0),
+    );
   }
 
   /** The first revision that `boundary` or `begin` tell. */
@@ -179,9 +222,14 @@ export class WatchHub {
 
   #work(): void {
     const end = performance.now() + SLICE_MS;
-    for (let cohort = this.#next(); cohort !== undefined; cohort = this.#next()) {
-      this.#advance(cohort);
-      if (performance.now() < end) continue;
+    for (;;) {
+      if (this.#current === undefined) {
+        const cohort = this.#next();
+        if (cohort === undefined) break;
+        this.#current = { cohort, step: this.#advance(cohort) };
+      }
+      if (this.#current.step.next().done === true) this.#current = undefined;
+      if (this.#current === undefined && performance.now() < end) continue;
       this.#schedule();
       break;
     }
@@ -215,12 +263,12 @@ export class WatchHub {
   }
 
   /** Brings the next changes to a cohort. */
-  #advance(cohort: Cohort): void {
+  *#advance(cohort: Cohort): Stepwise<void> {
     const store = this.#storeFor(cohort.revision);
     this.#cohorts.delete(cohort.revision);
     if (cohort.revision < store.compactRevision || cohort.revision > store.revision) this.#rejoin(cohort, store);
     else {
-      cohort.revision = this.#read(cohort, store);
+      cohort.revision = yield* this.#read(cohort, store);
       this.#meet(cohort);
     }
   }
@@ -255,68 +303,106 @@ export class WatchHub {
   }
 
   /** @returns the revision that it came to. Revisions are never split. */
-  #read(cohort: Cohort, { revision: newest, history }: Store): number {
+  *#read(cohort: Cohort, store: Store): Stepwise<number> {
     const milestone = (Math.floor(cohort.revision / MILESTONE) + 1) * MILESTONE;
-    const last = Math.min(newest, milestone);
+    const last = Math.min(store.revision, milestone);
+    const step = new Step(store);
     let touched: Interest[] = [];
-    let effort = 0;
     let at = cohort.revision;
     const look = (change: LoggedChange): void => {
       const { replaced, isMove } = change;
       if (isMove) return;
       let watched: WatchedChange | undefined;
       cohort.visit(replaced.key, (interest) => {
-        watched ??= new WatchedChange(history, change, replaced);
+        watched ??= new WatchedChange(step, change, replaced);
         if (interest.found.length === 0) touched.push(interest);
         interest.found.push(watched);
+        interest.foundBytes += bytesOf(watched);
+        step.work++;
       });
     };
-    for (let number = history.firstAfter(at); ; number++) {
-      const change = history.logged(number);
+    for (let number = step.history.firstAfter(at); ; number++) {
+      const change = step.history.logged(number);
       if (change === undefined || change.revision !== at) {
-        for (const interest of touched) effort += this.#tell(cohort, interest, at);
+        for (const interest of touched) yield* this.#tell(cohort, interest, at, step);
         touched = [];
         if (change === undefined || change.revision > last) return last;
-        if (effort >= STEP || cohort.size === 0) return at;
+        if (step.work >= STEP || cohort.size === 0) return at;
         at = change.revision;
       }
       look(change);
-      effort++;
+      step.work++;
+      if (step.pauses()) yield;
     }
   }
 
-  /** Brings the changes of one revision to those who watch this range. @returns how many watches it was. */
-  #tell(cohort: Cohort, interest: Interest, revision: number): number {
-    const all = this.#revision(revision, interest.found);
+  /** Brings the changes of one revision to the watches of this range. */
+  *#tell(cohort: Cohort, interest: Interest, revision: number, step: Step): Stepwise<void> {
+    const all = this.#revision(revision, interest.found, interest.foundBytes);
     interest.found = [];
+    interest.foundBytes = 0;
     let puts: WatchedRevision | undefined;
     let deletions: WatchedRevision | undefined;
+    let encoded: Set<unknown> | undefined;
     for (const watch of interest.watches) {
-      if (revision < watch.from || revision > watch.until) continue;
+      step.work++;
+      const encoder = all.bytes > STEP * EVENT_BYTES ? watch.sink.encoder : undefined;
+      if (encoder !== undefined && encoded?.has(encoder) !== true) {
+        (encoded ??= new Set()).add(encoder);
+        yield* encode(all.changes, encoder, step);
+      }
+      if (step.pauses()) yield;
+      if (watch.hasEnded || revision < watch.from || revision > watch.until) continue;
       let wanted = all;
       if (watch.only === 'puts')
-        wanted = puts ??= this.#revision(
-          revision,
+        wanted = puts ??= this.#part(
+          all,
           all.changes.filter(({ isPut }) => isPut),
         );
       else if (watch.only === 'deletions')
-        wanted = deletions ??= this.#revision(
-          revision,
+        wanted = deletions ??= this.#part(
+          all,
           all.changes.filter(({ isPut }) => !isPut),
         );
       const before = revision === watch.from ? watch.taken : 0;
-      if (before > 0) wanted = this.#revision(revision, wanted.changes.slice(before));
-      if (wanted.changes.length === 0) continue;
+      if (before > 0) wanted = this.#part(wanted, wanted.changes.slice(before));
+      const { length } = wanted.changes;
+      if (length === 0) continue;
       const taken = watch.sink.take(wanted);
-      if (taken === wanted.changes.length) continue;
+      step.work += length + (wanted.bytes * taken) / length / UNIT_BYTES;
+      if (taken === length) {
+        // During a pause, the watch is ahead of its cohort. Its progress must not be behind its events.
+        watch.from = revision + 1;
+        watch.taken = 0;
+        continue;
+      }
       cohort.remove(watch);
       watch.from = revision;
       watch.taken = before + taken;
     }
-    return interest.watches.size;
   }
 
-  #revision(revision: number, changes: readonly WatchedChange[]): WatchedRevision {
-    return { revision, changes, serial: ++this.#serial };
+  #part({ revision, bytes }: WatchedRevision, changes: readonly WatchedChange[]): WatchedRevision {
+    return this.#revision(revision, changes, bytes);
   }
+
+  #revision(revision: number, changes: readonly WatchedChange[], bytes: number): WatchedRevision {
+    return { revision, changes, bytes, serial: ++this.#serial };
+  }
+}
+
+function* encode(
+  changes: readonly WatchedChange[],
+  encoder: (change: WatchedChange) => unknown,
+  step: Step,
+): Stepwise<void> {
+  for (const change of changes) {
+    change.once(encoder);
+    step.work += ENCODE_WORK + bytesOf(change) / UNIT_BYTES;
+    if (step.pauses()) yield;
+  }
+}
+
+function bytesOf({ keyLength, valueLength, previousLength }: WatchedChange): number {
+  return EVENT_BYTES + keyLength + valueLength + previousLength;
 }

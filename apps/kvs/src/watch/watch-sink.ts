@@ -14,12 +14,19 @@ export interface WatchedRevision {
   readonly revision: number;
   /** In the order in which they were made. Valid during the call that brings them. */
   readonly changes: readonly WatchedChange[];
+  /** About what their events take at most, with previous values. */
+  readonly bytes: number;
   /** The same number means the same changes, for another watch. */
   readonly serial: number;
 }
 
 /** Whom a watch tells. It must not call the hub from within. */
 export interface WatchSink {
+  /**
+   * What `take` will pass to `WatchedChange.once` for all changes, if it does. The hub encodes a large revision with it
+   * beforehand, in slices.
+   */
+  readonly encoder?: ((change: WatchedChange) => unknown) | undefined;
   /**
    * Brings all that the watch wants of the next revision, or what is left of it.
    * @returns how many of the changes it has taken. Less than all: there is no room, and the watch waits for

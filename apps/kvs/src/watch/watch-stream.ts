@@ -6,6 +6,7 @@ import {
   type WatchEnd,
 } from '@lolraft/kvs-client';
 import { InternalError, InvalidArgumentError } from '@lolraft/raft-core';
+import { BlockedWatches } from './blocked-watches.js';
 import { type Encoder, type EventStream, StreamWatch } from './stream-watch.js';
 import type { WatchHub } from './watch-hub.js';
 import type { WatchedRevision } from './watch-sink.js';
@@ -48,7 +49,9 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   #hub: WatchHub | undefined;
   readonly #watches = new Map<number, StreamWatch>();
   /** Those that wait for room. */
-  readonly #blocked = new Set<StreamWatch>();
+  readonly #blocked = new BlockedWatches(() => this.#bytes < ROOM);
+  /** Of the changes for which a watch was blocked last. */
+  #blockedSerial = 0;
   #updates: Waiting[] = [];
   /** Of `#updates`. */
   #bytes = 0;
@@ -110,7 +113,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#site.reserve(-watch.bytes);
   }
 
-  put(watch: StreamWatch, { revision, changes, serial }: WatchedRevision, encoder: Encoder, most: number): number {
+  put(watch: StreamWatch, watched: WatchedRevision, encoder: Encoder, most: number): number {
+    const { revision, changes, serial } = watched;
     const last = this.#updates.at(-1);
     // What others on the stream get anyway takes no room.
     if (most === changes.length && last?.serial === serial && last.encoder === encoder && !last.more) {
@@ -126,9 +130,16 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
         this.#bytes += part.length;
       }
     }
-    if (taken < changes.length) this.#blocked.add(watch);
+    if (taken < changes.length) this.#block(watch, watched);
     if (taken > 0) this.#push({ ids: [watch.id], revision, events, more: taken < changes.length, serial, encoder });
     return taken;
+  }
+
+  #block(watch: StreamWatch, { bytes, serial }: WatchedRevision): void {
+    // Watches of the same changes share one update, if it is complete and they are resumed together.
+    const isShared = serial === this.#blockedSerial && bytes < ROOM;
+    this.#blockedSerial = serial;
+    this.#blocked.add(watch, isShared ? ID_BYTES : bytes);
   }
 
   compacted(watch: StreamWatch, oldestRevision: number): void {
@@ -215,14 +226,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#toldLeader = this.#hasLeader;
     const isSharded = !this.#hasAnswered && this.#hub?.sight !== undefined;
     this.#hasAnswered = true;
-    if (this.#bytes < ROOM) this.#resume();
+    this.#blocked.resume();
     return encodeWatchAnswer(updates, hasLeader, isSharded);
-  }
-
-  #resume(): void {
-    const blocked = [...this.#blocked];
-    this.#blocked.clear();
-    for (const watch of blocked) watch.resume();
   }
 
   [Symbol.asyncIterator](): this {

@@ -4,20 +4,25 @@ import type { History } from '../state/history.js';
 import { toKeyValue } from '../state/key-value.js';
 import type { Version } from '../state/version.js';
 
+/** The history that changes are read from. A view of it may replace it, if the store is about to change. */
+export interface ChangeSource {
+  readonly history: History;
+}
+
 /**
  * A change of a key, for all who watch it: what one of them has made of it is there for the others. Valid during the
  * call that brings it.
  */
 export class WatchedChange {
-  readonly #history: History;
+  readonly #source: ChangeSource;
   readonly #change: LoggedChange;
   /** What the key was before; it need not have been there. */
   readonly #replaced: Version;
   #made: Version | undefined;
   readonly #results = new Map<(change: WatchedChange) => unknown, unknown>();
 
-  constructor(history: History, change: LoggedChange, replaced: Version) {
-    this.#history = history;
+  constructor(source: ChangeSource, change: LoggedChange, replaced: Version) {
+    this.#source = source;
     this.#change = change;
     this.#replaced = replaced;
   }
@@ -59,7 +64,7 @@ export class WatchedChange {
   }
 
   get #version(): Version | undefined {
-    return (this.#made ??= this.#history.madeBy(this.#change));
+    return (this.#made ??= this.#source.history.madeBy(this.#change));
   }
 
   /** What `make` makes of the change, which it does once, whoever asks. */
