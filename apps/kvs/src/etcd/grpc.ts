@@ -7,6 +7,7 @@ import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { refusal } from './errors.js';
 import type { EtcdService } from './service.js';
 import { standardServices } from './standard-services.js';
+import { EventsResponse } from './watch-events.js';
 
 /**
  * etcd's API over gRPC, on connections that somebody else has accepted.
@@ -39,7 +40,8 @@ function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
   const { request, response, requestName } = stream;
   return {
     open: (caller, reader) => {
-      const send = (message: object): boolean => reader.send(encodeMessage(response, message));
+      const send = (message: object): boolean =>
+        reader.send(message instanceof EventsResponse ? message.encode() : encodeMessage(response, message));
       const conversation = service.open(stream, new ServedCaller(caller), {
         send,
         end: () => reader.end(),
