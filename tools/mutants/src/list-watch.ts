@@ -60,6 +60,20 @@ export const WATCH: readonly Mutant[] = [
     '      this.resume();\n',
     '',
   ),
+  kvs(
+    'retention-ends-watches-that-have-missed-nothing',
+    'watches: readers who are a little behind go on after a compaction',
+    'state/store',
+    'this.#retentionListener?.(this, revision);',
+    '',
+  ),
+  kvs(
+    'retention-overlooks-watches-that-wait-for-their-readers',
+    'watches: readers who are a little behind go on after a compaction',
+    'watch/watch-hub',
+    '[this.#cohorts.keys(), this.#waiting.keys()]',
+    '[this.#cohorts.keys()]',
+  ),
   kvs('watches-that-meet-forget-one-another', COMPLETE, 'watch/watch-hub', 'large.absorb(small);', ''),
   kvs(
     'a-snapshot-is-news-to-no-watch',

@@ -44,6 +44,9 @@ export interface StoreContents {
 /** Whether the store of a shard decides about a lease, if there is one of this id. */
 export type LeaseHomes = (id: number) => boolean;
 
+/** Called before retention drops the changes of a store up to a revision. It may clone the store, but not change it. */
+export type RetentionListener = (store: Store, revision: number) => void;
+
 /** A lease that comes with keys. */
 export interface MovedLease {
   readonly id: number;
@@ -70,6 +73,7 @@ export class Store {
   #uncommitted = 0;
   /** There are no revisions since the last time. */
   #isTidy = true;
+  #retentionListener: RetentionListener | undefined;
 
   private constructor(contents: StoreContents) {
     this.#live = contents.live;
@@ -122,7 +126,13 @@ export class Store {
       isHomeOf: this.#isHomeOf,
     });
     copy.#isTidy = this.#isTidy;
+    copy.#retentionListener = this.#retentionListener;
     return copy;
+  }
+
+  /** Sets the one listener, which later clones have too. It is no part of the replicated state. */
+  beforeRetention(listener: RetentionListener): void {
+    this.#retentionListener = listener;
   }
 
   /** The same keys in another log, at a later revision, and nothing of the past. */
@@ -424,14 +434,20 @@ export class Store {
 
   /** Gives up what retention does not keep: whole revisions, the oldest first. */
   *#retain(effort: Effort): Stepwise<void> {
-    this.#compactRevision = Math.max(this.#compactRevision, this.#revision - this.#retention.revisions);
+    this.#retainAfter(this.#revision - this.#retention.revisions);
     const history = this.#history;
     for (let oldest = history.oldestRevision; oldest !== undefined; oldest = history.oldestRevision) {
       if (oldest > this.#compactRevision) {
         if (history.bytes <= this.#retention.bytes) return;
-        this.#compactRevision = oldest;
+        this.#retainAfter(oldest);
       }
       if (effort.spend(history.dropOldest())) yield;
     }
+  }
+
+  #retainAfter(revision: number): void {
+    if (revision <= this.#compactRevision) return;
+    this.#retentionListener?.(this, revision);
+    this.#compactRevision = revision;
   }
 }

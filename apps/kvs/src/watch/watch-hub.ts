@@ -1,7 +1,7 @@
 import type { Stepwise } from '@lolraft/app-kit';
 import type { LoggedChange } from '../state/chunk.js';
 import type { History } from '../state/history.js';
-import type { Store } from '../state/store.js';
+import type { RetentionListener, Store } from '../state/store.js';
 import { Boundary } from './boundary.js';
 import type { Seer } from './sight.js';
 import { Cohort, type Interest, Watch } from './cohort.js';
@@ -24,7 +24,7 @@ const PAUSE = 2 * STEP;
 const EVENT_BYTES = 32;
 /** After so long, others have their turn (milliseconds). */
 const SLICE_MS = 5;
-/** So long after a compaction, readers who were behind go on all the same (milliseconds). */
+/** So long after a compaction, also one by retention, readers who were behind go on all the same (milliseconds). */
 const KEEP_MS = 5_000;
 
 /** The progress of one step of a cohort. */
@@ -65,8 +65,12 @@ export class WatchHub {
   readonly #cohorts = new Map<number, Cohort>();
   /** The step under way. Its cohort is not in `#cohorts`, so no watch joins it in the middle of a revision. */
   #current: { readonly cohort: Cohort; readonly step: Stepwise<void> } | undefined;
-  /** Views of the store from before its last compactions. */
-  readonly #former = new Set<Store>();
+  /** Views of the store from before its last compactions, with the timers that free them. */
+  readonly #former = new Map<Store, NodeJS.Timeout>();
+  /** How many watches wait for their readers, by the revision that they have come to. */
+  readonly #waiting = new Map<number, number>();
+  /** No watch that can go on has come to a lower revision. It saves a search on most writes. */
+  #slowestBound = Infinity;
   /** As it was before a compaction of which nobody was told yet. */
   #uncompacted: Store | undefined;
   #boundary: Boundary | undefined;
@@ -122,6 +126,7 @@ export class WatchHub {
   begin(terms: WatchTerms, sink: WatchSink): Watch {
     const watch = new Watch(terms, sink);
     this.#size++;
+    this.#store().beforeRetention(this.#retaining);
     const { compactRevision } = this.#store();
     if (terms.from > compactRevision) this.#join(watch);
     else {
@@ -140,7 +145,15 @@ export class WatchHub {
 
   /** There is room again for what the watch has not taken. Does nothing if it does not wait. */
   resume(watch: Watch): void {
-    if (!watch.hasEnded && !watch.isLate && watch.interest === undefined) this.#join(watch);
+    if (!isWaiting(watch)) return;
+    this.#countWaiting(watch, -1);
+    this.#join(watch);
+  }
+
+  #countWaiting({ revision }: Watch, change: 1 | -1): void {
+    const count = (this.#waiting.get(revision) ?? 0) + change;
+    if (count === 0) this.#waiting.delete(revision);
+    else this.#waiting.set(revision, count);
   }
 
   /**
@@ -156,6 +169,7 @@ export class WatchHub {
   /** Does nothing if it has ended. */
   end(watch: Watch): void {
     if (watch.hasEnded) return;
+    if (isWaiting(watch)) this.#countWaiting(watch, -1);
     this.#end(watch);
     this.#leave(watch);
   }
@@ -168,6 +182,7 @@ export class WatchHub {
 
   /** The store has come to another state, or is another one. */
   changed(): void {
+    this.#store().beforeRetention(this.#retaining);
     this.#keepBoundary();
     if (this.#cohorts.size > 0) this.#schedule();
   }
@@ -180,9 +195,42 @@ export class WatchHub {
     this.#keepBoundary();
     const store = this.#store().clone();
     this.#uncompacted = store;
-    if (this.#size === 0) return;
-    this.#former.add(store);
-    setTimeout(() => this.#former.delete(store), this.#keep).unref();
+    if (this.#size > 0) this.#keepView(store);
+  }
+
+  /**
+   * The same for retention. A full history drops changes on every write, and a view makes the next writes copy pages.
+   * So a view is kept only if a watch needs those changes and no other view has them.
+   */
+  readonly #retaining: RetentionListener = (store, revision) => {
+    if (revision <= this.#slowestBound || store !== this.#store()) return;
+    for (const former of this.#former.keys()) if (revision <= former.revision) return;
+    if (this.#slowest() < revision) this.#keepView(store.clone());
+  };
+
+  #keepView(view: Store): void {
+    this.#former.set(view, setTimeout(() => this.#former.delete(view), this.#keep).unref());
+  }
+
+  /** Frees the views that every watch has passed. */
+  #releaseViews(): void {
+    const slowest = this.#slowest();
+    for (const [view, timer] of this.#former) {
+      if (view.revision > slowest) continue;
+      clearTimeout(timer);
+      this.#former.delete(view);
+    }
+  }
+
+  /** The lowest revision that a watch has come to, of those whose next changes still exist. */
+  #slowest(): number {
+    let oldest = this.#store().compactRevision;
+    for (const { compactRevision } of this.#former.keys()) oldest = Math.min(oldest, compactRevision);
+    let slowest = this.#current?.cohort.revision ?? Infinity;
+    for (const revisions of [this.#cohorts.keys(), this.#waiting.keys()])
+      for (const revision of revisions) if (revision >= oldest) slowest = Math.min(slowest, revision);
+    this.#slowestBound = slowest;
+    return slowest;
   }
 
   #keepBoundary(): void {
@@ -195,6 +243,7 @@ export class WatchHub {
 
   #join(watch: Watch): void {
     const revision = Math.min(watch.from - 1, this.revision);
+    this.#slowestBound = Math.min(this.#slowestBound, revision);
     let cohort = this.#cohorts.get(revision);
     if (cohort === undefined) {
       cohort = new Cohort(revision);
@@ -238,6 +287,7 @@ export class WatchHub {
       this.end(watch);
       onReached();
     }
+    if (this.#former.size > 0) this.#releaseViews();
   }
 
   /** Every other step is for the newest ones: they do not wait for those who have much to read. */
@@ -257,7 +307,7 @@ export class WatchHub {
   #storeFor(revision: number): Store {
     const store = this.#store();
     if (revision >= store.compactRevision) return store;
-    for (const former of this.#former)
+    for (const former of this.#former.keys())
       if (revision >= former.compactRevision && revision < former.revision) return former;
     return store;
   }
@@ -379,6 +429,7 @@ export class WatchHub {
       cohort.remove(watch);
       watch.from = revision;
       watch.taken = before + taken;
+      this.#countWaiting(watch, 1);
     }
   }
 
@@ -401,6 +452,11 @@ function* encode(
     step.work += ENCODE_WORK + bytesOf(change) / UNIT_BYTES;
     if (step.pauses()) yield;
   }
+}
+
+/** Whether the watch has left its cohort until its reader has room. */
+function isWaiting({ hasEnded, isLate, interest }: Watch): boolean {
+  return !hasEnded && !isLate && interest === undefined;
 }
 
 function bytesOf({ keyLength, valueLength, previousLength }: WatchedChange): number {

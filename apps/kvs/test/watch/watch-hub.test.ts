@@ -1,3 +1,4 @@
+import { complete, Effort } from '@lolraft/app-kit';
 import type { Command } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
@@ -216,6 +217,57 @@ describe('the watches of a store', function () {
     while (slowest.oldest === undefined) await turn();
     expect([live.oldest, slow.oldest]).to.deep.equal([undefined, undefined]);
     expect(slowest.lines).to.deep.equal(live.lines.slice(0, slowest.lines.length));
+  });
+
+  for (const [limit, retention] of [
+    ['bytes', { revisions: 1_000, bytes: 1 }],
+    ['revisions', { revisions: 1, bytes: 2 ** 30 }],
+  ] as const)
+    it(`go on for a while after the limit of ${limit} has dropped changes, which changes no state`, async () => {
+      let store = Store.empty();
+      const unwatched = Store.empty();
+      for (const each of [store, unwatched]) complete(each.setRetention(retention, new Effort()));
+      const hub = new WatchHub(() => store, 300_000);
+      const begin = (from: string, size: number): Reader => {
+        const reader = new Reader({ bounds: { from, to: `${from}z` }, from: 2 }, size);
+        reader.watch = hub.begin(reader.terms, reader);
+        return reader;
+      };
+      const write = (key: string): void => {
+        for (let i = 0; i < 3; i++) for (const each of [store, unwatched]) execute(each, put(key, String(i)));
+        hub.changed();
+      };
+      const [live, slow, other] = [begin('a', Infinity), begin('a', 1), begin('b', Infinity)];
+      // A long query replaces the store with a clone.
+      store = store.clone();
+      for (const key of ['a', 'a', 'b']) {
+        write(key);
+        for (let i = 0; i < 10; i++) await turn();
+      }
+      expect([live.lines.length, other.lines.length]).to.deep.equal([6, 3]);
+      for (const { watch } of [live, other]) hub.end(watch!);
+      write('a');
+      while (slow.lines.length < 9 && slow.oldest === undefined) {
+        slow.empty(hub);
+        await turn();
+      }
+      expect([live.oldest, slow.oldest, other.oldest]).to.deep.equal([undefined, undefined, undefined]);
+      expect(slow.lines.slice(0, 6)).to.deep.equal(live.lines);
+      expect(stateBytes(store)).to.deep.equal(stateBytes(unwatched));
+    });
+
+  it('keep no view of a full history for watches that are up to date', async () => {
+    const store = Store.empty();
+    complete(store.setRetention({ revisions: 3, bytes: 2 ** 30 }, new Effort()));
+    store.clone = () => expect.fail('the store was cloned');
+    const hub = new WatchHub(() => store);
+    const reader = new Reader({ bounds: { from: 'a', to: 'b' }, from: 2 }, Infinity);
+    hub.begin(reader.terms, reader);
+    for (let i = 1; i < 20; i++) {
+      execute(store, put('a', String(i)));
+      hub.changed();
+      while (reader.lines.length < i) await turn();
+    }
   });
 
   it('say where one can begin if the past is gone, and tell those who want only what comes', async () => {
