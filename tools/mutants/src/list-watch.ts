@@ -74,6 +74,27 @@ export const WATCH: readonly Mutant[] = [
     '[this.#cohorts.keys(), this.#waiting.keys()]',
     '[this.#cohorts.keys()]',
   ),
+  kvs(
+    'an-etcd-watch-sends-values-after-its-right-has-ended',
+    'security: rights count for as long as a stream goes on',
+    'etcd/watches',
+    ' || !this.#areRightsChecked()',
+    '',
+  ),
+  kvs(
+    'a-watch-sends-values-after-users-are-enabled',
+    'security: rights count for as long as a stream goes on',
+    'watch/watch-stream',
+    'this.#site.admit?.();',
+    '',
+  ),
+  kvs(
+    'new-events-overtake-those-of-a-catch-up',
+    COMPLETE,
+    'etcd/watches',
+    'this.#sendBatches();\n    this.#write(response);',
+    'this.#write(response);',
+  ),
   kvs('watches-that-meet-forget-one-another', COMPLETE, 'watch/watch-hub', 'large.absorb(small);', ''),
   kvs(
     'a-snapshot-is-news-to-no-watch',

@@ -15,6 +15,10 @@ const { FilterType } = proto.WatchCreateRequest;
 /** Stands for no watch, or for all of them. */
 const NO_WATCH = -1;
 const FIRST_KEY = Uint8Array.of(0);
+/** Events of watches that catch up are collected up to this size for a stream, and then sent (bytes). */
+const BATCH_BYTES = 256 * 1024;
+/** A stream remembers so many compacted watches, to respond if its client cancels them. */
+const MAX_COMPACTED = 4_096;
 /** Between two looks whether all watches have caught up (milliseconds). */
 const LOOK_MS = 10;
 
@@ -32,16 +36,26 @@ export interface WatchSite {
   readonly admit: () => void;
   /** The same for the keys of a watch; left out: every reader may read all of them. @throws {EtcdError} */
   readonly permit?: (bounds: Bounds) => void;
+  /** Returns another object whenever the rights that `permit` checks have changed. */
+  readonly rights?: () => object;
   /** Takes memory for watches, or gives it back. @throws {OverloadedError} if there is none left: then it takes nothing. */
   readonly reserve: (bytes: number) => void;
 }
 
-/** The watches of one call. Each reads the history at the speed of its reader; nothing is queued for it here. */
+/** The watches of one call. Each reads the history at the speed of its reader; no events are queued beyond a turn. */
 export class EtcdWatches {
   readonly #site: WatchSite;
   readonly #reader: WatchReader;
   readonly #watches = new Map<number, EtcdWatch>();
   readonly #blocked = new BlockedWatches(() => this.#hasRoom);
+  /** Ids of watches that a compaction has ended, and that the client has not cancelled yet. */
+  readonly #compactedIds = new Set<number>();
+  /** Encoded events of watches that catch up, by watch id. They are sent within this turn of the event loop. */
+  readonly #batches = new Map<number, Uint8Array[]>();
+  #batchBytes = 0;
+  /** The rights under which all watches were checked last. */
+  #rights: object | undefined;
+  #isCheckDue = false;
   #nextId = 0;
   #reserved = 0;
   #hasRoom = true;
@@ -60,6 +74,7 @@ export class EtcdWatches {
   constructor(site: WatchSite, reader: WatchReader) {
     this.#site = site;
     this.#reader = reader;
+    this.#rights = site.rights?.();
   }
 
   /** What the reader wants next. What makes no sense is answered, and harms no other watch. */
@@ -94,20 +109,23 @@ export class EtcdWatches {
     this.#send({ watch_id: id, created: true, header: this.#site.header(hub.revision) });
     const watch = new EtcdWatch(id, bytes, request, this.#output);
     this.#watches.set(id, watch);
+    this.#compactedIds.delete(id);
     watch.begin(hub, { bounds, from: start_revision === 0 ? hub.revision + 1 : start_revision });
   }
 
   #freeId(): number {
-    while (this.#watches.has(this.#nextId)) this.#nextId++;
+    while (this.#watches.has(this.#nextId) || this.#compactedIds.has(this.#nextId)) this.#nextId++;
     return this.#nextId++;
   }
 
-  #cancel(id: number): void {
+  /** @param reason is left out if the client has asked for it. */
+  #cancel(id: number, reason?: string): void {
     const watch = this.#watches.get(id);
-    if (watch === undefined) return;
-    watch.end();
+    if (watch === undefined && !this.#compactedIds.delete(id)) return;
+    watch?.end();
     this.#forget(id);
-    this.#send({ watch_id: id, canceled: true, header: this.#site.header(this.#site.hub.revision) });
+    const response = { watch_id: id, canceled: true, header: this.#site.header(this.#site.hub.revision) };
+    this.#send(reason === undefined ? response : { ...response, cancel_reason: reason });
   }
 
   #forget(id: number): void {
@@ -125,7 +143,7 @@ export class EtcdWatches {
   }
 
   #take(watch: EtcdWatch, revision: WatchedRevision): boolean {
-    if (!this.#hasRoom) {
+    if (!this.#hasRoom || !this.#areRightsChecked()) {
       this.#blocked.add(watch, revision.bytes);
       return false;
     }
@@ -133,23 +151,87 @@ export class EtcdWatches {
     return true;
   }
 
+  /** If the rights have changed, it has all watches checked after the hub's slice: a sink must not call the hub. */
+  #areRightsChecked(): boolean {
+    if (this.#site.rights?.() === this.#rights) return true;
+    if (!this.#isCheckDue)
+      queueMicrotask(() => {
+        this.#isCheckDue = false;
+        this.#checkRights();
+        this.#blocked.resume();
+      });
+    this.#isCheckDue = true;
+    return false;
+  }
+
+  /** Ends the stream if its client may not read at all, and otherwise each watch of keys that it may not read. */
+  #checkRights(): void {
+    this.#rights = this.#site.rights?.();
+    try {
+      this.#site.admit();
+    } catch (error) {
+      this.fail(asEtcdError(error));
+      return;
+    }
+    for (const { id, bounds } of this.#watches.values())
+      try {
+        if (bounds !== undefined) this.#site.permit?.(bounds);
+      } catch (error) {
+        this.#cancel(id, cancelReason(asEtcdError(error)));
+      }
+  }
+
   /** Sends all fragments, whatever room there is: a client cannot use half a revision. */
-  #sendEvents({ id, encoding, isFragmented }: EtcdWatch, { revision, changes }: WatchedRevision): void {
+  #sendEvents({ id, encoding, isFragmented, catchUpTo }: EtcdWatch, { revision, changes }: WatchedRevision): void {
     const fragments = encoding.fragments(changes);
-    const header = this.#site.header(revision);
+    const [first] = fragments;
+    const isCatchingUp = revision <= catchUpTo;
+    if (isCatchingUp && fragments.length === 1 && first !== undefined) {
+      this.#addToBatch(id, first);
+      return;
+    }
+    const header = this.#site.header(isCatchingUp ? this.#site.hub.revision : revision);
     if (!isFragmented) this.#send(new EventsResponse(header, id, fragments, false));
     else
       for (const [i, fragment] of fragments.entries())
         this.#send(new EventsResponse(header, id, [fragment], i < fragments.length - 1));
   }
 
+  #addToBatch(id: number, events: Uint8Array): void {
+    if (this.#batchBytes + events.length > BATCH_BYTES) this.#sendBatches();
+    if (this.#batches.size === 0) queueMicrotask(() => this.#sendBatches());
+    const batch = this.#batches.get(id);
+    if (batch === undefined) this.#batches.set(id, [events]);
+    else batch.push(events);
+    this.#batchBytes += events.length;
+    if (this.#batchBytes >= BATCH_BYTES) this.#sendBatches();
+  }
+
+  /** As in etcd, each has the store's revision in its header. */
+  #sendBatches(): void {
+    if (this.#batches.size === 0) return;
+    const { hub, header } = this.#site;
+    for (const [id, events] of this.#batches) this.#write(new EventsResponse(header(hub.revision), id, events, false));
+    this.#batches.clear();
+    this.#batchBytes = 0;
+  }
+
   #compacted({ id }: EtcdWatch): void {
     const { hub, header } = this.#site;
     this.#forget(id);
+    const [oldest] = this.#compactedIds;
+    if (oldest !== undefined && this.#compactedIds.size === MAX_COMPACTED) this.#compactedIds.delete(oldest);
+    this.#compactedIds.add(id);
     this.#send({ watch_id: id, canceled: true, compact_revision: hub.oldest, header: header(hub.revision) });
   }
 
+  /** Sends behind the events that were collected before. */
   #send(response: proto.WatchResponse.$Properties): void {
+    this.#sendBatches();
+    this.#write(response);
+  }
+
+  #write(response: proto.WatchResponse.$Properties): void {
     if (!this.#hasEnded && !this.#reader.send(response)) this.#hasRoom = false;
   }
 
@@ -167,7 +249,13 @@ export class EtcdWatches {
     if (!this.#hasRoom) return;
     const { hub, header } = this.#site;
     const { revision } = hub;
-    if ([...this.#watches.values()].some((watch) => watch.revision < revision)) {
+    const watches = [...this.#watches.values()];
+    // As in etcd, there is no response: the client would resume that watch from before its start.
+    if (watches.some((watch) => watch.startRevision > revision)) {
+      this.#owesProgress = false;
+      return;
+    }
+    if (watches.some((watch) => watch.revision < revision)) {
       this.#progress = setTimeout(() => this.#tellProgress(), LOOK_MS);
       return;
     }
@@ -177,16 +265,11 @@ export class EtcdWatches {
 
   /** To be called now and then: says how far quiet watches are, and looks whether the reader still may read. */
   notice(): void {
-    try {
-      this.#site.admit();
-      for (const { bounds } of this.#watches.values()) if (bounds !== undefined) this.#site.permit?.(bounds);
-    } catch (error) {
-      this.fail(asEtcdError(error));
-      return;
-    }
+    this.#checkRights();
     if (!this.#hasRoom) return;
     for (const [id, watch] of this.#watches)
-      if (watch.isQuiet()) this.#send({ watch_id: id, header: this.#site.header(watch.revision) });
+      if (watch.isQuiet() && watch.revision >= watch.startRevision)
+        this.#send({ watch_id: id, header: this.#site.header(watch.revision) });
   }
 
   fail(error: Error): void {
@@ -222,6 +305,10 @@ class EtcdWatch implements WatchSink {
   readonly bytes: number;
   readonly encoding: EventEncoding;
   readonly isFragmented: boolean;
+  /** 0: it began with the next change. */
+  readonly startRevision: number;
+  /** The store's revision when the watch began or was resumed. Revisions up to it may share a response. */
+  catchUpTo = 0;
   readonly #output: WatchOutput;
   readonly #wantsNotices: boolean;
   readonly #only: 'puts' | 'deletions' | undefined;
@@ -231,7 +318,7 @@ class EtcdWatch implements WatchSink {
   #hasSpoken = false;
 
   constructor(id: number, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
-    const { prev_kv, fragment, progress_notify } = scalars(request);
+    const { prev_kv, fragment, progress_notify, start_revision } = scalars(request);
     const filters = request.filters ?? [];
     const [noPuts, noDeletions] = [filters.includes(FilterType.NOPUT), filters.includes(FilterType.NODELETE)];
     this.id = id;
@@ -239,6 +326,7 @@ class EtcdWatch implements WatchSink {
     this.#output = output;
     this.encoding = prev_kv ? EventEncoding.WITH_PREVIOUS : EventEncoding.BARE;
     this.isFragmented = fragment;
+    this.startRevision = start_revision;
     this.#wantsNotices = progress_notify;
     this.#wantsNothing = noPuts && noDeletions;
     this.#only = noPuts ? 'deletions' : noDeletions ? 'puts' : undefined;
@@ -247,6 +335,7 @@ class EtcdWatch implements WatchSink {
   /** Tells at once what is left of the compacted revision, and the rest after this turn. */
   begin(hub: WatchHub, { bounds, from }: Pick<Watch, 'bounds' | 'from'>): void {
     const terms = { bounds, from, only: this.#only };
+    this.catchUpTo = hub.revision;
     const boundary = hub.boundary(terms);
     if (boundary !== undefined && boundary.changes.length > 0 && !this.#wantsNothing) this.#output.send(this, boundary);
     this.#hub = hub;
@@ -285,7 +374,9 @@ class EtcdWatch implements WatchSink {
   }
 
   resume(): void {
-    if (this.#watch !== undefined) this.#hub?.resume(this.#watch);
+    if (this.#watch === undefined || this.#hub === undefined) return;
+    this.catchUpTo = this.#hub.revision;
+    this.#hub.resume(this.#watch);
   }
 
   end(): void {

@@ -1,5 +1,6 @@
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import type { Bounds } from '../state/keys.js';
+import { GRACE_MS } from '../watch/contact.js';
 import type { WatchService } from '../watch/watch-service.js';
 import type { Callers } from './callers.js';
 import { refusal } from './errors.js';
@@ -9,11 +10,14 @@ import { EtcdWatches, type WatchSite } from './watches.js';
 /** A reader hears at least so often how far its quiet watches are, if it wants that (milliseconds). */
 const NOTICE_MS = 5_000;
 
+/** As in etcd, a stream that needs a leader ends after so many election timeouts without one. */
+const LEADERLESS_TIMEOUTS = 3;
+
 /** Opens streams of watches on the default group of a node. */
 export function watchStreams(service: WatchService, callers: Callers, header: WatchSite['header']): EtcdStream['open'] {
   return (call, reader) => {
     const permit = (bounds: Bounds): void => callers.checkRead(call.credential, bounds);
-    return new WatchConversation(service, { header, permit }, call, reader);
+    return new WatchConversation(service, { header, permit, rights: () => callers.users }, call, reader);
   };
 }
 
@@ -23,21 +27,32 @@ class WatchConversation implements EtcdConversation {
   readonly #watches: EtcdWatches;
   readonly #leave: () => void;
   readonly #notices: NodeJS.Timeout;
+  /** From the news that the leader is lost to the end of the stream (milliseconds). */
+  readonly #leaderTimeout: number;
+  #leaderTimer: NodeJS.Timeout | undefined;
 
   /** @throws {GroupNotFoundError | UnavailableError} */
-  constructor(service: WatchService, site: Pick<WatchSite, 'header' | 'permit'>, call: EtcdCall, reader: EtcdReader) {
+  constructor(
+    service: WatchService,
+    site: Pick<WatchSite, 'header' | 'permit' | 'rights'>,
+    call: EtcdCall,
+    reader: EtcdReader,
+  ) {
     this.#call = call;
     this.#reader = reader;
-    const { hub, hasLeader, leave, reserve } = service.join(DEFAULT_GROUP, this);
+    const { hub, hasLeader, electionTimeout, leave, reserve } = service.join(DEFAULT_GROUP, this);
     this.#leave = leave;
+    this.#leaderTimeout = Math.max(0, LEADERLESS_TIMEOUTS * electionTimeout - GRACE_MS);
     const admit = (): void => call.needs('read');
     this.#watches = new EtcdWatches({ ...site, hub, admit, reserve }, this);
     this.#notices = setInterval(() => this.#watches.notice(), NOTICE_MS).unref();
-    this.hasLeader = hasLeader;
+    if (!hasLeader && call.needsLeader) this.fail(refusal('noLeader'));
   }
 
   set hasLeader(hasLeader: boolean) {
-    if (!hasLeader && this.#call.needsLeader) this.fail(refusal('noLeader'));
+    clearTimeout(this.#leaderTimer);
+    if (hasLeader || !this.#call.needsLeader) return;
+    this.#leaderTimer = setTimeout(() => this.fail(refusal('noLeader')), this.#leaderTimeout).unref();
   }
 
   send(response: object): boolean {
@@ -59,6 +74,7 @@ class WatchConversation implements EtcdConversation {
 
   end(): void {
     clearInterval(this.#notices);
+    clearTimeout(this.#leaderTimer);
     this.#leave();
     this.#watches.end();
   }

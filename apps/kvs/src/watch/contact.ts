@@ -2,7 +2,7 @@ import { encodeQuery } from '@lolraft/kvs-client';
 import type { GroupId, RaftHost } from '@lolraft/raft-core';
 
 /** Readers are not told of a leader that is lost for less: most elections are over by then (milliseconds). */
-const GRACE_MS = 1_000;
+export const GRACE_MS = 1_000;
 /** How often a node makes sure that it has all that the leader has, and how long that may take (milliseconds). */
 const CHECK_MS = 5_000;
 const PATIENCE_MS = 15_000;

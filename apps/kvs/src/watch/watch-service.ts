@@ -49,6 +49,8 @@ interface Joined {
   readonly hub: WatchHub;
   /** Now. */
   readonly hasLeader: boolean;
+  /** The shortest one of the group (milliseconds). */
+  readonly electionTimeout: number;
   readonly leave: () => void;
   /** Takes memory for watches, or gives it back. @throws {OverloadedError} if the node has none left: then it takes nothing. */
   readonly reserve: (bytes: number) => void;
@@ -160,7 +162,8 @@ export class WatchService {
       group.contact?.end();
       group.contact = undefined;
     };
-    return { hub, hasLeader: contact.exists, leave, reserve: (bytes) => this.#reserve(bytes) };
+    const electionTimeout = host.group(id).consensusState.options.electionTimeoutMin;
+    return { hub, hasLeader: contact.exists, electionTimeout, leave, reserve: (bytes) => this.#reserve(bytes) };
   }
 
   #watch(messages: AsyncIterable<Uint8Array>, { signal }: MethodContext): WatchStream {
@@ -174,6 +177,9 @@ export class WatchService {
         ({ leave } = joined);
         stream.hasLeader = joined.hasLeader;
         return joined.hub;
+      },
+      admit: () => {
+        if (group !== undefined) this.#checkOpen(group);
       },
       reserve: (bytes) => this.#reserve(bytes),
       onEnd: () => {

@@ -25,6 +25,8 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 export interface StreamSite {
   /** @throws {RaftError} if the group does not run here. */
   hub(group: string): WatchHub;
+  /** Called before each response. @throws {PermissionDeniedError} if the client may not read any more. */
+  admit?(): void;
   /** Takes memory for watches, or gives it back. @throws {OverloadedError} if there is none left. */
   reserve(bytes: number): void;
   /** The stream has ended. */
@@ -194,10 +196,19 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
       if (reader === undefined) return;
       if (this.#end === undefined && this.#updates.length === 0 && this.#hasLeader === this.#toldLeader) return;
       this.#reader = undefined;
+      if (this.#end === undefined) this.#checkRights();
       if (this.#end === undefined) reader.resolve({ done: false, value: this.#answer() });
       else if (this.#end.error === undefined) reader.resolve(DONE);
       else reader.reject(this.#end.error);
     });
+  }
+
+  #checkRights(): void {
+    try {
+      this.#site.admit?.();
+    } catch (error) {
+      this.fail(error instanceof Error ? error : new InternalError(String(error)));
+    }
   }
 
   #answer(): Uint8Array {

@@ -2,13 +2,18 @@ import type { Command } from '@lolraft/kvs-client';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as turn, setTimeout } from 'node:timers/promises';
+import type { Callers } from '../../src/etcd/callers.js';
+import type { EtcdCall } from '../../src/etcd/contract.js';
+import { refusal } from '../../src/etcd/errors.js';
+import { watchStreams } from '../../src/etcd/watching.js';
 import { EtcdWatches, type WatchSite } from '../../src/etcd/watches.js';
 import { proto } from '../../src/etcd/wire.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { WatchHub } from '../../src/watch/watch-hub.js';
-import { bytes, put } from '../support/requests.js';
+import type { GroupStream, WatchService } from '../../src/watch/watch-service.js';
+import { bytes, compact, put } from '../support/requests.js';
 
 /** One stream on a store of its own. */
 class Stream {
@@ -50,6 +55,18 @@ class Stream {
     this.hub.changed();
   }
 
+  /** Waits for so many responses. Each is its watch, its header's revision, and the revisions of its events. */
+  async next(count: number): Promise<unknown[]> {
+    while (this.responses.length < count) await turn();
+    return this.responses
+      .splice(0)
+      .map(({ watch_id, header, events, canceled }) => [
+        watch_id,
+        header?.revision,
+        canceled === true ? 'canceled' : (events ?? []).map(({ kv }) => kv?.mod_revision).join(),
+      ]);
+  }
+
   drain(room: number): void {
     this.room = room;
     this.watches.drained();
@@ -65,6 +82,103 @@ describe("a stream of watches of etcd's API", () => {
     stream.drain(Infinity);
     stream.drain(Infinity);
     expect(stream.responses).to.have.length(2);
+  });
+
+  it('reports no progress before the start revision of a watch', async () => {
+    const stream = new Stream();
+    stream.watch('a', { start_revision: 3, progress_notify: true });
+    const ask = async (): Promise<void> => {
+      await turn();
+      stream.watches.receive({ progress_request: {} });
+      stream.watches.notice();
+    };
+    for (let revision = 1; revision < 3; revision++) {
+      await ask();
+      expect(stream.responses).to.deep.equal([]);
+      stream.run(put('b', 'v'));
+    }
+    await ask();
+    expect(await stream.next(2)).to.deep.equal([
+      [-1, 3, ''],
+      [0, 3, ''],
+    ]);
+  });
+
+  it('cancels only the watch whose right has ended, before its next event', async () => {
+    let rights = { denied: '' };
+    const stream = new Stream({
+      rights: () => rights,
+      permit: ({ from }) => {
+        if (from === rights.denied) throw refusal('permissionDenied');
+      },
+    });
+    for (const key of ['a', 'b']) stream.watch(key);
+    rights = { denied: 'a' };
+    stream.run(put('a', 'secret'), put('b', 'v'));
+    while (stream.responses.length === 0) await turn();
+    expect(stream.responses[0]?.cancel_reason).to.include('permission denied');
+    expect(await stream.next(2)).to.deep.equal([
+      [0, 3, 'canceled'],
+      [1, 3, '3'],
+    ]);
+  });
+
+  it('responds once to the cancel of a compacted watch', async () => {
+    const stream = new Stream();
+    stream.run(put('a', '1'), put('a', '2'), compact(3));
+    stream.watch('a', { start_revision: 1 });
+    await stream.next(1);
+    for (let i = 0; i < 2; i++) stream.watches.receive({ cancel_request: { watch_id: 0 } });
+    expect(await stream.next(0)).to.deep.equal([[0, 3, 'canceled']]);
+  });
+
+  it("sends a watch that catches up many revisions at once, with the store's revision, and then each alone", async () => {
+    const stream = new Stream();
+    stream.run(put('a', '1'), put('a', '2'), put('a', '3'), put('b', '4'));
+    stream.watch('a', { start_revision: 2 });
+    stream.run(put('a', '5'), put('a', '6'));
+    expect(await stream.next(3)).to.deep.equal([
+      [0, 7, '2,3,4'],
+      [0, 6, '6'],
+      [0, 7, '7'],
+    ]);
+  });
+
+  it('stops a catch-up when its client does not read', async () => {
+    const stream = new Stream();
+    stream.run(...Array.from({ length: 30 }, () => put('a', 'v'.repeat(100_000))));
+    stream.watch('a', { start_revision: 2 });
+    stream.room = 1;
+    for (let i = 0; i < 20; i++) await turn();
+    const revisions = (): unknown[] =>
+      stream.responses.flatMap(({ events }) => (events ?? []).map(({ kv }) => kv?.mod_revision));
+    expect(revisions().length).to.be.within(1, 3);
+    stream.drain(Infinity);
+    while (revisions().length < 30) await turn();
+    expect(revisions()).to.deep.equal(Array.from({ length: 30 }, (_, i) => i + 2));
+  });
+
+  it('that needs a leader outlasts a short election, and ends if no leader comes', async () => {
+    const { hub } = new Stream();
+    const joined: GroupStream[] = [];
+    const join: WatchService['join'] = (_group, stream) => {
+      joined.push(stream);
+      return { hub, hasLeader: true, electionTimeout: 1, leave: () => undefined, reserve: () => undefined };
+    };
+    const open = watchStreams({ join } as WatchService, {} as Callers, (revision) => ({ revision }));
+    const failures: string[] = [];
+    for (const name of ['short', 'long'])
+      open({ needsLeader: true } as EtcdCall, {
+        send: () => true,
+        end: () => undefined,
+        fail: ({ message }) => failures.push(`${name}: ${message}`),
+      });
+    for (const stream of joined) stream.hasLeader = false;
+    joined[0]!.hasLeader = true;
+    // Timers of one length fire in their order.
+    while (failures.length === 0) await setTimeout(1);
+    joined[0]!.fail(new Error('closed'));
+    expect(failures).to.deep.equal(['long: etcdserver: no leader', 'short: closed']);
   });
 
   it('resumes each of many blocked watches about once', async () => {

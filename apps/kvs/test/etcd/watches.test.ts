@@ -90,7 +90,7 @@ describe("watches of etcd's API", () => {
       return told;
     };
     const all = { key: Uint8Array.of(0), range_end: Uint8Array.of(0), prev_kv: true };
-    const rest = ['a= was 3', 'b=4 was '];
+    const rest = ['a= was 3,b=4 was '];
     expect(await watch({ ...all, start_revision: 4 })).to.deep.equal(['a=3 was ,b= was ', ...rest]);
     expect(await watch({ ...all, start_revision: 4, fragment: true })).to.deep.equal(['a=3 was ,b= was ']);
     expect(await watch({ ...all, start_revision: 4, filters: [FilterType.NOPUT] })).to.deep.equal([

@@ -1,4 +1,5 @@
 import type { WatchBegin } from '@lolraft/kvs-client';
+import { PermissionDeniedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -43,6 +44,19 @@ describe('a stream of watches', function () {
     while (taken < 3) await turn();
     for (let i = 0; i < 20; i++) await turn();
     expect([taken, watch.revision]).to.deep.equal([3, 4]);
+  });
+
+  it('sends nothing more once its client may not read, not even what waits already', async () => {
+    const store = storeWith(1, 'secret');
+    const hub = new WatchHub(() => store);
+    const denied = new PermissionDeniedError('users are enabled');
+    const admit = (): void => {
+      throw denied;
+    };
+    const stream = new WatchStream({ hub: () => hub, admit, reserve: () => undefined, onEnd: () => undefined });
+    const watch = new StreamWatch(hub, stream, ALL);
+    while (watch.revision < store.revision) await turn();
+    expect(await stream.next().catch((error: unknown) => error)).to.equal(denied);
   });
 
   it('keeps little for a reader who does not read, and has the rest when he does', async () => {
