@@ -6,6 +6,7 @@ import {
   type WatchEnd,
 } from '@lolraft/kvs-client';
 import { InternalError, InvalidArgumentError } from '@lolraft/raft-core';
+import { BlockedWatches } from './blocked-watches.js';
 import { type Encoder, type EventStream, StreamWatch } from './stream-watch.js';
 import type { WatchHub } from './watch-hub.js';
 import type { WatchedRevision } from './watch-sink.js';
@@ -24,6 +25,8 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 export interface StreamSite {
   /** @throws {RaftError} if the group does not run here. */
   hub(group: string): WatchHub;
+  /** Called before each response. @throws {PermissionDeniedError} if the client may not read any more. */
+  admit?(): void;
   /** Takes memory for watches, or gives it back. @throws {OverloadedError} if there is none left. */
   reserve(bytes: number): void;
   /** The stream has ended. */
@@ -48,7 +51,9 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   #hub: WatchHub | undefined;
   readonly #watches = new Map<number, StreamWatch>();
   /** Those that wait for room. */
-  readonly #blocked = new Set<StreamWatch>();
+  readonly #blocked = new BlockedWatches(() => this.#bytes < ROOM);
+  /** Of the changes for which a watch was blocked last. */
+  #blockedSerial = 0;
   #updates: Waiting[] = [];
   /** Of `#updates`. */
   #bytes = 0;
@@ -110,7 +115,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#site.reserve(-watch.bytes);
   }
 
-  put(watch: StreamWatch, { revision, changes, serial }: WatchedRevision, encoder: Encoder, most: number): number {
+  put(watch: StreamWatch, watched: WatchedRevision, encoder: Encoder, most: number): number {
+    const { revision, changes, serial } = watched;
     const last = this.#updates.at(-1);
     // What others on the stream get anyway takes no room.
     if (most === changes.length && last?.serial === serial && last.encoder === encoder && !last.more) {
@@ -126,9 +132,16 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
         this.#bytes += part.length;
       }
     }
-    if (taken < changes.length) this.#blocked.add(watch);
+    if (taken < changes.length) this.#block(watch, watched);
     if (taken > 0) this.#push({ ids: [watch.id], revision, events, more: taken < changes.length, serial, encoder });
     return taken;
+  }
+
+  #block(watch: StreamWatch, { bytes, serial }: WatchedRevision): void {
+    // Watches of the same changes share one update, if it is complete and they are resumed together.
+    const isShared = serial === this.#blockedSerial && bytes < ROOM;
+    this.#blockedSerial = serial;
+    this.#blocked.add(watch, isShared ? ID_BYTES : bytes);
   }
 
   compacted(watch: StreamWatch, oldestRevision: number): void {
@@ -183,10 +196,19 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
       if (reader === undefined) return;
       if (this.#end === undefined && this.#updates.length === 0 && this.#hasLeader === this.#toldLeader) return;
       this.#reader = undefined;
+      if (this.#end === undefined) this.#checkRights();
       if (this.#end === undefined) reader.resolve({ done: false, value: this.#answer() });
       else if (this.#end.error === undefined) reader.resolve(DONE);
       else reader.reject(this.#end.error);
     });
+  }
+
+  #checkRights(): void {
+    try {
+      this.#site.admit?.();
+    } catch (error) {
+      this.fail(error instanceof Error ? error : new InternalError(String(error)));
+    }
   }
 
   #answer(): Uint8Array {
@@ -215,14 +237,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#toldLeader = this.#hasLeader;
     const isSharded = !this.#hasAnswered && this.#hub?.sight !== undefined;
     this.#hasAnswered = true;
-    if (this.#bytes < ROOM) this.#resume();
+    this.#blocked.resume();
     return encodeWatchAnswer(updates, hasLeader, isSharded);
-  }
-
-  #resume(): void {
-    const blocked = [...this.#blocked];
-    this.#blocked.clear();
-    for (const watch of blocked) watch.resume();
   }
 
   [Symbol.asyncIterator](): this {
