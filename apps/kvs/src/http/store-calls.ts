@@ -151,16 +151,21 @@ export class StoreCalls {
 
   /** @returns the milliseconds that it lives from now on; 0: there is none. */
   async renewLease(id: number): Promise<number> {
-    const [ttl = 0] = decodeTtls(await this.#lessor('KeepAlive', this.#named(id), this.#signal));
+    const [ttl = 0] = await this.renewLeases([id]);
     return ttl;
   }
 
-  async leaseTime(id: number): Promise<LeaseTime | undefined> {
-    return decodeLeaseTimes(await this.#lessor('TimeToLive', this.#named(id), this.#signal))[0];
+  /** As `renewLease`, for 1 to `MAX_KEPT_LEASES` leases in one call. */
+  async renewLeases(ids: readonly number[]): Promise<readonly number[]> {
+    return decodeTtls(await this.#lessor('KeepAlive', this.#named(ids), this.#signal));
   }
 
-  #named(id: number): Uint8Array {
-    return encodeNamedLeases({ group: this.#name, leases: [id] });
+  async leaseTime(id: number): Promise<LeaseTime | undefined> {
+    return decodeLeaseTimes(await this.#lessor('TimeToLive', this.#named([id]), this.#signal))[0];
+  }
+
+  #named(leases: readonly number[]): Uint8Array {
+    return encodeNamedLeases({ group: this.#name, leases });
   }
 
   /** @throws {RaftError | KvsError} */
