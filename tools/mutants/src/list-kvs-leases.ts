@@ -71,4 +71,11 @@ export const KVS_LEASES: readonly Mutant[] = [
     'this.#marks[0].at <= before',
     'this.#marks[0].revision > 0',
   ),
+  kvs(
+    'a-keep-alive-stream-queues-without-a-limit',
+    'kvs: a client that does not read takes a bounded amount of memory',
+    'etcd/lease-renewals',
+    'this.#queue.length >= MAX_QUEUED_RENEWALS',
+    'this.#queue.length < 0',
+  ),
 ];
