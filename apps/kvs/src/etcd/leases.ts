@@ -1,7 +1,8 @@
 import { KvsError, type LeaseResult, PAGE_KEYS } from '@lolraft/kvs-client';
 import type { StoreCalls } from '../http/store-calls.js';
-import type { Answered, EtcdConversation, EtcdReader } from './contract.js';
+import type { Answered } from './contract.js';
 import { refusal } from './errors.js';
+import { STATS } from './requests.js';
 import type { proto } from './wire.js';
 
 /** etcd lets no lease live shorter than it takes to find a new leader (seconds). */
@@ -45,7 +46,9 @@ export async function timeToLive(
   store: StoreCalls,
   { ID, keys }: proto.LeaseTimeToLiveRequest.$Properties,
 ): Promise<Answered<proto.LeaseTimeToLiveResponse.$Properties>> {
-  const id = leaseOf(ID);
+  const id = ID ?? 0;
+  // No lease has an id below 1, and etcd responds to those as to any other unknown id.
+  if (id < 1) return { revision: (await store.read(STATS)).revision, answer: { ID: id, TTL: -1 } };
   const time = await store.leaseTime(id);
   const attached: Uint8Array[] = [];
   for (let after: Uint8Array | undefined = new Uint8Array(0); ; ) {
@@ -69,52 +72,5 @@ export async function list(store: StoreCalls): Promise<Answered<proto.LeaseLease
     const last = result.leases.at(-1);
     if (!result.more || last === undefined) return { revision, answer: { leases } };
     after = last.id;
-  }
-}
-
-/** Renews leases in the order in which their owner asks, one answer for each. */
-export class LeaseRenewals implements EtcdConversation {
-  readonly #store: StoreCalls;
-  readonly #reader: EtcdReader;
-  readonly #header: () => proto.ResponseHeader.$Properties;
-  #last: Promise<void> = Promise.resolve();
-  #hasEnded = false;
-
-  constructor(store: StoreCalls, reader: EtcdReader, header: () => proto.ResponseHeader.$Properties) {
-    this.#store = store;
-    this.#reader = reader;
-    this.#header = header;
-  }
-
-  receive({ ID }: proto.LeaseKeepAliveRequest.$Properties): void {
-    const id = ID ?? 0;
-    // Asked at once, and answered in turn.
-    const renewed = id > 0 ? this.#store.renewLease(id) : Promise.resolve(0);
-    const failed = renewed.then(
-      (ttl) => ttl,
-      (error: unknown) => (error instanceof Error ? error : new Error(String(error))),
-    );
-    this.#last = this.#last.then(async () => {
-      const ttl = await failed;
-      if (this.#hasEnded) return;
-      if (ttl instanceof Error) {
-        this.#hasEnded = true;
-        this.#reader.fail(ttl);
-      } else this.#reader.send({ header: this.#header(), ID: id, TTL: Math.floor(ttl / SECOND) });
-    });
-  }
-
-  /** One that asks no more has no more to hear than what it asked for. */
-  heardAll(): void {
-    void this.#last.then(() => {
-      if (!this.#hasEnded) this.#reader.end();
-    });
-  }
-
-  /** Answers are small, and there are no more than questions. */
-  drained(): void {}
-
-  end(): void {
-    this.#hasEnded = true;
   }
 }

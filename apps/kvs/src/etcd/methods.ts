@@ -9,6 +9,7 @@ import type { Credential } from './credential.js';
 import { downgrade } from './downgrade.js';
 import { refusal } from './errors.js';
 import * as kv from './kv.js';
+import { LeaseRenewals } from './lease-renewals.js';
 import * as leases from './leases.js';
 import { hashKv } from './hash.js';
 import { LongAnswer } from './long-answer.js';
@@ -92,7 +93,12 @@ export function streamsOf({
       ...describe('Lease', 'LeaseKeepAlive', '/v3/lease/keepalive', ...renewals),
       open: (call, reader) => {
         call.needs('write');
-        return new leases.LeaseRenewals(store(call.credential), reader, () => header(0));
+        return new LeaseRenewals(reader, {
+          store: store(call.credential),
+          header: () => header(state().revision),
+          // etcd's Go client always requires a leader here, and etcd still keeps its stream through an election.
+          patiently: (attempt) => patiently({ needsLeader: false }, attempt),
+        });
       },
     },
     {
