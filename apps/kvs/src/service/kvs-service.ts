@@ -11,6 +11,7 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import type { KvsApp } from '../app.js';
+import { InitialVersion } from './initial-version.js';
 import { lessorService } from './lessor.js';
 import { NeededVersion } from './needed-version.js';
 import type { ServedGroup, StoreSite } from './site.js';
@@ -22,6 +23,8 @@ const ANY_QUERY = encodeQuery({ type: 'stats' });
 
 export interface KvsServiceOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;
+  /** Whether the node was started with a backup to restore. */
+  readonly isRestored?: boolean;
 }
 
 export interface KvsServiceHost {
@@ -34,6 +37,7 @@ export interface KvsServiceHost {
 interface Served {
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
+  readonly version: InitialVersion;
 }
 
 /**
@@ -50,7 +54,8 @@ export class KvsService implements Disposable {
       const site: StoreSite = { group, app, clock, leadership: new Leadership(group, ANY_QUERY, clock) };
       const leases = new StoreLeases(site, options.leases);
       const needed = new NeededVersion(group, clock);
-      this.#stores.set(group.id, { leases, history: new StoreHistory(site, options) });
+      const version = new InitialVersion(site, options.isRestored === true);
+      this.#stores.set(group.id, { leases, history: new StoreHistory(site, options), version });
       app.attach({ leases, refusal: (version) => needed.refusal(version) });
     }
     this.#ends.push(events.on('state', ({ group }) => this.#stateChanged(group)));
@@ -68,15 +73,17 @@ export class KvsService implements Disposable {
   #stateChanged(group: GroupId): void {
     const store = this.#stores.get(group);
     store?.leases.stateChanged();
+    store?.version.stateChanged();
     store?.history.stateChanged();
   }
 
   /** Nothing expires here any more. Idempotent. */
   close(): void {
     for (const end of this.#ends.splice(0)) end();
-    for (const { leases, history } of this.#stores.values()) {
+    for (const { leases, history, version } of this.#stores.values()) {
       leases.close();
       history.close();
+      version.close();
     }
   }
 

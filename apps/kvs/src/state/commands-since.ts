@@ -1,4 +1,5 @@
 import { type Command, MAX_RETENTION_REVISIONS, type Operation } from '@lolraft/kvs-client';
+import type { Store } from './store.js';
 
 /**
  * The cluster version since which each kind of command may be in the log (rule 20). A new kind gets a line with the next version; so does a field of a command that
@@ -31,6 +32,15 @@ export const RAISED_BY_USE = 3;
 const LEASE_OF_A_KEY = 2;
 const UNBOUNDED_DELETION = 2;
 const LONG_HISTORY = 2;
+
+/**
+ * The cluster version that a build must know to have this state. A restored store can have leases or users before its
+ * version is raised. Older builds cannot read that state, so the commands of its version exclude no further member.
+ */
+export function versionOfState({ users, leases }: Store): number {
+  if (users.areEnabled) return USERS_SINCE;
+  return leases.size > 0 ? SINCE.leaseGrant : 0;
+}
 
 /** The cluster version that a command needs. */
 export function sinceOf(command: Command): number {

@@ -1,11 +1,12 @@
 import { KvsError, LeaseLostError } from '@lolraft/kvs-client';
-import { NotLeaderError } from '@lolraft/raft-core';
+import { NotLeaderError, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { text } from '../support/requests.js';
 import { Cluster, type Node } from './support/cluster.js';
 
 const lastIndex = ({ host }: Node): number => host.group('main').consensusState.log.lastIndex;
+const versionOf = ({ host }: Node): number => host.group('main').status().clusterVersion;
 /** What the keeper may be late by: some beats. */
 const LATE = 500;
 
@@ -164,14 +165,38 @@ describe('leases', function () {
 describe('the first use of leases', function () {
   this.timeout(120_000);
 
-  it('raises the cluster version, if every member knows them', async () => {
-    await using cluster = await Cluster.start(3);
+  it('raises the cluster version of an upgraded store, if every member knows them', async () => {
+    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } } });
+    await cluster.done(cluster.client().put('a', '0'));
+    await cluster.upgrade('n2');
+    await cluster.clock.advance(5_000);
     const leader = await cluster.leader();
     const version = (): number => leader.host.group('main').status().clusterVersion;
     await cluster.done(cluster.client().put('a', '1'));
     expect(version()).to.equal(1);
     await cluster.done(cluster.client().leases.grant(1_000));
     expect(version()).to.equal(2);
+  });
+
+  it('needs only a majority in a new store', async () => {
+    await using cluster = await Cluster.start(3);
+    const nodes = [...cluster.nodes.values()];
+    await cluster.clock.until(() => nodes.every((node) => versionOf(node) === 3), 'the version is raised');
+    const leader = await cluster.leader();
+    await cluster.stop(cluster.followers(leader)[0]!.id);
+    await cluster.done(cluster.client(leader.id).leases.grant(1_000));
+  });
+
+  it('finds the version of an upgraded store as it was, also under a leader that began with an empty log', async () => {
+    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } }, absent: 'n3' });
+    await cluster.done(cluster.client('n1', 'n2').put('a', '1'));
+    for (const id of ['n1', 'n2', 'n3']) await cluster.upgrade(id);
+    const client = cluster.client();
+    await cluster.done(client.put('a', '2'));
+    await cluster.done((await cluster.leader()).host.group('main').transferLeadership(nodeId('n3')));
+    await cluster.clock.advance(5_000);
+    expect((await cluster.leader()).id).to.equal('n3');
+    expect([...cluster.nodes.values()].map(versionOf)).to.deep.equal([1, 1, 1]);
   });
 
   it('is refused while a member does not, and works from the moment that all do', async () => {

@@ -17,6 +17,13 @@ interface ClusterOptions extends Partial<KvsServiceOptions> {
   readonly forward?: boolean;
   /** By node: what its build knows. */
   readonly builds?: Readonly<Record<string, VersionRange>>;
+  /** A member that does not start with the others. */
+  readonly absent?: string;
+}
+
+/** Stays open when its node stops, so that the node can start again. */
+class LastingStorage extends MemoryStorage {
+  override async close(): Promise<void> {}
 }
 
 /** Nodes of the key-value server on one virtual clock, over memory. */
@@ -27,6 +34,7 @@ export class Cluster implements AsyncDisposable {
   readonly #ids: readonly string[];
   readonly #options: ClusterOptions;
   readonly #clients: KvsClient[] = [];
+  readonly #disks = new Map<string, LastingStorage>();
 
   private constructor(count: number, options: ClusterOptions) {
     this.#ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -35,14 +43,30 @@ export class Cluster implements AsyncDisposable {
 
   static async start(count = 3, options: ClusterOptions = {}): Promise<Cluster> {
     const cluster = new Cluster(count, options);
-    for (const id of cluster.#ids) await cluster.#startNode(id);
+    for (const id of cluster.#ids) if (id !== options.absent) await cluster.#startNode(id, options.builds?.[id]);
     await cluster.leader();
     return cluster;
   }
 
-  async #startNode(id: string): Promise<void> {
+  async stop(id: string): Promise<void> {
+    const node = this.nodes.get(id);
+    if (node === undefined) return;
+    this.nodes.delete(id);
+    node.service.close();
+    await this.done(node.host.close(), `${id} stops`);
+  }
+
+  /** Starts a node again on its data, with this build. */
+  async upgrade(id: string): Promise<void> {
+    await this.stop(id);
+    await this.#startNode(id);
+  }
+
+  async #startNode(id: string, build = BUILD_VERSIONS): Promise<void> {
+    const disk = this.#disks.get(id) ?? new LastingStorage();
+    this.#disks.set(id, disk);
     const { clock, network } = this;
-    const { forward = false, builds = {}, quotaBytes = 2 ** 30, ...options } = this.#options;
+    const { forward = false, quotaBytes = 2 ** 30, ...options } = this.#options;
     const app = new KvsApp({ quotaBytes });
     let service: KvsService | undefined;
     const starting = RaftHost.start(
@@ -53,7 +77,7 @@ export class Cluster implements AsyncDisposable {
         members: this.#ids.map((one) => ({ id: one, address: `mem:${one}` })),
         groups: { main: { app } },
         transport: network.transport(`mem:${id}`),
-        storage: new MemoryStorage(),
+        storage: disk,
         snapshots: new MemorySnapshots(),
         clock,
         ...(forward ? { forward: { transport: network.client() } } : undefined),
@@ -63,7 +87,7 @@ export class Cluster implements AsyncDisposable {
           return [service.mounted];
         },
       },
-      builds[id] ?? BUILD_VERSIONS,
+      build,
     );
     const host = await this.done(starting, `${id} starts`);
     this.nodes.set(id, { id, host, app, service: service! });

@@ -1,0 +1,75 @@
+import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
+import { RAISED_BY_USE } from '../state/commands-since.js';
+import type { StoreSite } from './site.js';
+
+/** Between two checks of whether all members are connected. */
+const INTERVAL_MS = 100;
+
+/**
+ * Raises the cluster version of a new or restored store to what leases and users need, as soon as all members are known
+ * to support it. Their first use then needs only a majority. All other stores keep their way back to an older build
+ * until that first use: see `NeededVersion`.
+ */
+export class InitialVersion {
+  readonly #site: StoreSite;
+  /** The index at which the log began; undefined if the store is older than this process, or has an older member. */
+  #baseIndex: number | undefined;
+  #term: number | undefined;
+  #timer: Timer | undefined;
+
+  /** @param isRestored whether the log may begin with a backup. */
+  constructor(site: StoreSite, isRestored: boolean) {
+    this.#site = site;
+    const { baseIndex, lastIndex } = site.group.consensusState.log;
+    if (lastIndex === baseIndex && (baseIndex === 0 || isRestored)) this.#baseIndex = baseIndex;
+  }
+
+  /** Called at each change of role, term or leader. */
+  stateChanged(): void {
+    const { term } = this.#site.leadership;
+    if (term === this.#term) return;
+    this.close();
+    this.#term = term;
+    if (term !== undefined && this.#isUnused) this.#schedule(term, 0);
+  }
+
+  /** Only a leader can tell: a node that joins a used store begins with an empty log too. */
+  get #isUnused(): boolean {
+    const { log } = this.#site.group.consensusState;
+    if (log.baseIndex !== this.#baseIndex) return false;
+    const entries = log.cached(log.baseIndex + 1, log.lastIndex, Infinity);
+    if (entries?.lastIndex !== log.lastIndex) return false;
+    for (let index = log.baseIndex + 1; index <= log.lastIndex; index++)
+      if (entries.kind(index) === EntryKind.Command) return false;
+    return true;
+  }
+
+  #schedule(term: number, delay: number): void {
+    if (this.#term === term) this.#timer = this.#site.clock.setTimer(delay, () => void this.#raise(term));
+  }
+
+  async #raise(term: number): Promise<void> {
+    const { group, leadership } = this.#site;
+    const state = group.consensusState;
+    if (leadership.term !== term || state.configuration.clusterVersion >= RAISED_BY_USE) return;
+    const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];
+    if (builds.some((build) => build !== undefined && !supports(build, RAISED_BY_USE))) {
+      // If that member is upgraded later, its operator may still want to go back.
+      this.#baseIndex = undefined;
+      return;
+    }
+    try {
+      if (!builds.includes(undefined)) await group.raiseClusterVersion(RAISED_BY_USE);
+    } catch (error) {
+      // A member has left, or another change is in progress. The next attempt follows, and first use reports a refusal.
+      if (!(error instanceof RaftError)) throw error;
+    }
+    this.#schedule(term, INTERVAL_MS);
+  }
+
+  close(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#term = undefined;
+  }
+}
