@@ -23,7 +23,7 @@ import {
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
-import { RAISED_BY_USE, sinceOf, USERS_SINCE } from './state/commands-since.js';
+import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
 import { findFault } from './state/check.js';
 import { Store } from './state/store.js';
 import {
@@ -228,7 +228,8 @@ export class KvsApp implements RaftApp {
    * @throws {RaftError} on a command that could not be read, here or by a member with an older build, or would only be
    * answered with a refusal.
    */
-  validate(payload: Uint8Array, { clusterVersion }: CommandTerms): void {
+  validate(payload: Uint8Array, terms: CommandTerms): void {
+    const clusterVersion = Math.max(terms.clusterVersion, versionOfState(this.#store));
     const asked = readCommand(payload);
     const { voucher, request: command, change: userChange } = asked;
     const since = Math.max(

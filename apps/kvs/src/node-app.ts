@@ -223,7 +223,8 @@ export const KVS: NodeApp<KvsSettings> = {
       barrier: (group, options) => group.read(NOTHING, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
-        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
+        const isRestored = settings.restore !== undefined;
+        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime, isRestored });
         return [service.mounted, watches.mount(host)];
       },
       async attach(host, http, security) {

@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kvs = mutantsOf('apps/kvs/src');
 const EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
+const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';
 const OLD_BUILDS = 'rule 20: nothing is written that a member cannot read';
 
 /** Faults of the leases of the key-value server; those of who keeps them are in `list-lease-keeping`. */
@@ -77,5 +78,19 @@ export const KVS_LEASES: readonly Mutant[] = [
     'etcd/lease-renewals',
     'this.#queue.length >= MAX_QUEUED_RENEWALS',
     'this.#queue.length < 0',
+  ),
+  kvs(
+    'a-used-store-gets-the-version-of-a-new-one',
+    WAY_BACK,
+    'service/initial-version',
+    'if (entries.kind(index) === EntryKind.Command) return false;',
+    'if (entries.kind(index) === EntryKind.Command) continue;',
+  ),
+  kvs(
+    'a-store-without-leases-lets-them-in-too-early',
+    OLD_BUILDS,
+    'state/commands-since',
+    'leases.size > 0 ? SINCE.leaseGrant : 0',
+    'leases.size >= 0 ? SINCE.leaseGrant : 0',
   ),
 ];

@@ -3,6 +3,7 @@ import { type KvsClient, SHARD_METHODS, SHARD_SERVICE } from '@lolraft/kvs-clien
 import {
   AppError,
   type Clock,
+  DEFAULT_GROUP,
   type GroupId,
   groupId,
   GroupNotFoundError,
@@ -10,6 +11,7 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding';
+import { InitialVersion } from '../service/initial-version.js';
 import { lessorService } from '../service/lessor.js';
 import { NeededVersion } from '../service/needed-version.js';
 import type { ServedGroup } from '../service/site.js';
@@ -23,6 +25,7 @@ interface Kept {
   readonly app: ShardedKvsApp;
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
+  readonly version: InitialVersion;
   readonly sweeper: LeaseSweeper;
 }
 
@@ -34,6 +37,8 @@ export interface ShardServiceSite {
   readonly onTrouble: (what: string, error: unknown) => void;
   /** Milliseconds for which each shard keeps its past at most; undefined: as long as it has room. */
   readonly historyTime?: number | undefined;
+  /** Whether the node was started with a backup to restore into the first shard. */
+  readonly isRestored?: boolean;
 }
 
 /**
@@ -102,12 +107,13 @@ export class ShardService {
   start(group: ServedGroup, app: ShardedKvsApp): void {
     this.stop(group.id);
     const clock = this.#clock;
-    const { client, query, onTrouble, historyTime } = this.#site;
+    const { client, query, onTrouble, historyTime, isRestored = false } = this.#site;
     const leadership = new Leadership(group, query, clock);
     const site = { group, app, clock, leadership };
     const leases = new StoreLeases(site);
     const history = new StoreHistory(site, { historyTime });
     const needed = new NeededVersion(group, clock);
+    const version = new InitialVersion(site, isRestored && group.id === DEFAULT_GROUP);
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
@@ -115,7 +121,7 @@ export class ShardService {
       client,
       clock,
     });
-    this.#shards.set(group.id, { app, leases, history, sweeper });
+    this.#shards.set(group.id, { app, leases, history, version, sweeper });
     app.attach({ leases, refusal: (version) => needed.refusal(version) });
     this.stateChanged(group.id);
   }
@@ -124,6 +130,7 @@ export class ShardService {
   stateChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
     shard?.leases.stateChanged();
+    shard?.version.stateChanged();
     shard?.history.stateChanged();
   }
 
@@ -137,6 +144,7 @@ export class ShardService {
     this.#shards.delete(group);
     shard?.leases.close();
     shard?.history.close();
+    shard?.version.close();
     shard?.sweeper.close();
   }
 

@@ -99,6 +99,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
     query: STANDING,
     onTrouble: (what, error) => troubles.add(what, error),
     historyTime,
+    isRestored: restore !== undefined,
   });
   const newApp = (group: string): ShardedKvsApp => {
     const sight: Seer = (range, position) => app.sight(range, position);

@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/app.js';
 import { sinceOf } from '../../src/state/commands-since.js';
+import { execute } from '../../src/state/machine.js';
 import { compact, del, put, txn } from '../support/requests.js';
 
 const guarded = (change: ReturnType<typeof put>): Command => ({
@@ -48,5 +49,11 @@ describe('commands that older builds do not know', () => {
       app.validate(payload, { clusterVersion: 2 });
     }
     for (const command of old) app.validate(encodeCommand(command), { clusterVersion: 1 });
+  });
+
+  it('do not wait if the state has leases already, as that of a restored store may', () => {
+    const app = new KvsApp();
+    execute(app.store, { type: 'leaseGrant', id: 7, ttl: 1_000 });
+    for (const command of recent) app.validate(encodeCommand(command), { clusterVersion: 1 });
   });
 });
