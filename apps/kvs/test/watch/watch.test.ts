@@ -1,4 +1,5 @@
-import { type Change, CompactedError, deleteKey, type KvsClient, putKey, type Watch } from '@lolraft/kvs-client';
+import { type Change, CompactedError, deleteKey, KvsClient, putKey, type Watch } from '@lolraft/kvs-client';
+import type { ClientTransport } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { setTimeout } from 'node:timers/promises';
@@ -53,6 +54,20 @@ describe('a watch', function () {
     client = cluster.client();
   });
   afterEach(() => cluster[Symbol.asyncDispose]());
+
+  it('ends with an error if another cluster has taken the address of its node', async () => {
+    await using old = await StoreCluster.start({ ids: ['n1'] });
+    let { network } = old;
+    const transport: ClientTransport = { connect: (to, options) => network.client().connect(to, options) };
+    await using own = new KvsClient({ transport, endpoints: ['mem:n1'] });
+    await own.put('a', '1');
+    const { revisions, ended } = collect(own.watch('all', { fromRevision: 2 }));
+    await until(() => revisions.length === 1, 'the watch has the change');
+    // Its id differs, because its members do.
+    ({ network } = cluster);
+    await old.nodes[0]?.host.close();
+    expect(await ended).to.include({ code: 'IDENTITY_MISMATCH' });
+  });
 
   it('tells of a key, a prefix or a range, from now or from a revision, with what was before', async () => {
     await client.put('jobs/1', 'a');

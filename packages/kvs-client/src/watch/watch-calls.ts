@@ -4,6 +4,7 @@ import {
   type Clock,
   ClosedError,
   type ErrorCode,
+  IdentityMismatchError,
   InternalError,
   RaftError,
   UnavailableError,
@@ -33,6 +34,7 @@ const STAY_MS = 10_000;
 
 /** No other node will say anything else. */
 const OF_THE_CALLER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'IDENTITY_MISMATCH',
   'INVALID_ARGUMENT',
   'PERMISSION_DENIED',
   'UNAUTHENTICATED',
@@ -56,6 +58,8 @@ export class WatchCalls {
   #isRunning = false;
   #isLearning = false;
   #isSharded = false;
+  /** The cluster of the first stream. The positions of the watches are revisions of that one. */
+  #cluster: string | undefined;
   /** Nodes in a row that knew no leader. */
   #leaderless = 0;
   /** Where the next stream comes from, among all addresses. */
@@ -168,6 +172,7 @@ export class WatchCalls {
     this.#leave = () => patience.end();
     const options = { node: address, signal: patience.signal };
     try {
+      await this.#checkCluster(address, patience.signal);
       for await (const bytes of this.#raft.duplex(WATCH_SERVICE, 'Watch', requests, options)) {
         patience.heard();
         const { updates, hasLeader, isSharded } = answers.decode(bytes);
@@ -193,6 +198,20 @@ export class WatchCalls {
       this.#requests = undefined;
       patience.end();
     }
+  }
+
+  /**
+   * A restored or recovered cluster may have the same addresses, and other changes at the same revisions.
+   * @throws {IdentityMismatchError} if the node belongs to another cluster than that of the first stream.
+   */
+  async #checkCluster(address: string, signal: AbortSignal): Promise<void> {
+    const { clusterId } = await this.#raft.status(address, { timeout: STATUS_MS, signal });
+    this.#cluster ??= clusterId;
+    if (clusterId === this.#cluster) return;
+    throw new IdentityMismatchError(
+      `${address} now belongs to cluster ${clusterId}, not to ${this.#cluster}, as after a restore or a recovery: ` +
+        'create a new client, read the keys again, and watch from there',
+    );
   }
 
   /** Before they are told anything: it could be of another shard's revisions. */

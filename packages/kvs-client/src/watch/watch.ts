@@ -17,7 +17,7 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
  *
  * It begins when it is first read, or with `started()`. It ends when you leave the loop, call `return()`, or its signal
  * fires; and with an error if changes that you have not read are compacted (`CompactedError`), if you lose the right to
- * read, or if the client is closed.
+ * read, if another cluster has taken the place of the first (`IdentityMismatchError`), or if the client is closed.
  */
 export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDisposable {
   readonly #begin: (signal: AbortSignal) => Promise<BegunWatch>;
