@@ -70,7 +70,14 @@ export const SIZE: readonly Mutant[] = [
     'a-restored-store-gives-revisions-of-the-old-one-again',
     'kvs: revisions never repeat, also over a restore',
     'snapshot/restored-state',
-    'const revision = former.revision + RESTORE_GAP;',
-    'const revision = former.revision + Math.min(RESTORE_GAP, 0);',
+    'const revision = former.revision + gapOf(restore);',
+    'const revision = former.revision + Math.min(gapOf(restore), 0);',
+  ),
+  kvs(
+    'a-second-restore-ignores-its-index',
+    'kvs: revisions never repeat, also over a restore',
+    'snapshot/restored-state',
+    'return 2 * RESTORE_GAP + indexGap;',
+    'return 2 * RESTORE_GAP;',
   ),
 ];

@@ -10,13 +10,22 @@ export const MAX_RESTORE_INDEX = 2 ** 52;
 
 /** What a new cluster is founded from; undefined if nothing is restored. */
 export function restoreSource(
-  { restore: file, restoreIndex }: Pick<Settings, 'restore' | 'restoreIndex'>,
+  settings: Pick<Settings, 'restore' | 'restoreIndex'> & Partial<Pick<Settings, 'clusterToken' | 'bootstrap'>>,
   backup: AppBackup | undefined,
 ): RestoreSource | undefined {
+  const { restore: file, restoreIndex, clusterToken = '', bootstrap } = settings;
   if (file === undefined) return undefined;
-  const change = {
-    index: (taken: number) => restoreIndex ?? taken + RESTORE_GAP,
-    ...(backup?.restored === undefined ? undefined : { state: backup.restored }),
+  const token = bootstrap === 'manual' ? '' : clusterToken;
+  const restored = backup?.restored;
+  return () => {
+    // `changeSnapshot` computes the index before the state.
+    let indexGap: number | undefined;
+    return changeSnapshot(readFile(file), {
+      index: (taken) => {
+        if (restoreIndex !== undefined) indexGap = restoreIndex - taken;
+        return restoreIndex ?? taken + RESTORE_GAP;
+      },
+      state: (state) => restored?.(state, { token, indexGap }) ?? state,
+    });
   };
-  return () => changeSnapshot(readFile(file), change);
 }
