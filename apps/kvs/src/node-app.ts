@@ -69,9 +69,9 @@ export const KVS_BACKUP: AppBackup = {
     const { size: keys, revision } = await decodeState(state);
     return { keys, revision };
   },
-  async *restored(state) {
+  async *restored(state, restore) {
     const { restoredState } = await import('./snapshot/restored-state.js');
-    yield* restoredState(state);
+    yield* restoredState(state, restore);
   },
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');

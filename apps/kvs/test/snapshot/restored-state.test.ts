@@ -5,9 +5,9 @@ import { answer, execute } from '../../src/state/machine.js';
 import { code, compact, listing, put, range, txn, when } from '../support/requests.js';
 import { inPieces, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
-async function restored(bytes: Uint8Array): Promise<Buffer> {
+async function restored(bytes: Uint8Array, token = '', indexGap?: number): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
-  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes))) pieces.push(Buffer.from(piece));
+  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes), { token, indexGap })) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
 }
 
@@ -25,6 +25,19 @@ describe('a cluster that is founded from a backup', () => {
     const swap = txn([when('a', '=', { field: 'modRevision', number: revision })], [put('a', 'lost')], []);
     expect(execute(store, swap).result).to.include({ type: 'txn', succeeded: false });
     expect(code(answer(store, range('a', '', { revision })))).to.equal('COMPACTED');
+  });
+
+  it('has other revisions with another token, and later ones with a later restore index', async () => {
+    const backup = stateBytes(storeAfter([put('a', '1')]));
+    const begin = async (token: string, indexGap?: number): Promise<number> =>
+      (await stateOf(await restored(backup, token, indexGap))).revision;
+    const [first, second] = [await begin('first'), await begin('second')];
+    expect(Math.min(first, second)).to.be.above(2 ** 40);
+    expect(Math.abs(first - second)).to.be.above(2 ** 32);
+    expect(await begin('first'), 'each initial member computes the same').to.equal(first);
+    // These clusters have written 1,000 entries each.
+    expect(await begin('third', 2 ** 40 + 1_001)).to.be.above(Math.max(first, second) + 1_000);
+    expect(await begin('third', 1_001)).to.be.above((await begin('third', 0)) + 1_000);
   });
 
   it('keeps guards and retention, and can be restored from again', async () => {
