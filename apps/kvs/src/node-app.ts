@@ -69,9 +69,9 @@ export const KVS_BACKUP: AppBackup = {
     const { size: keys, revision } = await decodeState(state);
     return { keys, revision };
   },
-  async *restored(state) {
+  async *restored(state, restore) {
     const { restoredState } = await import('./snapshot/restored-state.js');
-    yield* restoredState(state);
+    yield* restoredState(state, restore);
   },
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');
@@ -223,7 +223,8 @@ export const KVS: NodeApp<KvsSettings> = {
       barrier: (group, options) => group.read(NOTHING, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
-        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
+        const isRestored = settings.restore !== undefined;
+        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime, isRestored });
         return [service.mounted, watches.mount(host)];
       },
       async attach(host, http, security) {
