@@ -80,7 +80,7 @@ function row(answer: NodeAnswer, best: NodeStatus | undefined, refused: Readonly
       (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
       divergence?.message ??
       snapshot.failure ??
-      [diskNote(answer.status), filesNote(answer.status)].filter(Boolean).join('; '),
+      [diskNote(answer.status), ...serverNotes(answer.status)].filter(Boolean).join('; '),
   ];
 }
 
@@ -88,10 +88,9 @@ function diskNote({ disk }: NodeStatus): string {
   return disk === undefined || disk.state === 'ok' ? '' : `the disk is ${disk.state}`;
 }
 
-/** What a server says of its certificates and access file. */
-function filesNote({ settings }: NodeStatus): string {
-  const problem = settings.find(({ name }) => name === 'files')?.value;
-  return problem === undefined ? '' : String(problem);
+/** What a server says of its certificates and access file, and of its app. */
+function serverNotes({ settings }: NodeStatus): string[] {
+  return settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
 }
 
 /** As a program reads it: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */

@@ -1,7 +1,7 @@
 import type { AccessRole, GroupId, GroupOptions, MaybePromise, MountedService, RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { TlsOptions } from '@lolraft/transport-kit';
-import type { Barrier, HttpAnswer, HttpRequest, Route } from '@lolraft/service-kit';
+import type { Barrier, Check, HttpAnswer, HttpRequest, Route } from '@lolraft/service-kit';
 import type { AppBackup } from './backup/app-backup.js';
 import type { Given } from './given.js';
 import type { HttpCaller } from './http-access.js';
@@ -60,6 +60,8 @@ export interface Composition {
    * once, after `services`.
    */
   metrics?(): readonly MetricSource[];
+  /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
+  readonly notes?: readonly Check[];
   /**
    * Called once the node has started.
    * @param http undefined if the node serves nothing over HTTP.

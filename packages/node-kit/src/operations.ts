@@ -1,6 +1,14 @@
 import type { RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
-import { Health, healthRoutes, HttpServer, type HttpTls, MetricsPage, type Route } from '@lolraft/service-kit';
+import {
+  type Check,
+  Health,
+  healthRoutes,
+  HttpServer,
+  type HttpTls,
+  MetricsPage,
+  type Route,
+} from '@lolraft/service-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 import { connectionLimits } from './descriptors.js';
@@ -11,12 +19,21 @@ import type { Settings } from './settings.js';
 /** What people and programs that run a node look at: its health and its metrics. */
 export class Operations {
   readonly #health: Health;
+  /** The list that `#health` reads. The app's notes are added once there is an app. */
+  readonly #notes: Check[];
   readonly #metrics: MetricsPage;
   readonly #http: HttpServer;
   readonly #tls: Settings['httpTls'];
 
-  private constructor(health: Health, metrics: MetricsPage, http: HttpServer, tls: Settings['httpTls']) {
+  private constructor(
+    health: Health,
+    notes: Check[],
+    metrics: MetricsPage,
+    http: HttpServer,
+    tls: Settings['httpTls'],
+  ) {
     this.#health = health;
+    this.#notes = notes;
     this.#metrics = metrics;
     this.#http = http;
     this.#tls = tls;
@@ -30,7 +47,8 @@ export class Operations {
     log: Logger,
   ): Promise<Operations | undefined> {
     if (httpListen === undefined) return undefined;
-    const health = new Health({ notes: [{ name: 'files', problem: () => files.text }] });
+    const notes: Check[] = [{ name: 'files', problem: () => files.text }];
+    const health = new Health({ notes });
     const metrics = new MetricsPage();
     const http = await HttpServer.start({
       listen: httpListen,
@@ -42,10 +60,11 @@ export class Operations {
       ...(httpTls === 'off' || tls === undefined ? undefined : { tls: httpsOf(tls, httpTls === 'mutual') }),
     });
     log.info({ url: http.url }, 'health and metrics');
-    return new Operations(health, metrics, http, httpTls);
+    return new Operations(health, notes, metrics, http, httpTls);
   }
 
-  attach(host: RaftHost, barrier: Composition['barrier'], metrics: readonly MetricSource[]): void {
+  attach(host: RaftHost, { barrier, notes = [] }: Composition, metrics: readonly MetricSource[]): void {
+    this.#notes.push(...notes);
     this.#health.attach(host, barrier);
     for (const source of metrics) this.#metrics.attach(source);
   }

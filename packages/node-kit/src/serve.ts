@@ -87,14 +87,14 @@ export async function serve<Own extends object>(
     const settings = storage === undefined ? given : await initialize(app, given, { storage, secrets }, log, signal);
     const composition = await app.compose(settings);
     const opened = await openTransport(settings, secrets, (warning) => log.warn(warning));
-    const transport = tellInStatus(abortStartOn(signal, opened), problems);
+    const transport = tellInStatus(abortStartOn(signal, opened), problems, composition.notes);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();
     const restore = restoreSource(settings, app.backup);
     const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
-    operations?.attach(host, composition.barrier, metrics.sources);
+    operations?.attach(host, composition, metrics.sources);
     const asksForCertificates = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
     const access = new HttpAccess(secrets.access, settings.tlsNodeName, host.clusterId, asksForCertificates);
     const passOn = new HttpPassOn(secrets.tls);
