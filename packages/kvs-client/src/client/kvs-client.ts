@@ -40,7 +40,7 @@ import { KeysMoved, noRevisions } from '../watch/keys-moved.js';
 import { type BegunWatch, Watch } from '../watch/watch.js';
 import { WatchCalls } from '../watch/watch-calls.js';
 import type { FeedTerms } from '../watch/watch-feed.js';
-import { NotOnShardsError } from './kvs-error.js';
+import { KvsError, NotOnShardsError } from './kvs-error.js';
 
 export interface ChangeOptions extends WriteOptions {
   /**
@@ -345,7 +345,11 @@ export class KvsClient implements AsyncDisposable {
     }
     const { idempotent: _, ...reading } = options ?? {};
     const newest = await this.#revisionUnlessSharded(() => this.stats(reading));
-    if (newest !== undefined) await this.calls.write({ type: 'compact', revision: newest }, options);
+    if (newest !== undefined)
+      await this.calls.write({ type: 'compact', revision: newest }, options).catch((error: unknown) => {
+        // There is no history before that revision, which is what the caller wants.
+        if (!(error instanceof KvsError && error.code === 'COMPACTED')) throw error;
+      });
     else for await (const { range } of this.shardStats(reading)) await this.calls.compactPart(range, reading);
   }
 
