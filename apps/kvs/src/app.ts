@@ -21,6 +21,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
+import { QuotaWarnings } from './quota-use.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { RAISED_BY_USE, sinceOf, USERS_SINCE } from './state/commands-since.js';
@@ -50,7 +51,7 @@ export interface KvsAppOptions {
   readonly quotaBytes?: number;
   /** Memory that other stores on this node take of the same quota, in bytes. Default: none. */
   readonly othersBytes?: () => number;
-  /** Told when four fifths of the quota are used. Default: `process.emitWarning`. */
+  /** Told when four fifths of the quota are used, and when the store is full. Default: `process.emitWarning`. */
   readonly onWarning?: (text: string) => void;
   /** Told when `store` has come to another state: after each batch of commands, and after a snapshot. Must not throw. */
   readonly onChange?: () => void;
@@ -71,6 +72,8 @@ export interface KvsAppNode {
   readonly leases: LeaseListener;
   /** Why a command has to wait, which needs a higher cluster version than there is. */
   refusal(version: number): RaftError;
+  /** Compacts history for a put that lacks so many bytes of the quota. Returns whether that frees enough. */
+  makeRoom?(missing: number): boolean;
 }
 
 /** The key-value store as the app of a Raft group. */
@@ -87,6 +90,7 @@ export class KvsApp implements RaftApp {
   };
   readonly #maxValueBytes: number;
   readonly #quota: Quota;
+  readonly #warnings: QuotaWarnings;
   readonly #othersBytes: () => number;
   readonly #onChange: () => void;
   readonly #onCompaction: () => void;
@@ -103,7 +107,8 @@ export class KvsApp implements RaftApp {
       throw new InvalidArgumentError(`quotaBytes must be a whole number from 1, not ${quotaBytes}`);
     this.#maxValueBytes = maxValueBytes;
     const warn = options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'KVS_QUOTA' }));
-    this.#quota = new Quota(quotaBytes, warn);
+    this.#quota = new Quota(quotaBytes, (missing) => this.#node?.makeRoom?.(missing) ?? false);
+    this.#warnings = new QuotaWarnings(warn);
     this.#othersBytes = options.othersBytes ?? (() => 0);
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
@@ -121,8 +126,9 @@ export class KvsApp implements RaftApp {
     return this.#store;
   }
 
-  /** Something other than a command has changed `store`. */
+  /** Call it after `store` has changed. */
   protected changed(): void {
+    this.#warnings.update({ quota: this.#quota.bytes, used: this.#usedBytes, history: this.#store.history.bytes });
     this.#onChange();
   }
 
@@ -154,8 +160,7 @@ export class KvsApp implements RaftApp {
       if (effort.spend(payload.length)) yield;
     }
     yield* this.#store.tidy(effort);
-    this.#quota.look(this.#usedBytes);
-    this.#onChange();
+    this.changed();
     return responses;
   }
 
@@ -220,7 +225,7 @@ export class KvsApp implements RaftApp {
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read());
-    this.#onChange();
+    this.changed();
     this.#node?.leases.replaced();
   }
 

@@ -29,8 +29,11 @@ import {
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
 import type { KvsApp } from './app.js';
+import { EarlyWarnings } from './early-warnings.js';
 import type { Lessor } from './http/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
+import { quotaReport } from './quota-report.js';
+import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -206,13 +209,21 @@ export const KVS: NodeApp<KvsSettings> = {
     ]);
     const watches = new WatchService();
     const quota = Math.ceil(quotaBytes / groups.length);
+    const warnings = new EarlyWarnings();
     const newApp = (id: GroupId): KvsApp => {
-      const app: KvsApp = new App({ maxValueBytes, quotaBytes: quota, ...watches.add(id, () => app.store) });
+      const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
+      const app: KvsApp = new App({ maxValueBytes, quotaBytes: quota, onWarning, ...watches.add(id, () => app.store) });
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
     let service: InstanceType<typeof KvsService> | undefined;
+    // Each group has an equal part of the quota, so the fullest one refuses puts first.
+    const fullest = (): QuotaUse =>
+      Array.from(apps.values(), ({ store }) => useOf(store, quota)).reduce((a, b) =>
+        neededBytes(b) > neededBytes(a) ? b : a,
+      );
     return {
+      ...quotaReport(fullest),
       group(id) {
         const app = apps.get(id);
         invariant(app !== undefined, 'a group that the settings do not name');
@@ -227,6 +238,7 @@ export const KVS: NodeApp<KvsSettings> = {
         return [service.mounted, watches.mount(host)];
       },
       async attach(host, http, security) {
+        warnings.logTo((text) => security.warn(text));
         const lessor =
           (credential?: string): Lessor =>
           (method, request, signal) =>
@@ -244,7 +256,14 @@ export const KVS: NodeApp<KvsSettings> = {
           const { EtcdServer } = await import('./etcd/server.js');
           const app = apps.get(DEFAULT_GROUP);
           if (app === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
-          const own = { host, state: () => app.store, security, watches, lessor };
+          const own = {
+            host,
+            state: () => app.store,
+            security,
+            watches,
+            lessor,
+            quotaUse: () => useOf(app.store, quota),
+          };
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });
         }
         return async () => {

@@ -3,13 +3,11 @@ import { getHeapStatistics } from 'node:v8';
 import type { Command, Operation } from '@lolraft/kvs-client';
 import { QUOTA_EXCEEDED } from '@lolraft/kvs-client';
 import { AppError } from '@lolraft/raft-core';
+import { mebibytes } from './quota-use.js';
 import { CHANGE_BYTES } from './state/history.js';
 import { ATTACHMENT_BYTES, LEASE_BYTES } from './state/leases.js';
 import { KEY_BYTES } from './state/store.js';
 
-/** Parts of the quota at which is warned, and below which it may be warned again. */
-const WARN_AT = 0.8;
-const CALM_AT = 0.7;
 /**
  * Keys, values and their past lie outside of the heap of JavaScript, but for this part of them at most: the worst are values of little more than
  * a kilobyte, each of which has an object.
@@ -79,8 +77,7 @@ function sumOf(operations: readonly Operation[]): number {
 export class Quota {
   /** What is on its way into the log does not count: other bounds keep that small. */
   readonly bytes: number;
-  readonly #warn: (text: string) => void;
-  #hasWarned = false;
+  readonly #makeRoom: (missing: number) => boolean;
   /**
    * What commands may add that were let in and are not applied: since the last turn of `PROMISE_MS`, and in the one
    * before.
@@ -89,9 +86,10 @@ export class Quota {
   #promisedBefore = 0;
   #turnAt = 0;
 
-  constructor(bytes: number, warn: (text: string) => void) {
+  /** @param makeRoom frees so many bytes, and says whether it could. */
+  constructor(bytes: number, makeRoom: (missing: number) => boolean) {
     this.bytes = bytes;
-    this.#warn = warn;
+    this.#makeRoom = makeRoom;
   }
 
   /** @throws {AppError} of code `QUOTA_EXCEEDED` where there are as many leases as the heap has room for. */
@@ -112,7 +110,8 @@ export class Quota {
     const growth = growthOf(command);
     if (growth === 0) return;
     this.#turn();
-    if (used + this.#promised + this.#promisedBefore + growth > this.bytes) {
+    const missing = used + this.#promised + this.#promisedBefore + growth - this.bytes;
+    if (missing > 0 && !this.#makeRoom(missing)) {
       throw new AppError(
         QUOTA_EXCEEDED,
         `the keys, their values and their past take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
@@ -139,19 +138,4 @@ export class Quota {
     this.#promisedBefore -= before;
     this.#promised = Math.max(0, this.#promised - (growth - before));
   }
-
-  /** Warns once when most of it is used, on each node. */
-  look(used: number): void {
-    const part = used / this.bytes;
-    if (part < CALM_AT) this.#hasWarned = false;
-    if (this.#hasWarned || part < WARN_AT) return;
-    this.#hasWarned = true;
-    this.#warn(
-      `the keys, their values and their past take ${mebibytes(used)} MiB of memory; at ${mebibytes(this.bytes)} MiB (--quota-bytes) nothing more can be put`,
-    );
-  }
-}
-
-function mebibytes(bytes: number): string {
-  return (bytes / 2 ** 20).toFixed(bytes < 100 * 2 ** 20 ? 1 : 0);
 }

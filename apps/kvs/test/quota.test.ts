@@ -85,16 +85,20 @@ describe('the quota of the state', () => {
     expect([del('key0'), compact(2)].map(isRefused), 'far over it').to.deep.equal([false, false]);
   });
 
-  it('warns once before it is reached, and again when it was far away meanwhile', () => {
+  it('warns once before it is reached and once when it is, and again when it was far away meanwhile', () => {
+    // As on a leader, which compacts history before it refuses a put.
+    const retention: Command = { type: 'setRetention', revisions: 1, bytes: 1 };
+    apply(retention);
     const keys = Math.floor(fill() * 0.7);
-    expect(warnings).to.have.lengthOf(1);
-    expect(warnings[0]).to.include('--quota-bytes');
+    expect(warnings).to.have.lengthOf(2);
+    expect(warnings[0]).to.match(/nearly full.*--quota-bytes/);
+    expect(warnings[1]).to.match(/is full.*--quota-bytes/);
     apply(del('k', 'l'));
     apply(compact(app.store.revision));
     for (let i = 0; i < keys; i++) apply(put(`key${i}`));
-    expect(warnings).to.have.lengthOf(1);
-    fill();
     expect(warnings).to.have.lengthOf(2);
+    fill();
+    expect(warnings).to.have.lengthOf(4);
   });
 
   it('counts values too', () => {

@@ -325,9 +325,8 @@ function cas(): Command {
 
 /** @returns up to which revision; 0 if the store has shards, each of which counts its own. */
 async function compactStore(client: KvsClient, given: number | undefined): Promise<number> {
-  const revision = given ?? (await client.stats().catch(unlessSharded))?.revision;
-  await client.compact(revision);
-  return revision ?? 0;
+  await client.compact(given);
+  return given ?? (await client.stats().catch(unlessSharded))?.compactRevision ?? 0;
 }
 
 function unlessSharded(error: unknown): undefined {

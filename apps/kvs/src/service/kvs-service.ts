@@ -11,7 +11,9 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import type { KvsApp } from '../app.js';
+import { useOf } from '../quota-use.js';
 import { lessorService } from './lessor.js';
+import { makeRoom } from './make-room.js';
 import { NeededVersion } from './needed-version.js';
 import type { ServedGroup, StoreSite } from './site.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
@@ -50,8 +52,14 @@ export class KvsService implements Disposable {
       const site: StoreSite = { group, app, clock, leadership: new Leadership(group, ANY_QUERY, clock) };
       const leases = new StoreLeases(site, options.leases);
       const needed = new NeededVersion(group, clock);
-      this.#stores.set(group.id, { leases, history: new StoreHistory(site, options) });
-      app.attach({ leases, refusal: (version) => needed.refusal(version) });
+      const history = new StoreHistory(site, options);
+      const { quotaBytes } = options;
+      this.#stores.set(group.id, { leases, history });
+      app.attach({
+        leases,
+        refusal: (version) => needed.refusal(version),
+        makeRoom: (missing) => quotaBytes !== undefined && makeRoom([history], useOf(app.store, quotaBytes), missing),
+      });
     }
     this.#ends.push(events.on('state', ({ group }) => this.#stateChanged(group)));
     for (const id of this.#stores.keys()) this.#stateChanged(id);

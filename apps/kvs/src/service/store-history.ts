@@ -1,6 +1,7 @@
 import { NOT_PASSED_ON } from '@lolraft/app-kit';
 import { type Command, MAX_RETENTION_REVISIONS, type Retention } from '@lolraft/kvs-client';
 import { EntryKind, type Timer } from '@lolraft/raft-core';
+import { CHANGE_BYTES } from '../state/history.js';
 import type { StoreSite } from './site.js';
 
 /** The past of a new store takes at most this part of the quota, so that there is always room for keys. */
@@ -28,6 +29,13 @@ interface Mark {
   readonly revision: number;
 }
 
+/** A compaction for the quota that is not applied yet. */
+interface Compaction {
+  readonly revision: number;
+  /** What it frees beyond the compaction before it. */
+  readonly bytes: number;
+}
+
 /**
  * What a leader does about the past of its store. It decides by its own clock, and the log has only the decision: so all
  * members give up the same revisions.
@@ -39,6 +47,8 @@ export class StoreHistory {
   #timer: Timer | undefined;
   /** Of this leadership, the oldest first: what was before it is as old as its beginning. */
   #marks: Mark[] = [];
+  /** The oldest first. */
+  #compactions: Compaction[] = [];
 
   constructor(site: StoreSite, options: HistoryOptions) {
     this.#site = site;
@@ -91,6 +101,41 @@ export class StoreHistory {
       void this.#write({ type: 'compact', revision: last.revision });
   }
 
+  /** What the history takes of the quota. */
+  get bytes(): number {
+    return this.#site.app.store.history.bytes;
+  }
+
+  /** What the compactions of `compactOldest` are still to free. */
+  get compactingBytes(): number {
+    const oldest = this.#site.app.store.history.oldestRevision ?? Infinity;
+    return this.#compactions.reduce((sum, { revision, bytes }) => (revision >= oldest ? sum + bytes : sum), 0);
+  }
+
+  /**
+   * Queues a compaction of the oldest revisions that take `wanted` bytes, beyond those that are being compacted.
+   * @returns the bytes that it frees; 0 if this node does not lead.
+   */
+  compactOldest(wanted: number): number {
+    if (this.#term === undefined) return 0;
+    const { history, compactRevision, revision: newest } = this.#site.app.store;
+    let revision = Math.max(compactRevision, this.#compactions.at(-1)?.revision ?? 0);
+    let bytes = 0;
+    for (let number = history.firstAfter(revision); ; number++) {
+      const change = history.logged(number);
+      if (change === undefined || change.revision > newest || (bytes >= wanted && change.revision > revision)) break;
+      ({ revision } = change);
+      bytes += CHANGE_BYTES + change.replaced.size;
+    }
+    if (bytes === 0) return 0;
+    const compaction = { revision, bytes };
+    this.#compactions.push(compaction);
+    void this.#write({ type: 'compact', revision }, 'apply').then(() => {
+      this.#compactions = this.#compactions.filter((other) => other !== compaction);
+    });
+    return bytes;
+  }
+
   /** Gives up all of the past. @throws {NotLeaderError} where this node does not lead. */
   async compact(): Promise<void> {
     const { app, group, leadership } = this.#site;
@@ -109,15 +154,16 @@ export class StoreHistory {
   }
 
   /** Never rejects: what fails is decided anew, by this leader or the next one. */
-  async #write(command: Command): Promise<void> {
+  async #write(command: Command, acknowledge: 'commit' | 'apply' = 'commit'): Promise<void> {
     const payload = this.#site.app.ownCommand(command);
-    await this.#site.group.write(payload, { acknowledge: 'commit' }, NOT_PASSED_ON).catch(() => undefined);
+    await this.#site.group.write(payload, { acknowledge }, NOT_PASSED_ON).catch(() => undefined);
   }
 
   close(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#marks = [];
+    this.#compactions = [];
     this.#term = undefined;
   }
 }

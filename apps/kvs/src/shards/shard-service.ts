@@ -10,7 +10,9 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding';
+import type { QuotaUse } from '../quota-use.js';
 import { lessorService } from '../service/lessor.js';
+import { makeRoom, stepBytes } from '../service/make-room.js';
 import { NeededVersion } from '../service/needed-version.js';
 import type { ServedGroup } from '../service/site.js';
 import { StoreHistory } from '../service/store-history.js';
@@ -31,6 +33,8 @@ export interface ShardServiceSite {
   readonly client: () => KvsClient;
   /** A query that every state answers, at no cost. */
   readonly query: Uint8Array;
+  /** Of all shards on this node. */
+  readonly quotaUse: () => QuotaUse;
   readonly onTrouble: (what: string, error: unknown) => void;
   /** Milliseconds for which each shard keeps its past at most; undefined: as long as it has room. */
   readonly historyTime?: number | undefined;
@@ -47,6 +51,7 @@ export class ShardService {
   readonly #shards = new Map<GroupId, Kept>();
   readonly #site: ShardServiceSite;
   readonly #clock: Clock;
+  #isRoomCheckQueued = false;
 
   constructor(site: ShardServiceSite, clock: Clock = systemClock()) {
     this.#site = site;
@@ -116,8 +121,32 @@ export class ShardService {
       clock,
     });
     this.#shards.set(group.id, { app, leases, history, sweeper });
-    app.attach({ leases, refusal: (version) => needed.refusal(version) });
+    app.attach({
+      leases,
+      refusal: (version) => needed.refusal(version),
+      makeRoom: (missing) => this.#makeRoom(missing),
+    });
     this.stateChanged(group.id);
+  }
+
+  #makeRoom(missing: number): boolean {
+    const histories = Array.from(this.#shards.values(), ({ history }) => history);
+    return makeRoom(histories, this.#site.quotaUse(), missing);
+  }
+
+  /**
+   * Call it after a shard has changed. The leader of one shard cannot compact a shard that another node leads. So each
+   * node compacts its own shards shortly before the quota is reached, whichever shard gets the puts.
+   */
+  keepRoom(): void {
+    const { used, quota } = this.#site.quotaUse();
+    if (this.#isRoomCheckQueued || used + stepBytes(quota) <= quota) return;
+    this.#isRoomCheckQueued = true;
+    // The caller is applying commands, and must not write.
+    queueMicrotask(() => {
+      this.#isRoomCheckQueued = false;
+      this.#makeRoom(1);
+    });
   }
 
   /** Told of each change of role, term or leader. */

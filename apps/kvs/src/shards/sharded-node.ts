@@ -11,6 +11,10 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { DIRECTORY, directoryCodec, encodeQuestion, ShardDuties } from '@lolraft/sharding';
+import { EarlyWarnings } from '../early-warnings.js';
+import { heapWarning } from '../quota.js';
+import { quotaReport } from '../quota-report.js';
+import { type QuotaUse, QuotaWarnings } from '../quota-use.js';
 import { firstCuts } from './first-cuts.js';
 import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
@@ -34,10 +38,14 @@ export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 
   readonly historyTime?: number | undefined;
 }
 
-/** Memory that the shards of a node take. */
+/** Bytes of each shard of a node, and their sum. */
 class Memory {
   readonly #bytes = new Map<string, number>();
   #sum = 0;
+
+  get sum(): number {
+    return this.#sum;
+  }
 
   set(group: string, bytes: number): void {
     this.#sum += bytes - this.of(group);
@@ -86,9 +94,15 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
   } = settings;
   const endpoints = members.length === 0 ? join : members.map(({ address }) => address);
   const memory = new Memory();
+  const history = new Memory();
+  const quotaUse = (): QuotaUse => ({ quota: quotaBytes, used: memory.sum, history: history.sum });
   const apps = new Map<string, ShardedKvsApp>();
-  let warn = (text: string): void => process.emitWarning(text);
-  const troubles = new Troubles((text) => warn(text));
+  const warnings = new EarlyWarnings();
+  const { warn } = warnings;
+  const quotaWarnings = new QuotaWarnings(warn);
+  const smallHeap = heapWarning(quotaBytes);
+  if (smallHeap !== undefined) warn(smallHeap);
+  const troubles = new Troubles(warn);
   const watches = new WatchService();
   let client: KvsClient | undefined;
   const service = new ShardService({
@@ -97,6 +111,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
       return client;
     },
     query: STANDING,
+    quotaUse,
     onTrouble: (what, error) => troubles.add(what, error),
     historyTime,
   });
@@ -106,6 +121,8 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
     const app: ShardedKvsApp = new ShardedKvsApp({
       ...{ maxValueBytes, quotaBytes },
       othersBytes: () => memory.othersThan(group),
+      // The node warns once for all its shards.
+      onWarning: () => undefined,
       ...told,
       onServing: (isOther) => {
         told.onServing(isOther);
@@ -113,6 +130,9 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
       },
       onChange: () => {
         memory.set(group, app.store.memoryBytes);
+        history.set(group, app.store.history.bytes);
+        quotaWarnings.update(quotaUse());
+        service.keepRoom();
         told.onChange();
       },
     });
@@ -129,10 +149,11 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
       return store === undefined ? [] : firstCuts(store, shards);
     },
     restore,
-    log: (line) => warn(line),
+    log: warn,
     onTrouble: (what, error) => troubles.add(what, error),
   });
   return {
+    ...quotaReport(quotaUse),
     group: (id) => duties.storedGroups(id),
     placedGroup: (id) => duties.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
@@ -152,13 +173,14 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
         }
         service.stop(group);
         memory.delete(group);
+        history.delete(group);
         apps.delete(group);
         if (change === 'removed') watches.remove(group);
       });
       return [...duties.services, watched, ...service.mounted];
     },
     async attach(host, http, security) {
-      warn = (text) => security.warn(text);
+      warnings.logTo((text) => security.warn(text));
       const credential = shardTokenFile === undefined ? undefined : readTokenFile(shardTokenFile);
       if (credential === undefined && security.hasPolicy())
         throw new InvalidArgumentError(

@@ -31,6 +31,32 @@ describe('the past of a store', function () {
     expect(next.app.store.retention).to.deep.equal({ revisions: 5, bytes: 1_000 });
   });
 
+  it('is compacted, the oldest first, before a put is refused', async () => {
+    const quotaBytes = 1_000_000;
+    await using cluster = await Cluster.start(3, { quotaBytes });
+    const client = cluster.client();
+    await cluster.done(client.setRetention({ revisions: 1_000_000, bytes: quotaBytes }));
+    const value = new Uint8Array(10_000);
+    const { app } = await cluster.leader();
+    for (let round = 0; round < 30; round++) {
+      await cluster.done(Promise.all(Array.from({ length: 10 }, (_, i) => client.put(`key${i}`, value))));
+      expect(app.store.memoryBytes).to.be.at.most(quotaBytes);
+    }
+    expect(app.store.history.bytes, 'most of the history stays').to.be.above(0.7 * quotaBytes);
+    let keys = 10;
+    const fill = async (): Promise<void> => {
+      for (; keys < 200; keys++) await client.put(`key${keys}`, value);
+    };
+    expect(await cluster.fails(fill())).to.include({ code: 'QUOTA_EXCEEDED' });
+    expect(keys).to.be.within(90, 97);
+    expect(app.store.memoryBytes).to.be.at.most(quotaBytes);
+    expect(app.store.history.bytes, 'watches keep some history').to.be.above(0.03 * quotaBytes);
+    await cluster.done(client.deleteRange({ prefix: 'key1' }));
+    await cluster.done(client.put('after', value));
+    await cluster.done(client.compact());
+    await cluster.done(client.compact(), 'a compaction with nothing to compact');
+  });
+
   it('can be longer than older builds allow', async () => {
     await using cluster = await Cluster.start(1);
     const client = cluster.client();

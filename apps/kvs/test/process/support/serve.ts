@@ -44,9 +44,9 @@ export class SingleNode implements AsyncDisposable {
   }
 
   /** Starts the node, and waits until it is ready. */
-  async start(dataDir = this.dataDir): Promise<void> {
+  async start(dataDir = this.dataDir, more: readonly string[] = []): Promise<void> {
     rmSync(this.#logFile, { force: true });
-    const process = await NodeProcess.start(PROGRAM, this.#args('n1', 'blue', dataDir), this.#logFile);
+    const process = await NodeProcess.start(PROGRAM, [...this.#args('n1', 'blue', dataDir), ...more], this.#logFile);
     this.#process = process;
     await until(() => {
       if (process.exit !== undefined)

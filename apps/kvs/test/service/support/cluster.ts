@@ -43,7 +43,7 @@ export class Cluster implements AsyncDisposable {
   async #startNode(id: string): Promise<void> {
     const { clock, network } = this;
     const { forward = false, builds = {}, quotaBytes = 2 ** 30, ...options } = this.#options;
-    const app = new KvsApp({ quotaBytes });
+    const app = new KvsApp({ quotaBytes, onWarning: () => undefined });
     let service: KvsService | undefined;
     const starting = RaftHost.start(
       {

@@ -1,0 +1,15 @@
+/** Keeps the warnings of a starting node until it gives its app the log. */
+export class EarlyWarnings {
+  readonly #waiting: string[] = [];
+  #log: ((text: string) => void) | undefined;
+
+  readonly warn = (text: string): void => {
+    if (this.#log === undefined) this.#waiting.push(text);
+    else this.#log(text);
+  };
+
+  logTo(log: (text: string) => void): void {
+    this.#log = log;
+    for (const text of this.#waiting.splice(0)) log(text);
+  }
+}

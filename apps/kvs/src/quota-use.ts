@@ -1,0 +1,79 @@
+import type { Store } from './state/store.js';
+
+/** History keeps this part of the quota even in a full store, so that watches and pages of ranges go on. */
+const KEPT_HISTORY = 1 / 20;
+/** A store is full if less than this part of the quota is available, and less than `FULL_BYTES`. */
+const FULL_PART = 1 / 100;
+const FULL_BYTES = 2 * 2 ** 20;
+/** Parts of the quota from which a store is nearly full, and below which that is logged anew. */
+const NEARLY_FULL_AT = 0.8;
+const REARM_AT = 0.7;
+
+/** A quota and its use on one node, in bytes. */
+export interface QuotaUse {
+  readonly quota: number;
+  /** By keys, values, leases and history. */
+  readonly used: number;
+  /** The part of `used` that is history. */
+  readonly history: number;
+}
+
+export function useOf(store: Store, quota: number): QuotaUse {
+  return { quota, used: store.memoryBytes, history: store.history.bytes };
+}
+
+/** Bytes of history that a leader compacts before it refuses a put. */
+export function spareHistory({ quota, history }: QuotaUse): number {
+  return Math.max(0, history - Math.ceil(quota * KEPT_HISTORY));
+}
+
+/** Bytes that only deletes can free. */
+export function neededBytes(use: QuotaUse): number {
+  return use.used - spareHistory(use);
+}
+
+/** Bytes that puts can still take. */
+export function availableBytes(use: QuotaUse): number {
+  return Math.max(0, use.quota - neededBytes(use));
+}
+
+/** It depends on the state alone, so that followers report what the leader does. The smallest puts may still fit. */
+export function isFull(use: QuotaUse): boolean {
+  return availableBytes(use) < Math.min(use.quota * FULL_PART, FULL_BYTES);
+}
+
+/** What an operator should know; undefined if there is enough room. */
+export function quotaProblem(use: QuotaUse): string | undefined {
+  const needed = neededBytes(use);
+  if (needed < use.quota * NEARLY_FULL_AT) return undefined;
+  const state = isFull(use) ? 'full, and refuses puts' : 'nearly full';
+  const size = `${mebibytes(needed)} of ${mebibytes(use.quota)} MiB`;
+  return `the store is ${state} (${size}): delete keys, or raise --quota-bytes`;
+}
+
+/** Warns once when a store becomes nearly full, and once when it becomes full. */
+export class QuotaWarnings {
+  readonly #warn: (text: string) => void;
+  #warned: 'nothing' | 'nearlyFull' | 'full' = 'nothing';
+
+  constructor(warn: (text: string) => void) {
+    this.#warn = warn;
+  }
+
+  /** Call it after each change of the use. */
+  update(use: QuotaUse): void {
+    const part = neededBytes(use) / use.quota;
+    // A store that stays near a threshold must not fill the log.
+    if (part < REARM_AT) this.#warned = 'nothing';
+    else if (part < NEARLY_FULL_AT && this.#warned === 'full') this.#warned = 'nearlyFull';
+    if (part < NEARLY_FULL_AT || this.#warned === 'full') return;
+    const level = isFull(use) ? 'full' : 'nearlyFull';
+    const problem = level === this.#warned ? undefined : quotaProblem(use);
+    this.#warned = level;
+    if (problem !== undefined) this.#warn(problem);
+  }
+}
+
+export function mebibytes(bytes: number): string {
+  return (bytes / 2 ** 20).toFixed(bytes < 100 * 2 ** 20 ? 1 : 0);
+}
