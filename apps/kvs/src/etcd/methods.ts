@@ -30,12 +30,16 @@ export const STORAGE_VERSION = '3.5.0';
 
 const TRANSFER_MS = 5_000;
 const MEMBERSHIP_MS = 10_000;
+/** Values of `AlarmAction` and `AlarmType`. */
+const ALARM = { get: 0, any: 0, noSpace: 1 } as const;
 
 /** What the methods work on. */
 export interface EtcdSite {
   readonly group: RaftGroup;
   /** What this node has of it. */
   readonly state: () => Store;
+  /** Whether the store has reached its quota: etcd's alarm NOSPACE. */
+  readonly isFull: () => boolean;
   /** The store, for a caller. */
   readonly store: (credential?: Credential) => StoreCalls;
   readonly urls: ClientUrls;
@@ -264,7 +268,7 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
   ];
 }
 
-function maintenanceMethods({ group, store }: EtcdSite): EtcdMethod[] {
+function maintenanceMethods({ group, store, isFull }: EtcdSite): EtcdMethod[] {
   return [
     method(
       ['Maintenance', 'Status'],
@@ -275,7 +279,8 @@ function maintenanceMethods({ group, store }: EtcdSite): EtcdMethod[] {
         const { revision, result } = await store().read(STATS, 'local');
         const { leader, term, commitIndex, appliedIndex, membership, id, failure } = group.status();
         const size = result.bytes + result.historyBytes;
-        const errors = [leader === undefined ? 'etcdserver: no leader' : [], failure ?? []].flat();
+        const alarm = isFull() ? `memberID:${numberOf(id)} alarm:NOSPACE ` : [];
+        const errors = [leader === undefined ? 'etcdserver: no leader' : [], failure ?? [], alarm].flat();
         return {
           revision,
           answer: {
@@ -287,9 +292,19 @@ function maintenanceMethods({ group, store }: EtcdSite): EtcdMethod[] {
         };
       },
     ),
-    // There are no alarms: a full store refuses writes until it has room again, and needs nobody to tell it so.
-    method(['Maintenance', 'Alarm'], '/v3/maintenance/alarm', ['AlarmRequest', 'AlarmResponse'], 'read', () =>
-      Promise.resolve({ revision: 0, answer: {} }),
+    // The alarm follows the state: it ends by itself if there is room, and no request raises or ends it.
+    method(
+      ['Maintenance', 'Alarm'],
+      '/v3/maintenance/alarm',
+      ['AlarmRequest', 'AlarmResponse'],
+      'read',
+      (request: proto.AlarmRequest.$Properties) => {
+        const action: number = request.action ?? ALARM.get;
+        const type: number = request.alarm ?? ALARM.any;
+        const isListed = action === ALARM.get && (type === ALARM.any || type === ALARM.noSpace) && isFull();
+        const alarms = isListed ? [{ memberID: numberOf(group.status().id), alarm: ALARM.noSpace }] : [];
+        return Promise.resolve({ revision: 0, answer: { alarms } });
+      },
     ),
     // etcd 3.5 serves HashKV at the first path, and later ones Hash, whose answer is a part of that of HashKV.
     ...(

@@ -1,10 +1,21 @@
 import type { RaftGroup, RaftHost } from '@lolraft/raft-core';
 import { type HttpAnswer, type HttpRequest, MetricsPage, type Route } from '@lolraft/service-kit';
+import { QUOTA_GAUGES, type QuotaGauge, quotaMetrics } from '../quota-report.js';
+import { neededBytes, type QuotaUse } from '../quota-use.js';
 
 const LABELS = { unit: undefined, labels: [], type: 'gauge' } as const;
 /** What alarms for an etcd look at most, under etcd's names. */
 const HAS_LEADER = { ...LABELS, name: 'etcd_server_has_leader', help: 'Whether this member knows a leader.' };
 const IS_LEADER = { ...LABELS, name: 'etcd_server_is_leader', help: 'Whether this member leads.' };
+const ETCD_QUOTA_GAUGES: readonly QuotaGauge[] = [
+  { name: 'etcd_server_quota_backend_bytes', help: 'The quota of this member.', value: ({ quota }) => quota },
+  { name: 'etcd_mvcc_db_total_size_in_bytes', help: 'What the store takes of the quota.', value: ({ used }) => used },
+  {
+    name: 'etcd_mvcc_db_total_size_in_use_in_bytes',
+    help: 'What the store takes of the quota, without history that would be compacted for puts.',
+    value: neededBytes,
+  },
+];
 
 /**
  * The metrics of a node at the port of etcd's API. They count from the first request on: most nodes are asked elsewhere, or
@@ -13,9 +24,11 @@ const IS_LEADER = { ...LABELS, name: 'etcd_server_is_leader', help: 'Whether thi
 export class EtcdMetrics implements Disposable {
   readonly #host: RaftHost;
   readonly #group: RaftGroup;
+  readonly #quotaUse: () => QuotaUse;
   #page: MetricsPage | undefined;
 
-  constructor(host: RaftHost, group: RaftGroup) {
+  constructor(host: RaftHost, group: RaftGroup, quotaUse: () => QuotaUse) {
+    this.#quotaUse = quotaUse;
     this.#host = host;
     this.#group = group;
   }
@@ -46,6 +59,7 @@ export class EtcdMetrics implements Disposable {
         }));
       },
     });
+    page.attach(quotaMetrics([...QUOTA_GAUGES, ...ETCD_QUOTA_GAUGES], this.#quotaUse));
     return page;
   }
 

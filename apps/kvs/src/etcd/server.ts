@@ -4,6 +4,7 @@ import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-
 import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
 import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
 import type { Lessor } from '../http/store-calls.js';
+import { isFull, type QuotaUse } from '../quota-use.js';
 import type { Store } from '../state/store.js';
 import type { WatchService } from '../watch/watch-service.js';
 import { Callers } from './callers.js';
@@ -23,6 +24,7 @@ export interface EtcdServerOptions {
   readonly host: RaftHost;
   /** What this node has of the default group. */
   readonly state: () => Store;
+  readonly quotaUse: () => QuotaUse;
   readonly security: AppSecurity;
   readonly watches: WatchService;
   /** Asks in the name of whoever has this token. */
@@ -57,6 +59,7 @@ export class EtcdServer implements AsyncDisposable {
   static async start({
     host,
     state,
+    quotaUse,
     security,
     watches,
     lessor,
@@ -81,6 +84,7 @@ export class EtcdServer implements AsyncDisposable {
     const service = new EtcdService({
       group,
       state,
+      isFull: () => isFull(quotaUse()),
       callers,
       store: (credential) => callers.store(credential),
       watches,
@@ -94,7 +98,7 @@ export class EtcdServer implements AsyncDisposable {
     const grpc = etcdGrpc(service, maxRequestBytes, onFault);
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     warnIfExposed(listenAddress(address).host, security);
-    const metrics = new EtcdMetrics(host, group);
+    const metrics = new EtcdMetrics(host, group, quotaUse);
     const http = await HttpServer.start({
       listen: address,
       // Bytes take a third more in base64.

@@ -1,0 +1,65 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { KvsClient, QuotaExceededError } from '@lolraft/kvs-client';
+import { findFreePorts } from '@lolraft/node-kit/local';
+import { WsClientTransport } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { PROGRAM } from '../support/program.js';
+import { until } from './support/processes.js';
+import { SingleNode } from './support/serve.js';
+
+const QUOTA = 2_000_000;
+const VALUE = new Uint8Array(16_000);
+const DOCUMENT = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
+
+async function page(port: number, path: string, body?: object): Promise<string> {
+  const request = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
+  const response = await fetch(`http://127.0.0.1:${port}${path}`, request);
+  expect(response.status, path).to.equal(200);
+  return response.text();
+}
+
+describe('a full store', function () {
+  this.timeout(300_000);
+
+  for (const hasShards of [false, true])
+    it(`says so, stays ready, and takes puts again after a delete${hasShards ? ', with shards' : ''}`, async () => {
+      await using node = await SingleNode.create();
+      const http = await findFreePorts(2);
+      const etcd = http + 1;
+      const kind = hasShards ? ['--shards', '2'] : ['--etcd-listen', `127.0.0.1:${etcd}`];
+      await node.start(node.dataDir, ['--quota-bytes', String(QUOTA), '--http-listen', `127.0.0.1:${http}`, ...kind]);
+      const kvs = async (command: string): Promise<string> =>
+        (await promisify(execFile)(process.execPath, [PROGRAM, command, '--endpoints', node.address])).stdout;
+      const alarms = (): Promise<string> => page(etcd, '/v3/maintenance/alarm', { action: 'GET' });
+      const transport = new WsClientTransport();
+      await using client = new KvsClient({ transport, endpoints: [node.address], timeout: 60_000 });
+      const fill = async (): Promise<void> => {
+        for (let i = 0; i < 1_000; i++) await client.put(`key/${i}`, VALUE);
+      };
+      expect(await fill().catch((error: unknown) => error)).to.be.instanceOf(QuotaExceededError);
+
+      expect(await kvs('status')).to.include('the store is full');
+      expect(await page(http, '/readyz?verbose')).to.include('[!]quota: the store is full');
+      const metrics = await page(http, '/metrics');
+      expect(metrics).to.include(`lol_kvs_quota_bytes ${QUOTA}\n`).and.include('lol_kvs_quota_full 1\n');
+      expect(metrics.match(/^lol_kvs_\w+/gm)).to.deep.equal(DOCUMENT.match(/(?<=^\| `)lol_kvs_\w+/gm));
+      await until(() => node.log.includes('"msg":"the store is full'), 'the log has a warning');
+      expect(node.log.match(/"msg":"the store is nearly full/g)).to.have.lengthOf(1);
+      if (!hasShards) {
+        expect(await alarms()).to.include('NOSPACE');
+        expect(await page(etcd, '/v3/maintenance/status', {})).to.include('alarm:NOSPACE');
+        expect(await page(etcd, '/metrics')).to.include(`etcd_server_quota_backend_bytes ${QUOTA}\n`);
+      }
+
+      await client.deleteRange({ prefix: 'key/' });
+      // With shards, this key is in the other one.
+      await client.put(Uint8Array.of(0xff), new Uint8Array(QUOTA / 4));
+      expect(await page(http, '/readyz?verbose')).to.include('[+]quota ok');
+      if (!hasShards) expect(await alarms()).to.not.include('NOSPACE');
+      await client.compact();
+      expect(await kvs('compact')).to.include('compacted');
+    });
+});
