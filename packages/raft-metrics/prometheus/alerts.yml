@@ -112,3 +112,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot read its snapshot of group {{ $labels.group }}"
           description: It votes and logs, and neither applies nor answers reads until it gets a newer one.
+      - alert: LolRaftStoreNearlyFull
+        expr: lol_kvs_quota_available_bytes / lol_kvs_quota_bytes < 0.2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The key-value store on {{ $labels.instance }} is nearly full
+          description: Less than a fifth of its quota is available. Delete keys, or raise --quota-bytes on all nodes.
+      - alert: LolRaftStoreFull
+        expr: lol_kvs_quota_full == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The key-value store on {{ $labels.instance }} is full
+          description: It refuses puts. Reads and deletes go on. Delete keys, or raise --quota-bytes on all nodes.

@@ -67,6 +67,13 @@ export const SIZE: readonly Mutant[] = [
     'used + growth',
   ),
   kvs(
+    'a-put-is-let-in-although-history-frees-too-little',
+    QUOTA,
+    'quota',
+    'missing > 0 && !this.#makeRoom(missing)',
+    'missing > 0 && this.#makeRoom(missing)',
+  ),
+  kvs(
     'a-restored-store-gives-revisions-of-the-old-one-again',
     'kvs: revisions never repeat, also over a restore',
     'snapshot/restored-state',

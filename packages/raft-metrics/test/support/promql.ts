@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import {
@@ -25,7 +26,7 @@ const VALUES: Partial<Record<LabelName, readonly string[]>> = {
 };
 
 interface Series {
-  readonly metric: MetricDefinition;
+  readonly metric: { readonly name: string; readonly type: MetricDefinition['type'] };
   readonly labels: readonly string[];
 }
 
@@ -39,6 +40,11 @@ for (const metric of ALL_METRICS) {
     for (const suffix of ['_sum', '_count']) SERIES.set(metric.name + suffix, { metric, labels });
   }
 }
+
+// The gauges of kvs. Its own tests compare this page with what a node serves.
+const PAGE = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_kvs_\w+/gm))
+  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
 
 export interface Examined {
   /** Names of the metrics that it asks for. */
