@@ -12,7 +12,9 @@ import {
 } from '@lolraft/raft-core';
 import type { KvsApp } from '../app.js';
 import { InitialVersion } from './initial-version.js';
+import { useOf } from '../quota-use.js';
 import { lessorService } from './lessor.js';
+import { makeRoom } from './make-room.js';
 import { NeededVersion } from './needed-version.js';
 import type { ServedGroup, StoreSite } from './site.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
@@ -55,8 +57,14 @@ export class KvsService implements Disposable {
       const leases = new StoreLeases(site, options.leases);
       const needed = new NeededVersion(group, clock);
       const version = new InitialVersion(site, options.isRestored === true);
-      this.#stores.set(group.id, { leases, history: new StoreHistory(site, options), version });
-      app.attach({ leases, refusal: (version) => needed.refusal(version) });
+      const history = new StoreHistory(site, options);
+      const { quotaBytes } = options;
+      this.#stores.set(group.id, { leases, history, version });
+      app.attach({
+        leases,
+        refusal: (version) => needed.refusal(version),
+        makeRoom: (missing) => quotaBytes !== undefined && makeRoom([history], useOf(app.store, quotaBytes), missing),
+      });
     }
     this.#ends.push(events.on('state', ({ group }) => this.#stateChanged(group)));
     for (const id of this.#stores.keys()) this.#stateChanged(id);

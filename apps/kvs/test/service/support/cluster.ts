@@ -67,7 +67,7 @@ export class Cluster implements AsyncDisposable {
     this.#disks.set(id, disk);
     const { clock, network } = this;
     const { forward = false, quotaBytes = 2 ** 30, ...options } = this.#options;
-    const app = new KvsApp({ quotaBytes });
+    const app = new KvsApp({ quotaBytes, onWarning: () => undefined });
     let service: KvsService | undefined;
     const starting = RaftHost.start(
       {
