@@ -137,6 +137,13 @@ function steps(scale) {
       tells: /clientv3|passing|failing/,
     },
     {
+      name: 'etcd-differential',
+      what: 'random requests to etcd and to a follower of kvs, whose responses and events are compared (needs etcd)',
+      command: npm('apps/kvs', '--grep', 'random requests to etcd', '--timeout', '3600000'),
+      env: { LOL_DIFFERENTIAL_REQUESTS: count(20_000), LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9) },
+      tells: /with seed|passing|failing/,
+    },
+    {
       name: 'kubernetes',
       what: 'the storage tests of Kubernetes, on kvs; what passes is compared with docs/etcd.md (needs Go, and its module proxy)',
       command: npm('apps/kvs', '--grep', 'storage tests of Kubernetes', '--timeout', '7200000'),
