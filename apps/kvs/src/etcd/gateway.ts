@@ -1,14 +1,13 @@
 import { STATUS_CODES } from 'node:http';
 import { PassThrough } from 'node:stream';
 import { GrpcStatus } from '../grpc/status.js';
-import { InvalidArgumentError, type RaftGroup } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
 import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
-import { healthRoutes } from './health.js';
 import { writePagedJson } from './paged-encoding.js';
 import { viewOf } from './pages.js';
 import type { EtcdService } from './service.js';
@@ -35,8 +34,8 @@ const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
   [GrpcStatus.DEADLINE_EXCEEDED]: 504,
 };
 
-/** etcd's API as JSON over HTTP/1, and what monitors and clients ask beside it. */
-export function gatewayRoutes(service: EtcdService, group: RaftGroup, maxBodyBytes: number): Route[] {
+/** etcd's API as JSON over HTTP. */
+export function gatewayRoutes(service: EtcdService, maxBodyBytes: number): Route[] {
   const routes = service.methods.flatMap((method) =>
     pathsOf(method).map((path): Route => {
       const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request);
@@ -48,7 +47,7 @@ export function gatewayRoutes(service: EtcdService, group: RaftGroup, maxBodyByt
     const limits = { maxBodyBytes: MAX_STREAM_REQUEST, timeout: CALL_MS };
     return pathsOf(stream).map((path): Route => ({ method: 'POST', path, ...limits, handle }));
   });
-  return [...routes, ...streams, ...healthRoutes(group)];
+  return [...routes, ...streams];
 }
 
 /** Clients of older releases ask elsewhere: below `/v3beta`, and for some methods of leases below `kv`. */

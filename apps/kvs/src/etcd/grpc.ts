@@ -1,5 +1,5 @@
 import type { PeerCertificate } from 'node:tls';
-import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
+import { decodeWith, encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
 import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
@@ -28,11 +28,19 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
   });
 }
 
+/** The largest transaction has about a third as many fields. A million empty ones would block the node for 0.5 s. */
+const REQUEST_LIMITS = { maxFields: 50_000 };
+
+/** @throws {ProtocolError} */
+function decodeRequest(name: string, type: MessageType<object, object>, bytes: Uint8Array): object {
+  return decodeWith(name, bytes, REQUEST_LIMITS, (reader) => type.decode(reader));
+}
+
 function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
   const { request, response, requestName, responseName } = method;
   return {
     answer: async (message, caller) => {
-      const asked = decodeMessage(requestName, request, message);
+      const asked = decodeRequest(requestName, request, message);
       const answered = await service.answer(method, asked, new ServedCaller(caller));
       const view = viewOf(answered);
       return view === undefined ? encodeMessage(response, answered) : pagedMessage(responseName, answered, view);
@@ -52,7 +60,7 @@ function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
         fail: (error) => reader.fail(error),
       });
       return {
-        receive: (message) => conversation.receive(decodeMessage(requestName, request, message)),
+        receive: (message) => conversation.receive(decodeRequest(requestName, request, message)),
         heardAll: () => conversation.heardAll?.(),
         drained: () => conversation.drained(),
         end: () => conversation.end(),

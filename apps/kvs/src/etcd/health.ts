@@ -12,14 +12,18 @@ const READ_MS = 3_000;
 type Check = () => Promise<string | undefined>;
 
 /** etcd's `/version`, `/health`, `/livez` and `/readyz`. */
-export function healthRoutes(group: RaftGroup): Route[] {
+export function healthRoutes(group: RaftGroup, isFull: () => boolean): Route[] {
   const local = readCheck(group, 'local');
   const linearizable = readCheck(group, 'linearizable');
-  const health = async ({ query }: HttpRequest): Promise<HttpAnswer> => {
+  const problem = async ({ query }: HttpRequest): Promise<string> => {
+    if (isFull() && !query.getAll('exclude').includes('NOSPACE')) return 'ALARM NOSPACE';
     const isSerializable = query.get('serializable') === 'true';
-    const hasNoLeader = !isSerializable && group.status().leader === undefined;
-    const failure = hasNoLeader ? undefined : await (isSerializable ? local : linearizable)();
-    const reason = hasNoLeader ? 'RAFT NO LEADER' : failure === undefined ? '' : `RANGE ERROR:${failure}`;
+    if (!isSerializable && group.status().leader === undefined) return 'RAFT NO LEADER';
+    const failure = await (isSerializable ? local : linearizable)();
+    return failure === undefined ? '' : `RANGE ERROR:${failure}`;
+  };
+  const health = async (request: HttpRequest): Promise<HttpAnswer> => {
+    const reason = await problem(request);
     return jsonAnswer({ health: String(reason === ''), reason }, reason === '' ? 200 : 503);
   };
   const version = { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION, storage: STORAGE_VERSION };

@@ -283,7 +283,7 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
   ];
 }
 
-function maintenanceMethods({ group, store, isFull }: EtcdSite): EtcdMethod[] {
+function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMethod[] {
   return [
     method(
       ['Maintenance', 'Status'],
@@ -313,8 +313,9 @@ function maintenanceMethods({ group, store, isFull }: EtcdSite): EtcdMethod[] {
       '/v3/maintenance/alarm',
       ['AlarmRequest', 'AlarmResponse'],
       'read',
-      (request: proto.AlarmRequest.$Properties) => {
+      (request: proto.AlarmRequest.$Properties, call) => {
         const action: number = request.action ?? ALARM.get;
+        if (action !== ALARM.get && callers.users.areEnabled) call.needs('admin');
         const type: number = request.alarm ?? ALARM.any;
         const isListed = action === ALARM.get && (type === ALARM.any || type === ALARM.noSpace) && isFull();
         const alarms = isListed ? [{ memberID: numberOf(group.status().id), alarm: ALARM.noSpace }] : [];

@@ -3,6 +3,7 @@ import {
   type CompareTarget,
   type DeleteRangeRequest,
   findTxnExcess,
+  MAX_TXN_OPERATIONS,
   type Operation,
   type PutRequest,
   type Relation,
@@ -10,7 +11,7 @@ import {
 } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
 import { findConflict } from '../state/conflicts.js';
-import { refusal } from './errors.js';
+import { EtcdError, refusal } from './errors.js';
 import { EtcdRange } from './range.js';
 import { proto } from './wire.js';
 
@@ -55,9 +56,17 @@ export function deletionOf(given: proto.DeleteRangeRequest.$Properties): DeleteR
 /** @throws {EtcdError} */
 export function txnOf(given: proto.TxnRequest.$Properties): TxnRequest {
   const txn = convert(given);
-  if (findTxnExcess(txn) !== undefined) throw refusal('tooManyOperations');
+  const excess = findTxnExcess(txn);
+  if (excess !== undefined) throw excessRefusal(txn, excess);
   if (findConflict(txn) !== undefined) throw refusal('duplicateKey');
   return txn;
+}
+
+/** Clients compare the text for etcd's own limit. The other limits are those of kvs, so the text names them. */
+function excessRefusal({ compare, success, failure }: TxnRequest, excess: string): EtcdError {
+  const plain = refusal('tooManyOperations');
+  if (Math.max(compare.length, success.length, failure.length) > MAX_TXN_OPERATIONS) return plain;
+  return new EtcdError(plain.code, `${plain.message}: ${excess}`, undefined, '');
 }
 
 function convert({ compare, success, failure }: proto.TxnRequest.$Properties): TxnRequest {

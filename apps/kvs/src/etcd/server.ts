@@ -11,6 +11,7 @@ import { Callers } from './callers.js';
 import { gatewayRoutes } from './gateway.js';
 import type { GrpcServer } from '../grpc/server.js';
 import { etcdGrpc } from './grpc.js';
+import { healthRoutes } from './health.js';
 import { ClientUrls } from './members.js';
 import { nameAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
@@ -81,11 +82,12 @@ export class EtcdServer implements AsyncDisposable {
     host.events.on('state', (event) => {
       if (event.group === DEFAULT_GROUP) ({ term } = event);
     });
+    const isStoreFull = (): boolean => isFull(quotaUse());
     const callers = new Callers({ group, state, security, lessor });
     const service = new EtcdService({
       group,
       state,
-      isFull: () => isFull(quotaUse()),
+      isFull: isStoreFull,
       callers,
       store: (credential) => callers.store(credential),
       watches,
@@ -101,7 +103,7 @@ export class EtcdServer implements AsyncDisposable {
     warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group, quotaUse);
     // Bytes take a third more in base64.
-    const routes = [...gatewayRoutes(service, group, 2 * maxRequestBytes), metrics.route];
+    const routes = [...gatewayRoutes(service, 2 * maxRequestBytes), ...healthRoutes(group, isStoreFull), metrics.route];
     const maxBodyBytes = Math.max(...routes.map((route) => route.maxBodyBytes ?? 0));
     const http: HttpServer = await HttpServer.start({
       listen: address,

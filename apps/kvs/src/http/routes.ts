@@ -22,6 +22,7 @@ import {
   type Route,
 } from '@lolraft/service-kit';
 import { keysOf } from '../json/keys.js';
+import { checkJsonLimits } from '../json/scan.js';
 import { txnOf } from '../json/txn.js';
 import { keyValueView, txnView } from '../json/views.js';
 import { writes } from '../state/check.js';
@@ -203,6 +204,7 @@ async function changeKey(
 
 /** One that changes nothing is a read, also of the rights that it needs. */
 async function transact({ store, query, request, needs }: Asked): Promise<HttpAnswer> {
+  checkJsonLimits(request.body);
   const { txn, guard } = txnOf(Fields.ofBody(request.body));
   const place = placeOf(query);
   query.end();

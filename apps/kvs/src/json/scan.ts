@@ -28,6 +28,11 @@ export function parseJsonValues(bytes: Uint8Array): unknown[] {
   });
 }
 
+/** @throws {InvalidArgumentError} if the JSON is beyond the limits of `parseJsonValues`. */
+export function checkJsonLimits(bytes: Uint8Array): void {
+  splitValues(bytes);
+}
+
 /** Each part but the last ends with the bracket that closes a value. */
 function splitValues(bytes: Uint8Array): Uint8Array[] {
   const parts: Uint8Array[] = [];

@@ -105,6 +105,14 @@ describe("etcd's API as JSON over HTTP", () => {
     expect((await response.text()).match(/"ID":"\d+"/g)).to.deep.equal(['"ID":"77"', '"ID":"78"']);
   });
 
+  it('names the limit that a transaction is beyond, and refuses huge ones unparsed', async () => {
+    let txn: object = {};
+    for (let depth = 0; depth < 9; depth++) txn = { success: [{ request_txn: txn }] };
+    expect(await (await ask(kvs, '/v3/kv/txn', txn)).text()).to.match(/too many operations in txn request: .*8/);
+    const compare = Array.from({ length: 30_000 }, () => ({}));
+    expect(await (await ask(kvs, '/v3/kv/txn', { compare })).text()).to.include('more than 50000 fields');
+  });
+
   it("has etcd's probes, each also by itself", async () => {
     const get = async (path: string): Promise<string> => {
       const response = await fetch(`http://${kvs?.endpoints[0] ?? ''}${path}`);
