@@ -186,7 +186,10 @@ describe("a stream of watches of etcd's API", () => {
     for (let i = 0; i < 200; i++) stream.watch('a');
     let resumed = 0;
     const resume = stream.hub.resume.bind(stream.hub);
-    stream.hub.resume = (watch) => (resumed++, resume(watch));
+    stream.hub.resume = (watch) => {
+      resumed++;
+      resume(watch);
+    };
     stream.room = 1;
     stream.run(put('a', 'v'.repeat(40_000)));
     while (stream.responses.length < 200) {
