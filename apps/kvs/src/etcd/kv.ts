@@ -139,7 +139,8 @@ async function writingTxn(
   } catch (error) {
     // The original error could make this node or the client repeat a transaction that is applied.
     const { code, message } = asEtcdError(error);
-    const text = `the transaction was applied at revision ${revision}, but its ranges could not be read (${message}): do not repeat it`;
+    const applied = `the transaction was applied at revision ${revision}`;
+    const text = `${applied}, but its ranges could not be read (${message}): do not repeat it`;
     throw new EtcdError(code === GrpcStatus.INTERNAL ? code : GrpcStatus.UNKNOWN, text, { cause: error });
   }
 }

@@ -25,7 +25,7 @@ interface Sortable extends Pick<KeyValue, 'version' | 'createRevision' | 'modRev
   readonly valueView?: Uint8Array;
 }
 
-/** A range as etcd has it. The state machine knows neither its orders nor its filters: the serving node applies them. */
+/** A range as etcd has it. The state machine has no orders or filters, so the serving node applies them. */
 export class EtcdRange {
   readonly #wanted: Scalars<proto.RangeRequest.$Properties>;
   readonly #order: proto.RangeRequest.SortOrder;

@@ -87,7 +87,7 @@ function expected(records: readonly KeyRecord[], request: Range): object {
   const sorted = records
     .filter((each) => each.modRevision >= (min ?? 0) && each.createRevision <= (max ?? Infinity))
     .map((each, i) => ({ each, rank: rank(each, i) }))
-    .sort((a, b) => (request.sort_order === 2 ? b.rank - a.rank : a.rank - b.rank));
+    .sort((a, b) => (request.sort_order === proto.RangeRequest.SortOrder.DESCEND ? b.rank - a.rank : a.rank - b.rank));
   const kvs = sorted
     .slice(0, limit ?? Infinity)
     .map(({ each }) => `${each.key}@${each.modRevision}=${request.keys_only === true ? undefined : each.value[0]}`);
