@@ -12,6 +12,7 @@ import { BRIDGE } from './list-bridge.js';
 import { GRPC } from './list-grpc.js';
 import { CLIENT, WIRE, WS } from './list-network.js';
 import { LOCK } from './list-lock.js';
+import { ETCD } from './list-etcd.js';
 import { FOUNDING } from './list-founding.js';
 import { GROUPS } from './list-groups.js';
 import { HISTORIES } from './list-histories.js';
@@ -88,6 +89,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...COMPARISON,
   ...DIRECTORIES,
   ...WATCH,
+  ...ETCD,
   ...DECLARED,
   ...START,
 ];

@@ -111,6 +111,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
+    { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\// },
+    { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/applied-write/ },
     { project: 'apps/kvs', only: /^(app|quota|state|snapshot|http|json)\b/ },
     { project: 'apps/kvs', only: /^service\b/ },
   ],
