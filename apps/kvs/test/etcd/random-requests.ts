@@ -6,7 +6,7 @@ export type Request = readonly [method: `${'KV' | 'Lease'}.${string}`, message: 
 
 /** Small keys are `a` to `l`, with `/0` to `/2` or without. The keys below `m/` are together larger than a page. */
 export const MANY = Array.from({ length: 640 }, (_, i) => Buffer.from(`m/${String(i).padStart(3, '0')}`));
-const LETTERS = [...'abcdefghijkl'];
+const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l'];
 const SORT_TARGETS = ['KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'];
 const LEASES = 4;
 
