@@ -17,11 +17,17 @@ const ALARM = '"msg":"replicas differ"';
 /** The `bin/kvs.cjs` of a built release without the comparison. By default this build stands in, with it turned off. */
 const RELEASED = process.env['LOL_RELEASED_KVS'];
 
+/** The entry that raises the version of a new store must not be counted as a report. */
+async function versionRaised(fleet: Fleet): Promise<void> {
+  await fleet.says('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 3);
+}
+
 describe('the comparison of replicas', function () {
   this.timeout(300_000);
 
   it('finds and repairs a node that has skipped a command, and keeps its state', async () => {
     await using fleet = await Fleet.found(IDS, 3);
+    await versionRaised(fleet);
     const client = fleet.client(...IDS);
     const { index } = await client.write(encodeCommand(put('lost', 'value')));
     await fleet.says('n3', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
@@ -44,6 +50,7 @@ describe('the comparison of replicas', function () {
   it("gives no backup and no watch through etcd's API while a node waits for a repair", async () => {
     const [port = 0] = await freePorts(1);
     await using fleet = await Fleet.found(['n1'], 1, ['--etcd-listen', `127.0.0.1:${port}`]);
+    await versionRaised(fleet);
     const { index } = await fleet.client('n1').write(encodeCommand(put('lost', 'value')));
     await fleet.says('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
     await fleet.kill('n1');
