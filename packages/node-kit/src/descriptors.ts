@@ -15,10 +15,13 @@ export function descriptorLimit(): number | undefined {
 }
 
 const DEFAULT_HTTP_CONNECTIONS = 256;
+const DEFAULT_APP_CONNECTIONS = 4_096;
 
 export interface ConnectionLimits {
   readonly transport: Partial<TransportLimits>;
   readonly http: number;
+  /** For a port that the app opens itself. */
+  readonly app: number;
 }
 
 /**
@@ -33,5 +36,6 @@ export function connectionLimits(descriptors = descriptorLimit() ?? Infinity): C
       maxPendingConnections: share(1 / 16, DEFAULT_LIMITS.maxPendingConnections),
     },
     http: share(1 / 16, DEFAULT_HTTP_CONNECTIONS),
+    app: share(1 / 4, DEFAULT_APP_CONNECTIONS),
   };
 }

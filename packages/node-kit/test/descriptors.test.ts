@@ -6,9 +6,10 @@ import { connectionLimits, descriptorLimit } from '../src/descriptors.js';
 describe('connections and open files', () => {
   it('leave half of the descriptors to the node itself, however few there are', () => {
     for (const descriptors of [128, 256, 1_024, 4_096]) {
-      const { transport, http } = connectionLimits(descriptors);
+      const { transport, http, app } = connectionLimits(descriptors);
       const { maxConnections = 0, maxPendingConnections = 0 } = transport;
       expect(maxConnections + maxPendingConnections + http, String(descriptors)).to.be.at.most(descriptors / 2);
+      expect(app, 'with a port of the app, a quarter is left').to.equal(descriptors / 4);
       expect(maxConnections).to.equal((descriptors * 3) / 8);
     }
   });
@@ -18,6 +19,7 @@ describe('connections and open files', () => {
     expect(connectionLimits(1_000_000)).to.deep.equal({
       transport: { maxConnections, maxPendingConnections },
       http: 256,
+      app: 4_096,
     });
   });
 
