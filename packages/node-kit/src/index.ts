@@ -1,4 +1,5 @@
 export type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
+export { type ConnectionLimits, connectionLimits } from './descriptors.js';
 export type { HttpCaller } from './http-access.js';
 export { HTTP_MEMBERS, httpMembersOf, leaderAccess, type LeaderAccess, memberUrlsOf } from './http-members.js';
 export { environmentName, type Setting, type SettingAlias, type Settings } from './settings.js';
