@@ -1,5 +1,5 @@
 import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
-import type { AppSecurity } from '@lolraft/node-kit';
+import { type AppSecurity, connectionLimits } from '@lolraft/node-kit';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
 import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
 import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
@@ -17,7 +17,6 @@ import { EtcdService } from './service.js';
 
 /** Milliseconds that calls under way have when the server closes. */
 const CLOSE_MS = 1_000;
-const MAX_CONNECTIONS = 4_096;
 
 export interface EtcdServerOptions {
   readonly host: RaftHost;
@@ -102,7 +101,7 @@ export class EtcdServer implements AsyncDisposable {
     const http: HttpServer = await HttpServer.start({
       listen: address,
       routes,
-      maxConnections: MAX_CONNECTIONS,
+      maxConnections: connectionLimits().app,
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
       onHttp2: (socket) => grpc.take(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
       onError: onFault,
