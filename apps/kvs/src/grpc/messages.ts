@@ -10,20 +10,24 @@ export interface MessageBudget {
   readonly maxBytes: number;
 }
 
+type TakeMessage = (message: Buffer, isCompressed: boolean) => void;
+
 /** Puts the messages of one stream together from what comes at a time. */
 export class MessageReader {
   readonly #budget: MessageBudget;
+  readonly #takesCompressed: boolean;
   #parts: Buffer[] = [];
   #bytes = 0;
   /** The bytes of the message with its prefix; of the prefix alone until that is complete. */
   #wanted = PREFIX_BYTES;
 
-  constructor(budget: MessageBudget) {
+  constructor(budget: MessageBudget, takesCompressed = false) {
+    this.#takesCompressed = takesCompressed;
     this.#budget = budget;
   }
 
   /** @throws {GrpcError} */
-  push(chunk: Buffer, take: (message: Uint8Array) => void): void {
+  push(chunk: Buffer, take: TakeMessage): void {
     let used = this.read(chunk, take);
     while (used < chunk.length) used += this.read(chunk.subarray(used), take);
   }
@@ -33,11 +37,11 @@ export class MessageReader {
    * @returns how many bytes it has used.
    * @throws {GrpcError}
    */
-  read(chunk: Buffer, take: (message: Uint8Array) => void): number {
+  read(chunk: Buffer, take: TakeMessage): number {
     if (this.#bytes === 0 && chunk.length >= PREFIX_BYTES) {
       const end = PREFIX_BYTES + this.#lengthOf(chunk);
       if (chunk.length >= end) {
-        take(chunk.subarray(PREFIX_BYTES, end));
+        take(chunk.subarray(PREFIX_BYTES, end), chunk[0] === 1);
         return end;
       }
       this.#wanted = end;
@@ -53,7 +57,8 @@ export class MessageReader {
   }
 
   #lengthOf(bytes: Buffer): number {
-    if (bytes[0] !== 0) throw new GrpcError(GrpcStatus.UNIMPLEMENTED, 'compressed messages are not served');
+    if (bytes[0] !== 0 && !(bytes[0] === 1 && this.#takesCompressed))
+      throw new GrpcError(GrpcStatus.UNIMPLEMENTED, 'a compressed message needs grpc-encoding: gzip');
     const length = bytes.readUInt32BE(1);
     const { maxBytes } = this.#budget;
     if (length > maxBytes)
@@ -83,7 +88,7 @@ export class MessageReader {
 }
 
 /** A message as it is sent. */
-export function withPrefix(message: Uint8Array): Uint8Array {
+export function withPrefix(message: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(PREFIX_BYTES + message.length);
   bytes[0] = 0;
   bytes.writeUInt32BE(message.length, 1);

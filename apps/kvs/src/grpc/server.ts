@@ -6,6 +6,7 @@ import { MemoryBudget } from '../http2/memory.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { Peer, SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, GrpcStreamMethod } from './contract.js';
+import { GzipCall, SerialQueue } from './gzip-call.js';
 import type { MessageBudget } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
 import { StreamCall } from './stream-call.js';
@@ -27,6 +28,8 @@ export interface GrpcServerOptions {
   readonly methods: ReadonlyMap<string, GrpcMethod | GrpcStreamMethod>;
   /** Larger messages are refused before they are read. */
   readonly maxRequestBytes: number;
+  /** For requests and responses in flight. Default: 512 MiB. */
+  readonly memory?: MemoryBudget;
   /** Milliseconds between checks of the timeouts, which are multiples of it. Default: 5,000. */
   readonly checkInterval?: number;
   readonly failureOf: FailureOf;
@@ -41,26 +44,30 @@ export class GrpcServer {
   readonly #options: GrpcServerOptions;
   readonly #budget: MessageBudget;
   readonly #connections = new Set<Http2Connection>();
-  readonly #memory = new MemoryBudget();
+  readonly #memory: MemoryBudget;
+  /** One message is decompressed at a time: that bounds the memory, and leaves the thread pool to the disk. */
+  readonly #decompressions = new SerialQueue();
   /** Runs while there are connections. */
   #checks: NodeJS.Timeout | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: GrpcServerOptions) {
     this.#options = options;
+    this.#memory = options.memory ?? new MemoryBudget();
     this.#budget = { maxBytes: options.maxRequestBytes };
   }
 
   /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */
   take(socket: Socket, routes?: HttpRoutes): void {
     const peer = new Peer(socket);
+    const decompressions = new SerialQueue();
     const { onFault } = this.#options;
     const connection: Http2Connection = new Http2Connection(
       socket,
       {
         open: (stream, headers) => {
           if (headers.get('content-type')?.startsWith('application/grpc') === true)
-            return this.#open(stream, new SocketCaller(headers, peer));
+            return this.#open(stream, new SocketCaller(headers, peer), decompressions);
           if (routes !== undefined) return new HttpCall(stream, headers, { routes, socket, onFault });
           stream.end(NO_GRPC);
           return ANSWERED;
@@ -82,15 +89,18 @@ export class GrpcServer {
     for (const connection of this.#connections) connection.checkTimeouts();
   }
 
-  #open(stream: Http2Stream, caller: SocketCaller): StreamHandler {
+  #open(stream: Http2Stream, caller: SocketCaller, decompressions: SerialQueue): StreamHandler {
     const { methods, failureOf, stopped } = this.#options;
     const terms = { budget: this.#budget, failureOf, stopped };
     const { headers } = caller;
     const path = headers.get(':path') ?? '';
     const method = methods.get(path) ?? unknownMethod(path);
-    return 'open' in method
-      ? new StreamCall(stream, method, caller, terms)
-      : new UnaryCall(stream, method, caller, terms);
+    const call =
+      'open' in method ? new StreamCall(stream, method, caller, terms) : new UnaryCall(stream, method, caller, terms);
+    if (headers.get('grpc-encoding') !== 'gzip') return call;
+    // A connection has one place in the server's queue, so connections take turns.
+    const schedule = (task: () => Promise<void>): void => void decompressions.run(() => this.#decompressions.run(task));
+    return new GzipCall(stream, call, { ...terms, schedule });
   }
 
   /** Takes no more calls. Those that are under way have this many milliseconds. */

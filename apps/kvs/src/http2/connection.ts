@@ -210,6 +210,11 @@ export class Http2Connection implements StreamCarrier {
     queueMicrotask(() => this.#streams.get(stream.id)?.handler.closed());
   }
 
+  resumeInput(stream: Http2Stream): void {
+    const open = this.#streams.get(stream.id);
+    if (open !== undefined) this.#deliver(open);
+  }
+
   #abandon(stream: Http2Stream): void {
     this.#streams.get(stream.id)?.input.discard();
     this.#waiting.delete(stream);
@@ -261,9 +266,9 @@ export class Http2Connection implements StreamCarrier {
 
   /** Gives a handler the input that waits, unless its client has yet to read earlier responses. */
   #deliver(open: Open): void {
-    const { stream, input } = open;
+    const { stream, handler, input } = open;
     try {
-      while (input.isPending && !stream.isWaiting) {
+      while (input.isPending && !stream.isWaiting && handler.isBusy !== true) {
         if (!this.#takesInput()) {
           this.#deferred.add(open);
           break;

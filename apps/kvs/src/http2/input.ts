@@ -68,7 +68,7 @@ export class StreamInput {
     const used = handler.read?.(data) ?? this.#deliverAll(data);
     // The handler may have ended the stream.
     if (this.#queuedBytes === 0) return;
-    if (handler.bufferedBytes === 0) this.#lateChecks = 0;
+    if (handler.bufferedBytes === 0 || handler.isBusy === true) this.#lateChecks = 0;
     this.#queuedBytes -= used;
     if (used < data.length) this.#queue[this.#head] = data.subarray(used);
     else this.#queue[this.#head++] = undefined;
@@ -106,7 +106,7 @@ export class StreamInput {
     const isUnfinished = this.#end === 'open' && this.#handler.bufferedBytes !== 0;
     if (!isUnfinished) this.#lateChecks = 0;
     // While data waits here, the delay is not the client's.
-    else if (!this.isPending) this.#lateChecks++;
+    else if (!this.isPending && this.#handler.isBusy !== true) this.#lateChecks++;
     return this.#lateChecks;
   }
 

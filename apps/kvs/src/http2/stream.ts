@@ -18,6 +18,8 @@ export interface StreamHandler {
   read?(bytes: Buffer): number;
   /** With `read`: the memory that the handler keeps. The request timeout runs while this is not 0. */
   readonly bufferedBytes?: number;
+  /** With `read`: it works on a message, and gets no input until it calls `resumeInput` of its stream. */
+  readonly isBusy?: boolean;
   /** The other side has said everything. */
   heardAll(): void;
   /** All that was written is on its way. */
@@ -45,6 +47,8 @@ export interface StreamCarrier {
   queued(bytes: number): void;
   /** Ends the stream at once. Its handler is told later. */
   reset(stream: Http2Stream, code: ErrorCode): void;
+  /** Delivers the input that waits for this stream. */
+  resumeInput(stream: Http2Stream): void;
   /** This stream has ended. */
   ended(stream: Http2Stream): void;
 }
@@ -94,6 +98,11 @@ export class Http2Stream {
     this.#count(cost);
     this.#carrier.waits(this);
     return false;
+  }
+
+  /** The handler is no longer busy. */
+  resumeInput(): void {
+    this.#carrier.resumeInput(this);
   }
 
   #count(bytes: number): void {

@@ -10,6 +10,7 @@ import {
   type IncomingHttpHeaders,
 } from 'node:http2';
 import { type AddressInfo, connect as connectSocket, createServer, type Server } from 'node:net';
+import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import type { GrpcMethod, GrpcReader, GrpcStreamMethod } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
@@ -139,7 +140,9 @@ describe('the server for gRPC', () => {
     };
     expect(await refused('/test/Fail', hello)).to.equal('5 100 % “nothing”\n');
     expect(await refused('/test/Other', hello)).to.equal('12 there is no method /test/Other');
-    expect(await refused('/test/Echo', Buffer.from([1, 0, 0, 0, 0]))).to.equal('12 compressed messages are not served');
+    expect(await refused('/test/Echo', Buffer.from([1, 0, 0, 0, 0]))).to.equal(
+      '12 a compressed message needs grpc-encoding: gzip',
+    );
     expect(await refused('/test/Echo', Buffer.alloc(0))).to.equal('13 a call without a whole request');
     expect(await refused('/test/Echo', hello.subarray(0, 7))).to.equal('13 a call without a whole request');
     expect(await refused('/test/Echo', Buffer.concat([hello, hello]))).to.equal('13 more than one request in a call');
@@ -148,6 +151,39 @@ describe('the server for gRPC', () => {
     const stream = begin('/test/Echo', { 'content-type': 'text/html' });
     const [headers] = (await once(stream, 'response')) as [IncomingHttpHeaders];
     expect(headers[':status']).to.equal(415);
+  });
+
+  const GZIP = { 'grpc-encoding': 'gzip' };
+  const compressed = (bytes: Uint8Array): Buffer => withPrefix(bytes).fill(1, 0, 1);
+
+  it('takes requests with gzip, in order with plain ones', async () => {
+    const [long, plain, last] = [Buffer.alloc(MAX_REQUEST, 'long'), Buffer.from('plain'), Buffer.from('last')];
+    const echoed = await call('/test/Echo', compressed(gzipSync(long)), GZIP);
+    expect(echoed.body.equals(withPrefix(long))).to.equal(true);
+    const messages = [compressed(gzipSync(long)), withPrefix(plain), compressed(gzipSync(last))];
+    const { status, body } = await call('/test/Talk', Buffer.concat(messages), GZIP);
+    expect(status).to.equal(0);
+    expect(body.equals(Buffer.concat([long, plain, last].map(withPrefix)))).to.equal(true);
+  });
+
+  it('refuses gzip that is broken, or too large when decompressed', async () => {
+    const tooLarge = compressed(gzipSync(Buffer.alloc(MAX_REQUEST + 1)));
+    for (const path of ['/test/Echo', '/test/Talk']) {
+      expect((await call(path, tooLarge, GZIP)).status).to.equal(GrpcStatus.RESOURCE_EXHAUSTED);
+      expect((await call(path, compressed(Buffer.from('no gzip')), GZIP)).message).to.include('not valid gzip');
+      expect((await call(path, tooLarge.subarray(0, 9), GZIP)).status).to.equal(GrpcStatus.INTERNAL);
+    }
+  });
+
+  it('counts the decompressed size of requests against the share of their connection', async () => {
+    const request = compressed(gzipSync(Buffer.alloc(MAX_REQUEST)));
+    const codes: number[] = [];
+    for (let i = 0; i < 50; i++) {
+      const stream = begin('/test/Wait', GZIP);
+      stream.on('error', () => codes.push(stream.rstCode)).end(request);
+    }
+    await until(() => codes.length > 0, 'a call is refused');
+    expect(codes[0]).to.equal(constants.NGHTTP2_ENHANCE_YOUR_CALM);
   });
 
   it('lets no long answer hold up a short one', async () => {

@@ -1,0 +1,139 @@
+import { promisify } from 'node:util';
+import { gunzip } from 'node:zlib';
+import { retainable } from '../http2/memory.js';
+import type { Http2Stream, StreamHandler } from '../http2/stream.js';
+import { GrpcAnswer } from './answer.js';
+import type { FailureOf } from './contract.js';
+import { type MessageBudget, MessageReader, withPrefix } from './messages.js';
+import { GrpcError, GrpcStatus } from './status.js';
+import { StreamCall } from './stream-call.js';
+import type { UnaryCall } from './unary-call.js';
+
+/** Runs tasks one after the other. A task must not reject. */
+export class SerialQueue {
+  #last = Promise.resolve();
+
+  run(task: () => Promise<void>): Promise<void> {
+    this.#last = this.#last.then(task);
+    return this.#last;
+  }
+}
+
+interface GzipCallDeps {
+  readonly budget: MessageBudget;
+  readonly failureOf: FailureOf;
+  /** Runs a decompression when it is its turn. */
+  readonly schedule: (task: () => Promise<void>) => void;
+}
+
+/** Decompresses the messages of a call with `grpc-encoding: gzip`, off the event loop, and passes them on in order. */
+export class GzipCall implements StreamHandler {
+  readonly #stream: Http2Stream;
+  readonly #call: UnaryCall | StreamCall;
+  readonly #deps: GzipCallDeps;
+  readonly #reader: MessageReader;
+  /** The message that waits for its decompression. */
+  #compressed: Buffer | undefined;
+  /** What a unary call keeps until it ends. It starts at 1, so that the request timeout runs from the start. */
+  #keptBytes: number;
+
+  constructor(stream: Http2Stream, call: UnaryCall | StreamCall, deps: GzipCallDeps) {
+    this.#stream = stream;
+    this.#call = call;
+    this.#deps = deps;
+    this.#reader = new MessageReader(deps.budget, true);
+    this.#keptBytes = call instanceof StreamCall ? 0 : 1;
+  }
+
+  get bufferedBytes(): number {
+    return this.#reader.bufferedBytes + (this.#compressed?.length ?? 0) + this.#keptBytes;
+  }
+
+  get isBusy(): boolean {
+    return this.#compressed !== undefined;
+  }
+
+  read(bytes: Buffer): number {
+    try {
+      return this.#reader.read(bytes, this.#take);
+    } catch (error) {
+      this.#fail(error);
+      return bytes.length;
+    }
+  }
+
+  readonly #take = (message: Buffer, isCompressed: boolean): void => {
+    if (!isCompressed) {
+      this.#pass(message);
+      return;
+    }
+    this.#compressed = retainable(message);
+    this.#deps.schedule(() => this.#decompress());
+  };
+
+  async #decompress(): Promise<void> {
+    if (this.#compressed === undefined) return;
+    try {
+      const message = await decompress(this.#compressed, this.#deps.budget.maxBytes);
+      if (!this.#stream.isOver) this.#pass(message);
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#compressed = undefined;
+    this.#stream.resumeInput();
+  }
+
+  #pass(message: Uint8Array): void {
+    const bytes = withPrefix(message);
+    if (this.#call instanceof StreamCall) this.#call.read(bytes);
+    else {
+      this.#keptBytes += bytes.length;
+      this.#call.data(bytes);
+    }
+  }
+
+  #fail(error: unknown): void {
+    this.#reader.clear();
+    if (this.#call instanceof StreamCall) this.#call.fail(error);
+    else {
+      // A unary call has sent nothing before its request is complete.
+      new GrpcAnswer(this.#stream, new Map(), () => undefined).fail(this.#deps.failureOf(error));
+      this.#call.closed();
+    }
+  }
+
+  heardAll(): void {
+    if (this.#reader.isWithin) this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'a call without a whole request'));
+    else this.#call.heardAll();
+  }
+
+  drained(): void {
+    this.#call.drained();
+  }
+
+  closed(): void {
+    this.#reader.clear();
+    this.#compressed = undefined;
+    this.#call.closed();
+  }
+
+  stopping(): void {
+    this.#call.stopping();
+  }
+}
+
+const gunzipAsync = promisify(gunzip);
+
+/** @throws {GrpcError} */
+async function decompress(message: Buffer, maxBytes: number): Promise<Buffer> {
+  try {
+    return await gunzipAsync(message, { maxOutputLength: maxBytes });
+  } catch (error) {
+    if (error instanceof RangeError)
+      throw new GrpcError(
+        GrpcStatus.RESOURCE_EXHAUSTED,
+        `grpc: received message after decompression larger than max (${maxBytes})`,
+      );
+    throw new GrpcError(GrpcStatus.INTERNAL, `a compressed message is not valid gzip: ${String(error)}`);
+  }
+}
