@@ -6,7 +6,7 @@ import { type GrpcFailure, GrpcStatus } from './status.js';
 const BEGINNING = [
   [':status', '200'],
   ['content-type', 'application/grpc'],
-  ['grpc-accept-encoding', 'identity'],
+  ['grpc-accept-encoding', 'identity,gzip'],
 ] as const;
 const HEADERS = headerBlock(BEGINNING);
 const SUCCESS = headerBlock([['grpc-status', String(GrpcStatus.OK)]]);
