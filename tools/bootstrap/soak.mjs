@@ -130,6 +130,13 @@ function steps(scale) {
       tells: /passing|failing/,
     },
     {
+      name: 'kvs-fuzz',
+      what: "a million random inputs for each parser of kvs's HTTP/2 and gRPC server",
+      command: npm('apps/kvs', '--grep', 'parsers of network input', '--timeout', '7200000'),
+      env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
+      tells: /passing|failing/,
+    },
+    {
       name: 'etcd-go',
       what: "Go's client of etcd, on kvs, while the leader is killed (needs Go, and golang-etcd-server-dev of Debian)",
       command: npm('apps/kvs', '--grep', "Go's clientv3", '--timeout', '3600000'),
