@@ -45,8 +45,8 @@ export interface KvsAppOptions {
   readonly maxValueBytes?: number;
   /**
    * Memory that the state may take before this node, where it leads, lets no more puts into the log, in bytes; by
-   * default half of what the machine or container has. Deletes, reads and compaction go on. What is in the log is
-   * always applied.
+   * default less than half of what the machine or container has. Deletes, reads and compaction go on. What is in the
+   * log is always applied.
    */
   readonly quotaBytes?: number;
   /** Memory that other stores on this node take of the same quota, in bytes. Default: none. */

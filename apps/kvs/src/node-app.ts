@@ -136,7 +136,7 @@ export const KVS: NodeApp<KvsSettings> = {
       key: 'quotaBytes',
       flag: '--quota-bytes <bytes>',
       description:
-        'memory for keys, values and their past; beyond it, puts are refused (default: half of what the machine or container has)',
+        'memory for keys, values and their past; beyond it, puts are refused (default: under half of the memory)',
     },
     {
       key: 'historyTime',

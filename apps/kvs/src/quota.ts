@@ -20,15 +20,34 @@ const LEASES_PART = 1 / 4;
 /** A command that was let in counts for one to two such times, unless it is applied before (milliseconds). */
 const PROMISE_MS = 10_000;
 
+/** What Node.js and the program take with an empty store. */
+const PROCESS_BYTES = 128 * 2 ** 20;
 /**
- * Half of the machine's memory or, in a container, of what that may use: a follower that takes a snapshot has the old
- * state and the new one for a while. A process that takes more than there is is ended by the system, on every node at
- * the same size. Nor is it more than the heap has room for.
+ * Requests, responses, the log's cache and freed memory that is not collected yet: this part of the memory, but no
+ * more than their limits add up to.
+ */
+const BUFFERS_PART = 1 / 4;
+const MAX_BUFFERS_BYTES = 512 * 2 ** 20;
+/** Even the smallest container can store something. */
+const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
+
+/**
+ * The quota, which includes history, for a process that may use so much memory. It is half of what the process does not
+ * need otherwise, because a follower that installs a snapshot has the old state and the new one for a while.
+ */
+export function quotaWithin(memoryBytes: number): number {
+  const reserved = PROCESS_BYTES + Math.min(memoryBytes * BUFFERS_PART, MAX_BUFFERS_BYTES);
+  return Math.max(MIN_DEFAULT_BYTES, (memoryBytes - reserved) / 2);
+}
+
+/**
+ * What fits the memory of the machine or container, and the heap. The system ends a process that takes more memory
+ * than there is, and it would end every node at the same size.
  */
 export function defaultQuotaBytes(): number {
   // Systems without such a limit say 0, or more than there is.
   const allowed = process.constrainedMemory();
-  return Math.floor(Math.min(Math.min(totalmem(), allowed > 0 ? allowed : Infinity) / 2, heapQuotaBytes()));
+  return Math.floor(Math.min(quotaWithin(Math.min(totalmem(), allowed > 0 ? allowed : Infinity)), heapQuotaBytes()));
 }
 
 /** The largest quota for which the heap of this process has room, in bytes. */

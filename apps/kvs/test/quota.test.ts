@@ -1,9 +1,9 @@
 import { type Command, encodeCommand, QUOTA_EXCEEDED } from '@lolraft/kvs-client';
-import { AppError, CLUSTER_VERSION, InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, CLUSTER_VERSION, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
 import { KvsApp } from '../src/app.js';
-import { defaultQuotaBytes } from '../src/quota.js';
+import { defaultQuotaBytes, quotaWithin } from '../src/quota.js';
 import { compact, del, put, range, txn, when } from './support/requests.js';
 
 const QUOTA = 100_000;
@@ -123,6 +123,23 @@ describe('the quota of the state', () => {
     apply(del('k', 'l'));
     apply(compact(app.store.revision));
     expect(() => validate(put('a'))).to.not.throw();
+  });
+
+  it('leaves room for a second state and for the process by default', () => {
+    const quotas = [128, 512, 1_024, 2_048, 8_192].map((memory) => quotaWithin(memory * 2 ** 20) / 2 ** 20);
+    expect(quotas).to.deep.equal([16, 128, 320, 704, 3_776]);
+  });
+
+  it('opens a snapshot that is larger, and takes deletes', async () => {
+    fill();
+    const view = app.snapshot();
+    const { size } = app.store;
+    warnings = [];
+    app = new KvsApp({ quotaBytes: QUOTA / 10, onWarning: (text) => warnings.push(text) });
+    await app.install({ read: () => view.read() } as StoredSnapshot);
+    expect(app.store.size).to.equal(size);
+    expect(warnings.join()).to.include('is full');
+    expect([put('a'), del('key0')].map(isRefused)).to.deep.equal([true, false]);
   });
 
   it('is a part of the memory by default, and a number of bytes', () => {
