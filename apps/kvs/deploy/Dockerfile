@@ -1,14 +1,14 @@
 # syntax=docker/dockerfile:1
 # From the root of the repository: docker build -f apps/kvs/deploy/Dockerfile -t kvs .
 
-# RocksDB has no binary for Linux on other processors; Docker runs this one there too, more slowly.
-FROM --platform=linux/amd64 node:22-bookworm-slim AS build
+# The default storage, wal, runs on every processor. --storage rocksdb needs x64.
+FROM node:22-bookworm-slim AS build
 WORKDIR /src
 COPY . .
 RUN npm ci --no-audit --no-fund && npx tsc -b apps/kvs apps/raftctl \
     && node tools/packaging/bundle.mjs /app kvs raftctl
 
-FROM --platform=linux/amd64 node:22-bookworm-slim
+FROM node:22-bookworm-slim
 ENV NODE_ENV=production \
     KVS_DATA_DIR=/data \
     KVS_HTTP_LISTEN=0.0.0.0:9464

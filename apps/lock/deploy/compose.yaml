@@ -11,8 +11,6 @@ x-node: &node
   build:
     context: ../../..
     dockerfile: apps/lock/deploy/Dockerfile
-  # For the image's one platform, see the Dockerfile.
-  platform: linux/amd64
   # Also after the machine was started anew.
   restart: unless-stopped
   # More than --shutdown-timeout, which is 20 s.

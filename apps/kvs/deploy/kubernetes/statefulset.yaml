@@ -27,9 +27,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "9464"
     spec:
-      # RocksDB has no binary for Linux on other processors.
-      nodeSelector:
-        kubernetes.io/arch: amd64
+      # A volume that RocksDB keeps needs x64: then add a nodeSelector for kubernetes.io/arch.
       automountServiceAccountToken: false
       enableServiceLinks: false
       # KVS_DRAIN_DELAY, the handing over, and what is left of KVS_SHUTDOWN_TIMEOUT.
@@ -68,9 +66,6 @@ spec:
             # An empty pod asks these for the cluster. That grows by `raftctl add`, not by this list or `replicas`.
             - name: KVS_MEMBERS
               value: kvs-0=ws://kvs-0.kvs-peers.$(NAMESPACE).svc:7001,kvs-1=ws://kvs-1.kvs-peers.$(NAMESPACE).svc:7001,kvs-2=ws://kvs-2.kvs-peers.$(NAMESPACE).svc:7001
-            # Three quarters of the memory below. Node takes half of it at most on its own.
-            - name: NODE_OPTIONS
-              value: --max-old-space-size=1536
             - name: KVS_ID
               valueFrom:
                 fieldRef:
@@ -106,7 +101,8 @@ spec:
           resources:
             requests:
               cpu: 500m
-              memory: 512Mi
+              # The default quota follows from the limit: 704 MiB of 2Gi. A full store needs all of that memory.
+              memory: 2Gi
             limits:
               memory: 2Gi
           securityContext:

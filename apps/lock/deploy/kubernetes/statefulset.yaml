@@ -27,9 +27,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "9464"
     spec:
-      # RocksDB has no binary for Linux on other processors.
-      nodeSelector:
-        kubernetes.io/arch: amd64
+      # A volume that RocksDB keeps needs x64: then add a nodeSelector for kubernetes.io/arch.
       automountServiceAccountToken: false
       enableServiceLinks: false
       # LOCK_DRAIN_DELAY, the handing over, and what is left of LOCK_SHUTDOWN_TIMEOUT.

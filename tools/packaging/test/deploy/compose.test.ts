@@ -42,7 +42,7 @@ const standard = (text: string): string => text.replaceAll(/\$\{\w+:-([^}]*)\}/g
 
 for (const app of APPS)
   describe(`the Compose file of ${app.name}`, () => {
-    const { name, hasBucket } = app;
+    const { name } = app;
     const text = app.file('compose.yaml');
     const compose = parsed(text);
     const { services, volumes } = compose;
@@ -56,7 +56,6 @@ for (const app of APPS)
         ['stop_grace_period', 'stop_grace_time'],
         ['retries: 3', 'retires: 3'],
         ['read_only: true', 'readonly: true'],
-        ...(hasBucket ? [['condition: service_healthy', 'condition: service_ready'] as const] : []),
       ] as const)
         expect(validate(parsed(text.replace(from, to))), to).to.equal(false);
     });
@@ -73,22 +72,13 @@ for (const app of APPS)
       }
     });
 
-    if (hasBucket)
-      it('gives each node the bucket for snapshots', () => {
-        for (const [, { environment }] of nodes) {
-          const { snapshots, s3PathStyle } = app.settings(
-            Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, standard(value)])),
-          );
-          expect(s3PathStyle).to.equal(true);
-          expect(snapshots).to.match(new RegExp(`^s3://${name}-snapshots/`));
-          expect(environment).to.include.keys('AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY');
-        }
-        expect(text).to.contain(`mc mb --ignore-existing s3/${name}-snapshots`);
-      });
+    it('needs no image but the one that it builds', () => {
+      expect(services).to.have.all.keys(...nodes.map(([id]) => id));
+    });
 
-    it('runs its nodes where RocksDB has a binary, and again after the machine was started anew', () => {
+    it('runs its nodes on any processor, and again after the machine was started anew', () => {
       for (const [, { platform, restart }] of nodes)
-        expect({ platform, restart }).to.deep.equal({ platform: 'linux/amd64', restart: 'unless-stopped' });
+        expect({ platform, restart }).to.deep.equal({ platform: undefined, restart: 'unless-stopped' });
     });
 
     it('builds from what is there, names volumes and services that there are, and asks for readiness', () => {

@@ -55,8 +55,8 @@ for (const app of APPS)
       expect(all('FROM')).to.have.length(2);
       for (const from of instructions.filter((each) => each instanceof From)) {
         expect(from.getArgumentsContent()).to.match(/^node:\d+-\w+-slim\b/);
-        // Docker builds for the machine's own processor otherwise, for which RocksDB may have no binary.
-        expect(from.getFlags().map(String)).to.deep.equal(['--platform=linux/amd64']);
+        // Docker builds for the machine's own processor.
+        expect(from.getFlags().map(String)).to.deep.equal([]);
       }
       const last = instructions.slice(instructions.indexOf(all('FROM')[1] as Instruction));
       expect(last.find((each) => each.getKeyword() === 'USER')?.getArgumentsContent()).to.equal('node');

@@ -9,7 +9,7 @@ interface Container {
   readonly name: string;
   readonly env: readonly { readonly name: string; readonly value?: string }[];
   readonly ports: readonly { readonly name: string; readonly containerPort: number }[];
-  readonly resources: { readonly limits: { readonly memory: string } };
+  readonly resources: Readonly<Record<'requests' | 'limits', { readonly memory: string }>>;
   readonly startupProbe: Probe;
   readonly livenessProbe: Probe;
   readonly readinessProbe: Probe;
@@ -82,8 +82,7 @@ for (const app of APPS)
         'NAMESPACE',
         app.variable('BOOTSTRAP'),
         app.variable('MEMBERS'),
-        ...(ours === 'lock' ? [app.variable('HTTP_MEMBERS')] : []),
-        'NODE_OPTIONS',
+        ...(ours === 'lock' ? [app.variable('HTTP_MEMBERS'), 'NODE_OPTIONS'] : []),
         app.variable('ID'),
       ]);
       // As Kubernetes does with what stands before it in the list.
@@ -113,21 +112,27 @@ for (const app of APPS)
       }
     });
 
-    it('give Node most of the memory of the container, and leave room for what lies outside of its heap', () => {
-      const options = container.env.find(({ name }) => name === 'NODE_OPTIONS')?.value ?? '';
-      const [, gibibytes] = /^(\d+)Gi$/.exec(container.resources.limits.memory) ?? [];
-      const limit = Number(gibibytes) * 1024 ** 3;
-      // As Node itself understands it.
-      const script = 'process.stdout.write(String(v8.getHeapStatistics().heap_size_limit))';
-      const { stdout } = spawnSync(process.execPath, ['-e', script], {
-        encoding: 'utf8',
-        env: { ...process.env, NODE_OPTIONS: options },
+    // kvs keeps its state outside of the heap, and takes its quota from the limit.
+    if (app.name === 'kvs')
+      it('request all the memory that the default quota counts on', () => {
+        expect(container.resources.requests.memory).to.equal(container.resources.limits.memory);
       });
-      expect(Number(stdout) / limit).to.be.within(0.7, 0.8);
-    });
+    else
+      it('give Node most of the memory of the container, and leave room for what lies outside of its heap', () => {
+        const options = container.env.find(({ name }) => name === 'NODE_OPTIONS')?.value ?? '';
+        const [, gibibytes] = /^(\d+)Gi$/.exec(container.resources.limits.memory) ?? [];
+        const limit = Number(gibibytes) * 1024 ** 3;
+        // As Node itself understands it.
+        const script = 'process.stdout.write(String(v8.getHeapStatistics().heap_size_limit))';
+        const { stdout } = spawnSync(process.execPath, ['-e', script], {
+          encoding: 'utf8',
+          env: { ...process.env, NODE_OPTIONS: options },
+        });
+        expect(Number(stdout) / limit).to.be.within(0.7, 0.8);
+      });
 
-    it('run where RocksDB has a binary', () => {
-      expect(spec.template.spec.nodeSelector).to.deep.equal({ 'kubernetes.io/arch': 'amd64' });
+    it('run on any processor', () => {
+      expect(spec.template.spec.nodeSelector).to.equal(undefined);
     });
 
     it('let the nodes meet before any is ready, and lose one at a time', () => {

@@ -13,8 +13,6 @@ export interface Deployed {
   readonly folder: string;
   /** What its place, user and folders are called on a machine with systemd. */
   readonly systemName: string;
-  /** Its nodes in the Compose file keep their snapshots in a bucket. */
-  readonly hasBucket: boolean;
   file(name: string): string;
   /** The variable of a setting, such as `ID`. */
   variable(setting: string): string;
@@ -25,10 +23,7 @@ export interface Deployed {
 /** Of the client commands. */
 const OF_CLIENTS = ['ENDPOINTS'];
 
-function deployed<App extends object>(
-  app: NodeApp<App>,
-  { systemName, hasBucket }: Pick<Deployed, 'systemName' | 'hasBucket'>,
-): Deployed {
+function deployed<App extends object>(app: NodeApp<App>, { systemName }: Pick<Deployed, 'systemName'>): Deployed {
   const { name, variables } = app;
   const keys = new Map(settingsOf(app).map((setting) => [environmentName(variables, setting), setting.key]));
   const folder = path.join(root, 'apps', name, 'deploy/');
@@ -37,7 +32,6 @@ function deployed<App extends object>(
     name,
     folder,
     systemName,
-    hasBucket,
     file: (file) => readFileSync(path.join(folder, file), 'utf8'),
     variable,
     settings(environment) {
@@ -54,6 +48,6 @@ function deployed<App extends object>(
 }
 
 export const APPS: readonly Deployed[] = [
-  deployed(KVS, { systemName: 'kvs', hasBucket: true }),
-  deployed(LOCK, { systemName: 'lol-lock', hasBucket: false }),
+  deployed(KVS, { systemName: 'kvs' }),
+  deployed(LOCK, { systemName: 'lol-lock' }),
 ];
