@@ -1,13 +1,16 @@
-import { commandProcess, EXIT, print, processTerminal } from '@lolraft/cli-kit';
+import { bytesToJson, commandProcess, EXIT, print, processTerminal } from '@lolraft/cli-kit';
 import { CrossShardError, type KvsClient, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
+import { RaftError } from '@lolraft/raft-core';
 import { holdsKey, keyOfBytes } from '@lolraft/sharding/client';
 import { Command } from 'commander';
-import { lineOf, type Pair, pairsOf } from './bulk-lines.js';
+import { lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
 import { printBytes } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 
 /** A batch is written once it has so many bytes: every server takes as much in one transaction. */
 const BATCH_BYTES = 256 * 1024;
+/** A message shows so many bytes of a key. */
+const SHOWN_KEY_BYTES = 200;
 
 function dump(): Command {
   return addClientOptions(new Command('dump').description('print all keys and values of one revision as JSON lines'))
@@ -32,10 +35,8 @@ function load(): Command {
         refuseEncoding(options, 'a dump');
         let keys = 0;
         try {
-          for await (const batch of batchesOf(pairsOf(commandProcess().stdin))) {
-            await write(client, batch);
-            keys += batch.length;
-          }
+          for await (const batch of batchesOf(pairsOf(commandProcess().stdin)))
+            for await (const written of write(client, batch)) keys += written;
         } catch (error) {
           if (options.json !== true) processTerminal.note(`kvs: loaded ${keys} keys, then it failed`);
           throw error;
@@ -46,26 +47,43 @@ function load(): Command {
     });
 }
 
-/** In one transaction or, where the keys are in several shards, in one for each of them. */
-async function write(client: KvsClient, batch: readonly Pair[]): Promise<void> {
+/**
+ * Writes in one transaction or, if the keys are in several shards, in one for each of them.
+ * @yields the number of keys of each transaction.
+ */
+async function* write(client: KvsClient, batch: readonly NumberedPair[]): AsyncGenerator<number, void, undefined> {
   try {
     await client.txn(
       [],
       batch.map(({ key, value }) => putKey(key, value)),
     );
+    yield batch.length;
   } catch (error) {
-    if (!(error instanceof CrossShardError)) throw error;
-    for (const shard of error.shards)
-      await write(
-        client,
-        batch.filter(({ key }) => holdsKey(shard, keyOfBytes(key))),
-      );
+    if (error instanceof CrossShardError) {
+      for (const shard of error.shards)
+        yield* write(
+          client,
+          batch.filter(({ key }) => holdsKey(shard, keyOfBytes(key))),
+        );
+      return;
+    }
+    if (!(error instanceof RaftError) || error.code !== 'ENTRY_TOO_LARGE') throw error;
+    const [first] = batch;
+    if (first !== undefined && batch.length === 1) throw tooLarge(first, error);
+    // Only the server knows its limit, and it does not say which value is over it.
+    for (const pair of batch) yield* write(client, [pair]);
   }
 }
 
+function tooLarge({ line, key }: NumberedPair, cause: RaftError): RaftError {
+  const name = JSON.stringify(bytesToJson(key.subarray(0, SHOWN_KEY_BYTES)));
+  const advice = 'leave the line out, or raise --max-value-bytes of the nodes';
+  return new RaftError(cause.code, `line ${line}, key ${name}: ${cause.message}; ${advice}`, { cause });
+}
+
 /** As many as go in one transaction, which changes no key twice. */
-async function* batchesOf(pairs: AsyncIterable<Pair>): AsyncGenerator<Pair[], void, undefined> {
-  let batch = new Map<string, Pair>();
+async function* batchesOf(pairs: AsyncIterable<NumberedPair>): AsyncGenerator<NumberedPair[], void, undefined> {
+  let batch = new Map<string, NumberedPair>();
   let size = 0;
   for await (const pair of pairs) {
     const name = Buffer.from(pair.key).toString('latin1');

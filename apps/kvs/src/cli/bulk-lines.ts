@@ -1,52 +1,38 @@
 import { bytesFromJson, bytesToJson } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
+import { linesOf } from './text-lines.js';
 
 /** A key and its value, as a line of a dump has them. */
 export type Pair = Pick<KeyValue, 'key' | 'value'>;
 
-const NEWLINE = 0x0a;
-/** The largest value is 32 MiB, of which JSON may write each byte as six. */
-const MAX_LINE_BYTES = 256 * 1024 * 1024;
+/** A pair, and the number of its line. */
+export interface NumberedPair extends Pair {
+  readonly line: number;
+}
 
 export function lineOf({ key, value }: Pair): Uint8Array {
   return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value) }));
 }
 
-/** The lines of a stream, without their ends. Only a newline ends one: JSON has others within texts. */
-async function* linesOf(source: AsyncIterable<unknown>): AsyncGenerator<Buffer, void, undefined> {
-  let parts: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of source) {
-    let rest = chunk as Buffer;
-    for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
-      yield Buffer.concat([...parts, rest.subarray(0, end)]);
-      parts = [];
-      size = 0;
-      rest = rest.subarray(end + 1);
-    }
-    size += rest.length;
-    if (size > MAX_LINE_BYTES) throw new InvalidArgumentError(`a line has more than ${MAX_LINE_BYTES} bytes`);
-    if (rest.length > 0) parts.push(rest);
-  }
-  if (size > 0) yield Buffer.concat(parts);
-}
-
-/** What a dump holds; empty lines are nothing. @throws {InvalidArgumentError} that names the line. */
-export async function* pairsOf(source: AsyncIterable<unknown>): AsyncGenerator<Pair, void, undefined> {
-  let number = 0;
-  for await (const line of linesOf(source)) {
-    number++;
-    if (line.length > 0) yield parsePair(line, `line ${number}`);
+/** What a dump holds. Blank lines are skipped. @throws {InvalidArgumentError} that names the line. */
+export async function* pairsOf(source: AsyncIterable<unknown>): AsyncGenerator<NumberedPair, void, undefined> {
+  let line = 0;
+  for await (const bytes of linesOf(source)) {
+    const pair = parsePair(bytes, `line ${++line}`);
+    if (pair !== undefined) yield { ...pair, line };
   }
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
-function parsePair(line: Buffer, where: string): Pair {
+/** Undefined for a blank line. */
+function parsePair(line: Buffer, where: string): Pair | undefined {
   let parsed: unknown;
   try {
-    parsed = JSON.parse(utf8.decode(line));
+    const text = utf8.decode(line);
+    if (text.trim() === '') return undefined;
+    parsed = JSON.parse(text);
   } catch (error) {
     throw new InvalidArgumentError(`${where} is no JSON: ${error instanceof Error ? error.message : String(error)}`);
   }

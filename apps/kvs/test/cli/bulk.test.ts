@@ -1,6 +1,8 @@
+import { Readable } from 'node:stream';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
+import { pairsOf } from '../../src/cli/bulk-lines.js';
 import { kvs as call } from '../support/call.js';
 import { ServedCommands } from './support.js';
 
@@ -36,6 +38,27 @@ describe('kvs dump and load', function () {
     expect((await client.get(Uint8Array.of(255, 0)))?.value).to.deep.equal(Uint8Array.of(0, 254, 10));
     expect(await client.delete('stays')).to.include({ deleted: true });
     expect((await kvs(['dump'])).out === dumped.out).to.equal(true);
+  });
+
+  it('read files as editors save them, however the bytes arrive', async () => {
+    for (const end of ['\n', '\r\n', '\r']) {
+      const text = ['\ufeff', '{"key":"a","value":"😀"}', '', ' \t', '{"key":"b","value":"😀"}', ''].join(end);
+      for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+        for (const chunks of [[bytes], Array.from(bytes, (byte) => Buffer.of(byte))]) {
+          const read: string[] = [];
+          for await (const { line, value } of pairsOf(Readable.from(chunks)))
+            read.push(`${line} ${Buffer.from(value).toString()}`);
+          expect(read).to.deep.equal(['2 😀', '5 😀']);
+        }
+    }
+  });
+
+  it('name the line and the key of a value that is too large', async () => {
+    for (const size of [1_600_000, 2_000_000]) {
+      const large = JSON.stringify({ key: 'huge', value: 'x'.repeat(size) });
+      const { err } = await kvs(['load'], `{"key":"small","value":"1"}\n${large}\n`);
+      expect(err).to.include('loaded 1 keys').and.include('line 2, key "huge"');
+    }
   });
 
   it('take the last of several values, and say which line is wrong and what was loaded before', async () => {
