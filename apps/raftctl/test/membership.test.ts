@@ -245,6 +245,19 @@ describe('a declared membership', () => {
   });
 });
 
+describe('a declared membership from a template', () => {
+  it('may have a priority as a text, and null for what is not set', () => {
+    const members = [
+      { id: 'n1', address: 'ws://h:1', role: null, priority: '10' },
+      { id: 'n2', address: 'ws://h:2', priority: null },
+    ];
+    expect(parseDeclared(JSON.stringify({ cluster: null, members }))).to.deep.equal({
+      cluster: undefined,
+      members: members.map((member, i) => ({ ...member, role: 'voter', priority: i === 0 ? 10 : 0 })),
+    });
+  });
+});
+
 describe('the example of a declared membership', () => {
   it('in the README is one', () => {
     const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');

@@ -1,6 +1,7 @@
 import { type ClientTransport, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { type Command, Option } from 'commander';
 import { AnyClientTransport } from './client-transport.js';
+import { commaList } from './comma-list.js';
 import { fromEnvironment } from './environment.js';
 import { milliseconds } from './numbers.js';
 import { readPemFile, readTokenFile } from './text-file.js';
@@ -64,7 +65,7 @@ export function connectionOf(options: ConnectionOptions): Connection {
     ...(key === undefined ? undefined : { key }),
   };
   return {
-    endpoints: options.endpoints.split(',').map((endpoint) => endpoint.trim()),
+    endpoints: commaList(options.endpoints),
     group: options.group,
     timeout: milliseconds(options.timeout, 'timeout'),
     ...(credential === undefined || credential === '' ? undefined : { credential }),

@@ -2,6 +2,7 @@ export { addConnectionOptions, connectionOf, type Connection, type ConnectionOpt
 export { AnyClientTransport, isGrpcAddress, SCHEMES } from './client-transport.js';
 export { fromEnvironment } from './environment.js';
 export { callProgram, commandProcess, type CommandProcess, type CommandResult } from './command-process.js';
+export { commaList } from './comma-list.js';
 export { completionCommand } from './completion/command.js';
 export { EXIT, runToExit } from './exit.js';
 export { runCommand } from './run-command.js';

@@ -86,6 +86,7 @@ describe('the options of a connection', () => {
     addConnectionOptions(new Command('prog').exitOverride(), 'PROG_TEST').parse(args, { from: 'user' }).opts();
 
   it('have defaults, and environment variables', () => {
+    expect(connectionOf(parse(['--endpoints', ',ws://a:1, ,'])).endpoints).to.deep.equal(['ws://a:1']);
     expect(connectionOf(parse([]))).to.deep.include({
       endpoints: ['ws://127.0.0.1:7001'],
       group: 'main',

@@ -1,4 +1,5 @@
 import { MAX_RESTORE_INDEX } from './backup/restore-source.js';
+import { commaList } from '@lolraft/cli-kit';
 import { STORAGE_NAMES } from '@lolraft/data-directory/names';
 import {
   clusterId,
@@ -26,6 +27,7 @@ function joinOf(given: Given): string[] | undefined {
   const { join } = given;
   if (join === undefined) return undefined;
   const list = listOf(join) ?? fail('join', 'a list like ws://127.0.0.1:7001,ws://...', join);
+  if (typeof join === 'string' && list.length === 0) fail('join', 'a list like ws://127.0.0.1:7001,ws://...', join);
   for (const [name, why] of [
     ['members', 'those found a cluster, and this node joins one'],
     ['restore', 'the state comes from the cluster that is joined'],
@@ -53,23 +55,24 @@ function membersOf(given: Given): MemberOption[] {
     );
   const pairs =
     typeof members === 'string'
-      ? members
-          .split(',')
-          .map(
-            (pair) =>
-              [pair.slice(0, Math.max(0, pair.indexOf('='))).trim(), pair.slice(pair.indexOf('=') + 1).trim()] as const,
-          )
+      ? commaList(members).map(
+          (pair) =>
+            [pair.slice(0, Math.max(0, pair.indexOf('='))).trim(), pair.slice(pair.indexOf('=') + 1).trim()] as const,
+        )
       : Array.isArray(members)
         ? members.map(memberPair)
         : typeof members === 'object' && members !== null
           ? Object.entries(members as Record<string, unknown>)
           : fail('members', 'a list like n1=ws://127.0.0.1:7001,n2=...', members);
+  if (typeof members === 'string' && pairs.length === 0)
+    fail('members', 'a list like n1=ws://127.0.0.1:7001,n2=...', members);
   return pairs.map(([id, url]) => ({ id: nodeId(id), address: memberAddress(`the address of member ${id}`, url) }));
 }
 
 function groupsOf(given: Given, directory: string | undefined): string[] {
   const groups = given['groups'] ?? directory ?? DEFAULT_GROUP;
   const names = listOf(groups) ?? fail('groups', 'a list of names', groups);
+  if (typeof groups === 'string' && names.length === 0) fail('groups', 'a list of names', groups);
   if (directory !== undefined && names.join() !== directory)
     throw new InvalidArgumentError(`groups must be left out: group ${directory} says which ones this node runs`);
   return names.map((name) => groupId(name));

@@ -1,4 +1,4 @@
-import { fileNamed, SCHEMES } from '@lolraft/cli-kit';
+import { commaList, fileNamed, SCHEMES } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 
@@ -65,6 +65,6 @@ export function address(name: string, value: unknown): string {
 
 /** A text with commas, or in a file an array of the same. */
 export function listOf(value: unknown): string[] | undefined {
-  if (typeof value === 'string') return value.split(',').map((item) => item.trim());
+  if (typeof value === 'string') return commaList(value);
   return Array.isArray(value) ? value.map(String) : undefined;
 }

@@ -1,3 +1,4 @@
+import { commaList } from '@lolraft/cli-kit';
 import { type AccessRole, InvalidArgumentError, type LeaderHint, nodeId } from '@lolraft/raft-core';
 import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
 import { type Given, text } from './given.js';
@@ -27,10 +28,9 @@ export function memberUrlsOf(given: Given, key: string): ReadonlyMap<string, str
   const pairs: readonly (readonly [string, unknown])[] =
     typeof urls === 'object' && urls !== null
       ? Object.entries(urls)
-      : (text(given, key) ?? '')
-          .split(',')
-          .filter((pair) => pair !== '')
-          .map((pair) => [pair.split('=', 1)[0]?.trim() ?? '', pair.slice(pair.indexOf('=') + 1).trim()] as const);
+      : commaList(text(given, key) ?? '').map(
+          (pair) => [pair.split('=', 1)[0]?.trim() ?? '', pair.slice(pair.indexOf('=') + 1).trim()] as const,
+        );
   return new MemberUrls(
     pairs.map(([id, url]) => {
       if (typeof url !== 'string' || !/^https?:\/\/[^/]+\/?$/.test(url))

@@ -67,6 +67,15 @@ describe('kvs serve --check-config', () => {
     expect(kvs([...own, 'http://127.0.0.1:2379,http://127.0.0.1:2380']).err).to.include('takes one address');
   });
 
+  it('skips the empty parts of lists', () => {
+    const lists = ['--members', ',n1=ws://127.0.0.1:7001, ', '--groups', 'a,,b,', '--http-members', 'n1=http://a:1, '];
+    const { code, out, err } = kvs(['serve', '--check-config', '--id', 'n1', ...lists]);
+    expect(code, err).to.equal(0);
+    expect(JSON.parse(out)).to.deep.include({ groups: ['a', 'b'] });
+    for (const flag of ['--members', '--join'])
+      expect(kvs(['serve', '--check-config', '--id', 'n1', flag, ',']).code, flag).to.equal(2);
+  });
+
   it('ends with 2 and one line that says what is wrong', () => {
     for (const args of [
       ['serve', '--id', 'n1'],

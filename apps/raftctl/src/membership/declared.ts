@@ -70,12 +70,12 @@ export function parseDeclared(text: string): DeclaredMembership {
 const FIELDS = ['id', 'address', 'role', 'priority'] as const;
 
 function parseMember(value: unknown, at: string): DeclaredMember {
-  const { id, address, role = 'voter', priority = 0 } = fields(value, at, FIELDS, ACCOUNT.member);
+  const { id, address, role = 'voter', priority: given = 0 } = fields(value, at, FIELDS, ACCOUNT.member);
+  const priority = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
   if (typeof address !== 'string' || address.length === 0 || address.length > MAX_ADDRESS || /\s/.test(address))
     throw wrong(`${at}.address`, 'must be an address such as "ws://host:7001"', address);
   if (role !== 'voter' && role !== 'learner') throw wrong(`${at}.role`, 'must be "voter" or "learner"', role);
-  if (!isPriority(priority))
-    throw wrong(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, priority);
+  if (!isPriority(priority)) throw wrong(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, given);
   return { id: wrapped(`${at}.id`, () => nodeId(id as string)), address, role, priority };
 }
 
@@ -92,7 +92,8 @@ function fields(
   if (typeof value !== 'object' || value === null || Array.isArray(value)) throw wrong(at, 'must be an object', value);
   const unknown = Object.keys(value).find((key) => !known.includes(key) && !ignored.includes(key));
   if (unknown !== undefined) throw wrong(at, `has a field ${JSON.stringify(unknown)}; it may have ${known.join(', ')}`);
-  return value as Record<string, unknown>;
+  // As in all files, null means that a field is not set.
+  return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 
 function refuseTwice(members: readonly DeclaredMember[], field: 'id' | 'address'): void {

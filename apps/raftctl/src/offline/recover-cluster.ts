@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { EXIT, table } from '@lolraft/cli-kit';
+import { commaList, EXIT, table } from '@lolraft/cli-kit';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../command.js';
@@ -30,7 +30,9 @@ const warning = (directory: string): string[] => [
 ];
 
 function parseMembers(text: string): RecoveredMember[] {
-  return text.split(',').map((part) => {
+  const parts = commaList(text);
+  if (parts.length === 0) throw new InvalidArgumentError('members must name at least one id=address');
+  return parts.map((part) => {
     const at = part.indexOf('=');
     if (at < 1 || at === part.length - 1)
       throw new InvalidArgumentError(`members must be id=address,..., not ${JSON.stringify(text)}`);
