@@ -3,12 +3,15 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { KvsClient, QuotaExceededError } from '@lolraft/kvs-client';
 import { findFreePorts } from '@lolraft/node-kit/local';
+import { ShardAdmin } from '@lolraft/sharding';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
+import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { SingleNode } from './support/serve.js';
+import { ShardedStore } from './support/sharded-store.js';
 
 const QUOTA = 2_000_000;
 const VALUE = new Uint8Array(16_000);
@@ -36,6 +39,14 @@ describe('a full store', function () {
       const alarms = (): Promise<string> => page(etcd, '/v3/maintenance/alarm', { action: 'GET' });
       const transport = new WsClientTransport();
       await using client = new KvsClient({ transport, endpoints: [node.address], timeout: 60_000 });
+      if (hasShards) {
+        // Keys that are moving count twice.
+        await using admin = new ShardAdmin({ transport, endpoints: [node.address], timeout: 60_000 });
+        await until(async () => {
+          const { shards, moves } = await admin.map();
+          return shards.length === 2 && moves.length === 0;
+        }, 'the store has its shards');
+      }
       const fill = async (): Promise<void> => {
         for (let i = 0; i < 1_000; i++) await client.put(`key/${i}`, VALUE);
       };
@@ -62,4 +73,25 @@ describe('a full store', function () {
       await client.compact();
       expect(await kvs('compact')).to.include('compacted');
     });
+
+  it('gets the room that the history of other shards has, whichever node leads them', async () => {
+    const ids = ['n1', 'n2', 'n3'];
+    const fleet = await Fleet.found(ids, ids.length, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
+    await using store = new ShardedStore(fleet, ids);
+    const { client } = store;
+    await store.cut(3);
+    for (let i = 0; i < 50; i++)
+      await Promise.all([client.put(Uint8Array.of(1), VALUE), client.put(Uint8Array.of(0xff), VALUE)]);
+    const isPut = (key: string): Promise<boolean> =>
+      client.put(key, VALUE).then(
+        () => true,
+        (error: unknown) => {
+          // The leader of another shard may be behind with its compaction.
+          if (error instanceof QuotaExceededError) return false;
+          throw error;
+        },
+      );
+    for (let i = 0; i < 100; i++) await until(() => isPut(`key/${i}`), 'there is room');
+    expect(await client.count('all')).to.equal(102);
+  });
 });
