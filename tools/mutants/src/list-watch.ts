@@ -51,7 +51,7 @@ export const WATCH: readonly Mutant[] = [
     'a-snapshot-is-news-to-no-watch',
     'watches: a snapshot on their node does not stop them',
     'app',
-    'Store.empty() : await decodeState(snapshot.read());\n    this.#onChange();',
+    'Store.empty() : await decodeState(snapshot.read());\n    this.changed();',
     'Store.empty() : await decodeState(snapshot.read());',
   ),
   kvs(
