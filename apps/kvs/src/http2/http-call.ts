@@ -28,7 +28,6 @@ export class HttpCall implements StreamHandler {
   #hasStarted = false;
   /** The body of a response that streams. */
   #output: Writable | undefined;
-  #onDrained: (() => void) | undefined;
 
   constructor(stream: Http2Stream, headers: Headers, deps: HttpCallDeps) {
     this.#stream = stream;
@@ -80,12 +79,7 @@ export class HttpCall implements StreamHandler {
       this.#end();
       return;
     }
-    this.#output = new Writable({
-      write: (chunk: Buffer, _encoding, done) => {
-        if (chunk.length === 0 || stream.write(chunk)) done();
-        else this.#onDrained = done;
-      },
-    });
+    this.#output = new ResponseBody(stream);
     this.#output.on('close', () => this.#end());
     // As with HTTP/1, a write after the end is dropped. The output closes then.
     this.#output.on('error', () => undefined);
@@ -98,9 +92,7 @@ export class HttpCall implements StreamHandler {
   }
 
   drained(): void {
-    const done = this.#onDrained;
-    this.#onDrained = undefined;
-    done?.();
+    this.#output?.emit('drain');
   }
 
   closed(): void {
@@ -114,3 +106,27 @@ export class HttpCall implements StreamHandler {
     this.#output?.destroy();
   }
 }
+
+/** Has no buffer of its own: what the client has not read waits in the stream, which counts it. */
+class ResponseBody extends Writable {
+  readonly #stream: Http2Stream;
+
+  constructor(stream: Http2Stream) {
+    super({ highWaterMark: Number.MAX_SAFE_INTEGER });
+    this.#stream = stream;
+  }
+
+  override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
+    if (chunk.length > 0) this.#stream.write(chunk);
+    done();
+  }
+
+  /** @returns false if the client has to read first, or is gone. */
+  override write(chunk: unknown, encoding?: BufferEncoding | WriteCallback, done?: WriteCallback): boolean {
+    if (typeof encoding === 'string') super.write(chunk, encoding, done);
+    else super.write(chunk, encoding ?? done);
+    return !this.#stream.isWaiting && !this.#stream.isOver;
+  }
+}
+
+type WriteCallback = (error: Error | null | undefined) => void;

@@ -1,6 +1,7 @@
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import type { Writable } from 'node:stream';
 import { SocketCaller, Peer } from '../../src/grpc/caller.js';
 import type { GrpcStreamMethod } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
@@ -209,6 +210,28 @@ describe('the limits of an HTTP/2 connection', () => {
     start(1, Buffer.concat(Array.from({ length: 5_000 }, () => request(0))));
     expect(seen.messages).to.be.below(2_000);
     await until(() => seen.messages === 5_000, 'all messages');
+  });
+
+  it('count what a plain HTTP route streams, and tell it of backpressure', async () => {
+    const memory = new MemoryBudget(BUDGET);
+    const onFault = (error: unknown): void => expect.fail(String(error));
+    const server = new GrpcServer({ ...DEPS, methods: new Map(), maxRequestBytes: 1, memory, onFault });
+    const client = new RawClient();
+    const seen = { hasRoom: true, hasDrained: false };
+    const stream = (to: Writable): void => {
+      to.on('drain', () => (seen.hasDrained = true));
+      for (let i = 0; i < 5; i++) seen.hasRoom = to.write(Buffer.alloc(40_000));
+    };
+    const response = { status: 200, headers: {}, body: Buffer.alloc(0), stream, isLast: false };
+    server.take(client.socket, { maxBodyBytes: 0, respond: () => Promise.resolve(response) });
+    client.write(PREFACE);
+    client.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, 1, headerBlock([[':path', '/']]));
+    await nextTurn();
+    expect(seen).to.deep.equal({ hasRoom: false, hasDrained: false });
+    expect(BUDGET - memory.free).to.be.above(160_000);
+    for (const id of [0, 1]) client.send(FrameType.WindowUpdate, 0, id, numberPayload(MIB));
+    await until(() => seen.hasDrained, 'the route may write again');
+    server.destroy();
   });
 
   it('are checked by the server', async () => {
