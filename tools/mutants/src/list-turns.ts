@@ -34,8 +34,15 @@ export const TURNS: readonly Mutant[] = [
     'entries-that-are-held-back-are-compacted',
     'a follower catches up',
     'consensus/snapshots',
-    'if (l !== undefined) for',
-    'if (l !== undefined && to < 0) for',
+    "p.state !== 'replicate' || !p.isSpare",
+    "p.state !== 'replicate' || p.isSpare",
+  ),
+  core(
+    'held-entries-on-disk-are-compacted',
+    'a follower catches up',
+    'consensus/snapshots',
+    'limit = Math.min(limit, sent)',
+    'limit = Math.max(limit, sent)',
   ),
   core(
     'what-was-proposed-is-proposed-again',

@@ -24,7 +24,7 @@ describe('a long response over gRPC', () => {
       stream as unknown as Http2Stream,
       { answer: () => Promise.resolve(message) },
       new SocketCaller(new Map(), new Peer({} as Socket)),
-      { budget: { maxBytes: 1, reserve: () => true }, failureOf: (error) => error as GrpcError },
+      { budget: { maxBytes: 1 }, failureOf: (error) => error as GrpcError },
     );
     call.data(Buffer.alloc(5));
     call.heardAll();
