@@ -31,12 +31,24 @@ const MAX_BUFFERS_BYTES = 512 * 2 ** 20;
 /** Even the smallest container can store something. */
 const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
 
+/** What the machine or container has, in bytes. */
+function allowedMemory(): number {
+  // Systems without such a limit say 0, or more than there is.
+  const allowed = process.constrainedMemory();
+  return Math.min(totalmem(), allowed > 0 ? allowed : Infinity);
+}
+
+/** What the default quota leaves for buffers, in a process that may use so much memory. */
+export function bufferBytes(memoryBytes = allowedMemory()): number {
+  return Math.min(memoryBytes * BUFFERS_PART, MAX_BUFFERS_BYTES);
+}
+
 /**
  * The quota, which includes history, for a process that may use so much memory. It is half of what the process does not
  * need otherwise, because a follower that installs a snapshot has the old state and the new one for a while.
  */
 export function quotaWithin(memoryBytes: number): number {
-  const reserved = PROCESS_BYTES + Math.min(memoryBytes * BUFFERS_PART, MAX_BUFFERS_BYTES);
+  const reserved = PROCESS_BYTES + bufferBytes(memoryBytes);
   return Math.max(MIN_DEFAULT_BYTES, (memoryBytes - reserved) / 2);
 }
 
@@ -45,9 +57,7 @@ export function quotaWithin(memoryBytes: number): number {
  * than there is, and it would end every node at the same size.
  */
 export function defaultQuotaBytes(): number {
-  // Systems without such a limit say 0, or more than there is.
-  const allowed = process.constrainedMemory();
-  return Math.floor(Math.min(quotaWithin(Math.min(totalmem(), allowed > 0 ? allowed : Infinity)), heapQuotaBytes()));
+  return Math.floor(Math.min(quotaWithin(allowedMemory()), heapQuotaBytes()));
 }
 
 /** The largest quota for which the heap of this process has room, in bytes. */

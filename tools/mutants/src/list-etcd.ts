@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kvs = mutantsOf('apps/kvs/src');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
+const BOUNDED = "etcd's API: no client can exhaust a node's memory";
 
 /** Faults of etcd's API in the key-value server. */
 export const ETCD: readonly Mutant[] = [
@@ -15,7 +16,7 @@ export const ETCD: readonly Mutant[] = [
   ),
   kvs(
     'sorts-share-no-budget',
-    'bounds',
+    BOUNDED,
     'etcd/views',
     'this.#keys + keys > this.#limits.keys',
     'keys > this.#limits.keys',
@@ -54,5 +55,48 @@ export const ETCD: readonly Mutant[] = [
     'http/applied-write',
     'minIndex: result.index',
     'minIndex: 0',
+  ),
+  kvs(
+    'a-stream-that-is-not-read-is-read-from',
+    BOUNDED,
+    'http2/connection',
+    'input.isPending && !stream.isWaiting &&',
+    'input.isPending &&',
+  ),
+  kvs(
+    'a-request-beyond-the-budget-runs',
+    BOUNDED,
+    'http2/connection',
+    'input.isAtEnd && !input.charge()',
+    'input.isAtEnd && !input.isPending',
+  ),
+  kvs(
+    'a-connection-has-no-backpressure',
+    BOUNDED,
+    'http2/connection',
+    'this.#waiting.size > 1 &&',
+    'this.#waiting.size < 0 &&',
+  ),
+  kvs(
+    'a-connection-takes-more-than-its-share',
+    BOUNDED,
+    'http2/memory',
+    'Math.min(share, free)',
+    'Math.max(share, free)',
+  ),
+  kvs(
+    'a-client-may-ignore-its-window',
+    BOUNDED,
+    'http2/input',
+    'if (this.#window < 0)',
+    'if (this.#window < -Infinity)',
+  ),
+  kvs('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
+  kvs(
+    'decompressed-bytes-are-not-counted',
+    BOUNDED,
+    'grpc/gzip-call',
+    'this.#keptBytes += bytes.length;',
+    'this.#keptBytes += 0;',
   ),
 ];

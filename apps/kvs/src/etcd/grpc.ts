@@ -3,6 +3,8 @@ import { decodeWith, encodeMessage, type MessageType } from '@lolraft/proto-kit'
 import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
 import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
+import { MemoryBudget } from '../http2/memory.js';
+import { bufferBytes } from '../quota.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { refusal } from './errors.js';
 import { pagedMessage } from './paged-encoding.js';
@@ -22,6 +24,8 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
   return new GrpcServer({
     methods,
     maxRequestBytes,
+    // A connection's share is a quarter, and must hold the largest request, also as JSON.
+    memory: new MemoryBudget(Math.max(bufferBytes(), 8 * maxRequestBytes)),
     failureOf: (error) => (error instanceof GrpcError ? error : service.failureOf(error)),
     stopped: () => refusal('stopped'),
     onFault,
