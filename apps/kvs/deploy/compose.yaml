@@ -31,8 +31,7 @@ x-node: &node
     start_period: 60s
 
 x-settings: &settings
-  # An empty volume never creates a cluster.
-  KVS_BOOTSTRAP: manual
+  KVS_BOOTSTRAP: manual # An empty volume never creates a cluster.
   KVS_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   KVS_LISTEN: 0.0.0.0:7001
   # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.

@@ -61,7 +61,8 @@ describe('a full store', function () {
       expect(node.log.match(/"msg":"the store is nearly full/g)).to.have.lengthOf(1);
       if (!hasShards) {
         expect(await alarms()).to.include('NOSPACE');
-        expect(await page(etcd, '/health')).to.include('ALARM NOSPACE');
+        const health = await fetch(`http://127.0.0.1:${etcd}/health`);
+        expect([health.status, await health.json()]).to.deep.equal([503, { health: 'false', reason: 'ALARM NOSPACE' }]);
         expect(await page(etcd, '/health?exclude=NOSPACE')).to.include('"health":"true"');
         expect(await page(etcd, '/v3/maintenance/status', {})).to.include('alarm:NOSPACE');
         expect(await page(etcd, '/metrics')).to.include(`etcd_server_quota_backend_bytes ${QUOTA}\n`);
