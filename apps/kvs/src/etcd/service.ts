@@ -63,7 +63,7 @@ export class EtcdService {
   answer(method: EtcdMethod, request: object, caller: Caller): Promise<object> {
     return this.#patiently(caller, async () => {
       const call = this.#callOf(caller);
-      if (method.role !== undefined) call.needs(method.role);
+      if (method.role !== undefined && !this.#options.callers.isOpen(method.name)) call.needs(method.role);
       const { revision, answer } = await method.handle(request, call);
       return { header: this.#header(revision), ...answer };
     });

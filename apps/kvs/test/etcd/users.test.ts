@@ -189,9 +189,8 @@ describe("etcd's users and roles", () => {
     });
 
     it('close the own API of kvs, which has no users', async () => {
-      const { members } = JSON.parse(await must(...ALICE, 'member', 'list', '-w', 'json')) as {
-        members: { peerURLs: [string] }[];
-      };
+      // Patroni asks for these before it logs in.
+      const { members } = (await ask(at(0), 'cluster/member/list', {})) as { members: { peerURLs: [string] }[] };
       const endpoints = members.map(({ peerURLs: [url] }) => url).join();
       for (const args of [
         ['get', 'mine/1'],
@@ -226,10 +225,10 @@ describe("etcd's users and roles", () => {
       await must(...ALICE, 'lease', 'list');
     });
 
-    it('let only root compact, and tell strangers nothing about the cluster', async () => {
+    it('let only root compact, and tell strangers no status', async () => {
       expect((await etcdctl(kvs.endpoints, [...ALICE, 'compact', '2'])).error).to.include('permission denied');
       await must(...ROOT, 'compact', '2');
-      for (const path of ['cluster/member/list', 'maintenance/status', 'maintenance/alarm'])
+      for (const path of ['maintenance/status', 'maintenance/alarm'])
         expect(await ask(at(0), path, {}), path).to.include({ message: 'etcdserver: user name is empty' });
     });
 
