@@ -1,8 +1,10 @@
 import { prefixEnd, type TxnRequest } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
+import { GrpcStatus } from '../grpc/status.js';
 import { boundsOf } from '../state/keys.js';
 import type { WatchTerms } from '../watch/watch-sink.js';
 import { refusal } from './errors.js';
+import { asEtcdError } from './failures.js';
 import * as kv from './kv.js';
 import { grant } from './leases.js';
 import { proto } from './wire.js';
@@ -75,7 +77,9 @@ export class Queue {
         await changed({ bounds, from: revision + 1, only: 'deletions' }, gone);
       }
     } catch (error) {
-      if (gone.aborted) await store.change(leaving(place), kv.NO_TERMS);
+      // A caller that is refused does not try again, and its key would hold the lock for nobody.
+      if (gone.aborted || asEtcdError(error).code === GrpcStatus.RESOURCE_EXHAUSTED)
+        await store.change(leaving(place), kv.NO_TERMS);
       throw error;
     }
   }
