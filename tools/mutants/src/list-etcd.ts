@@ -99,4 +99,5 @@ export const ETCD: readonly Mutant[] = [
     'this.#keptBytes += bytes.length;',
     'this.#keptBytes += 0;',
   ),
+  kvs('a-cut-response-ends-cleanly', COMPLETE, 'http2/http-call', '!output.writableEnded', 'output.writableEnded'),
 ];

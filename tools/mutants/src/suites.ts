@@ -111,7 +111,9 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
+    { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
     { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\// },
+    { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/(http2|grpc)\// },
     { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/applied-write/ },
     { project: 'apps/kvs', only: /^(app|quota|state|snapshot|http|json)\b/ },

@@ -55,6 +55,8 @@ export interface MethodDescription {
 export interface EtcdReader {
   /** @returns false if there is no room for more, until `drained` is called. */
   send(response: object): boolean;
+  /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
+  pauseIfFull?(): boolean;
   /** There is nothing more to say. */
   end(): void;
   fail(error: Error): void;

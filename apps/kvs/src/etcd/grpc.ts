@@ -9,6 +9,7 @@ import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { refusal } from './errors.js';
 import { pagedMessage } from './paged-encoding.js';
 import { viewOf } from './pages.js';
+import { isReadOnly } from './requests.js';
 import type { EtcdService } from './service.js';
 import { standardServices } from './standard-services.js';
 import { EventsResponse } from './watch-events.js';
@@ -49,6 +50,8 @@ function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
       const view = viewOf(answered);
       return view === undefined ? encodeMessage(response, answered) : pagedMessage(responseName, answered, view);
     },
+    isRepeatable: (message) =>
+      method.name === 'Range' || (method.name === 'Txn' && isReadOnly(decodeRequest(requestName, request, message))),
   };
 }
 
@@ -60,6 +63,7 @@ function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
         reader.send(message instanceof EventsResponse ? message.encode() : encodeMessage(response, message));
       const conversation = service.open(stream, new ServedCaller(caller), {
         send,
+        pauseIfFull: () => reader.pauseIfFull?.() === true,
         end: () => reader.end(),
         fail: (error) => reader.fail(error),
       });

@@ -26,6 +26,8 @@ const LOOK_MS = 10;
 export interface WatchReader {
   /** @returns false if it has no room for more, until `EtcdWatches.drained` is called. */
   send(response: proto.WatchResponse.$Properties): boolean;
+  /** See `EtcdReader.pauseIfFull`. */
+  pauseIfFull?(): boolean;
   fail(error: Error): void;
 }
 
@@ -47,7 +49,7 @@ export class EtcdWatches {
   readonly #site: WatchSite;
   readonly #reader: WatchReader;
   readonly #watches = new Map<number, EtcdWatch>();
-  readonly #blocked = new BlockedWatches(() => this.#hasRoom);
+  readonly #blocked = new BlockedWatches(() => this.#maySendEvents());
   /** Ids of watches that a compaction has ended, and that the client has not cancelled yet. */
   readonly #compactedIds = new Set<number>();
   /** Encoded events of watches that catch up, by watch id. They are sent within this turn of the event loop. */
@@ -65,7 +67,7 @@ export class EtcdWatches {
   #hasEnded = false;
 
   readonly #output: WatchOutput = {
-    hasRoom: () => this.#hasRoom,
+    hasRoom: () => this.#maySendEvents(),
     take: (watch, revision) => this.#take(watch, revision),
     send: (watch, revision) => this.#sendEvents(watch, revision),
     compacted: (watch) => this.#compacted(watch),
@@ -143,7 +145,7 @@ export class EtcdWatches {
   }
 
   #take(watch: EtcdWatch, revision: WatchedRevision): boolean {
-    if (!this.#hasRoom || !this.#areRightsChecked()) {
+    if (!this.#maySendEvents() || !this.#areRightsChecked()) {
       this.#blocked.add(watch, revision.bytes);
       return false;
     }
@@ -233,6 +235,11 @@ export class EtcdWatches {
 
   #write(response: proto.WatchResponse.$Properties): void {
     if (!this.#hasEnded && !this.#reader.send(response)) this.#hasRoom = false;
+  }
+
+  #maySendEvents(): boolean {
+    if (this.#hasRoom && this.#reader.pauseIfFull?.() === true) this.#hasRoom = false;
+    return this.#hasRoom;
   }
 
   /** The reader has room again. */

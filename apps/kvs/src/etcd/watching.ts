@@ -59,6 +59,10 @@ class WatchConversation implements EtcdConversation {
     return this.#reader.send(response);
   }
 
+  pauseIfFull(): boolean {
+    return this.#reader.pauseIfFull?.() === true;
+  }
+
   fail(error: Error): void {
     this.end();
     this.#reader.fail(error);

@@ -15,6 +15,8 @@ export interface GrpcCaller {
 export interface GrpcReader {
   /** @returns false if there is no room for more, until `drained` is called. */
   send(message: Uint8Array): boolean;
+  /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
+  pauseIfFull?(): boolean;
   /** There is nothing more to say. */
   end(): void;
   fail(error: unknown): void;
@@ -46,6 +48,8 @@ export interface LongMessage {
 /** Asked once, and answers once. */
 export interface GrpcMethod {
   readonly answer: (message: Uint8Array, caller: GrpcCaller) => Promise<Uint8Array | LongMessage>;
+  /** Whether a request that was answered changes nothing, so that it may run again. Default: no. */
+  readonly isRepeatable?: (message: Uint8Array) => boolean;
 }
 
 /** For messages both ways. */

@@ -13,12 +13,14 @@ interface StreamTerms {
 
 /** A call for messages both ways. */
 export class StreamCall implements StreamHandler, GrpcReader {
+  readonly #stream: Http2Stream;
   readonly #terms: StreamTerms;
   readonly #reader: MessageReader;
   readonly #answer: GrpcAnswer;
   readonly #conversation: GrpcConversation | undefined;
 
   constructor(stream: Http2Stream, method: GrpcStreamMethod, caller: GrpcCaller, terms: StreamTerms) {
+    this.#stream = stream;
     this.#terms = terms;
     this.#reader = new MessageReader(terms.budget);
     this.#answer = new GrpcAnswer(stream, caller.headers, () =>
@@ -34,6 +36,12 @@ export class StreamCall implements StreamHandler, GrpcReader {
 
   send(message: Uint8Array): boolean {
     return this.#answer.send(message);
+  }
+
+  pauseIfFull(): boolean {
+    const isFull = this.#stream.mustDefer(0);
+    if (isFull) this.#stream.defer(0, () => this.drained());
+    return isFull;
   }
 
   end(): void {

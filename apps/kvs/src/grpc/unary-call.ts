@@ -10,6 +10,7 @@ const MAX_MESSAGE_BYTES = 0x7fff_ffff;
 
 /** A call that is asked once, and answered once. */
 export class UnaryCall implements StreamHandler {
+  readonly #stream: Http2Stream;
   readonly #method: GrpcMethod;
   readonly #caller: SocketCaller;
   readonly #failureOf: FailureOf;
@@ -26,6 +27,7 @@ export class UnaryCall implements StreamHandler {
     caller: SocketCaller,
     { budget, failureOf }: { readonly budget: MessageBudget; readonly failureOf: FailureOf },
   ) {
+    this.#stream = stream;
     this.#method = method;
     this.#caller = caller;
     this.#failureOf = failureOf;
@@ -62,16 +64,33 @@ export class UnaryCall implements StreamHandler {
       this.#refuse(new GrpcError(GrpcStatus.INTERNAL, 'a call without a whole request'));
       return;
     }
+    this.#run(request);
+  }
+
+  #run(request: Uint8Array): void {
     this.#isRunning = true;
     this.#method.answer(request, this.#caller).then(
       (response) => {
-        if (response instanceof Uint8Array) {
+        if (!(response instanceof Uint8Array)) void this.#sendLong(response);
+        else if (!this.#repeatsLater(request, response.length)) {
           this.#answer.send(response);
           this.#answer.succeed();
-        } else void this.#sendLong(response);
+        }
       },
       (error: unknown) => this.#refuse(error),
     );
+  }
+
+  /** A burst of reads can have more responses than a connection may hold. Those are dropped, and read again later. */
+  #repeatsLater(request: Uint8Array, bytes: number): boolean {
+    if (this.#answer.hasEnded || this.#method.isRepeatable === undefined) return false;
+    const repeat = (): void => {
+      if (!this.#answer.hasEnded) this.#run(request);
+    };
+    if (!this.#stream.mustDefer(bytes) || !this.#method.isRepeatable(request)) return false;
+    this.#stream.defer(bytes, repeat);
+    this.#isRunning = false;
+    return true;
   }
 
   async #sendLong({ length, chunks, close }: LongMessage): Promise<void> {
@@ -80,6 +99,10 @@ export class UnaryCall implements StreamHandler {
         throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, `a response of ${length} bytes is too large: set a limit`);
       if (!this.#answer.sendLength(length)) await this.#room();
       for await (const chunk of chunks()) {
+        while (!this.#caller.gone.aborted && this.#stream.mustDefer(0)) {
+          this.#stream.defer(0, () => this.#resume?.());
+          await this.#room();
+        }
         if (this.#caller.gone.aborted) throw new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone');
         if (!this.#answer.sendChunk(chunk)) await this.#room();
       }

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { CapacityQueue } from './capacity-queue.js';
 import {
   DEFAULT_FRAME_BYTES,
   DEFAULT_WINDOW,
@@ -87,6 +88,7 @@ export class Http2Connection implements StreamCarrier {
   readonly #waiting = new Set<Http2Stream>();
   /** Streams whose input waits for the connection: for the next turn, or for the end of the backpressure. */
   readonly #deferred = new Set<Open>();
+  readonly #awaitingCapacity = new CapacityQueue();
   readonly #requestMemory: MemoryAccount;
   readonly #responseMemory: MemoryAccount;
   /** With more bytes of responses waiting, the connection takes no input. */
@@ -198,9 +200,18 @@ export class Http2Connection implements StreamCarrier {
     return this.#responseMemory.allows(bytes);
   }
 
+  get isFull(): boolean {
+    // Without responses of its own, nothing that this client reads would wake a stream.
+    return this.#responseMemory.bytes > 0 && !this.#responseMemory.allows(Infinity);
+  }
+
+  defer(stream: Http2Stream, bytes: number, wake: () => void): void {
+    this.#awaitingCapacity.add(stream.id, { bytes, wake });
+  }
+
   queued(bytes: number): void {
     this.#responseMemory.add(bytes);
-    if (bytes < 0 && this.#hasHeldBack) this.#scheduleTurn();
+    if (bytes < 0 && (this.#hasHeldBack || !this.#awaitingCapacity.isEmpty)) this.#scheduleTurn();
   }
 
   reset(stream: Http2Stream, code: ErrorCode): void {
@@ -229,6 +240,8 @@ export class Http2Connection implements StreamCarrier {
     }
     this.#streams.delete(stream.id);
     this.#waiting.delete(stream);
+    this.#awaitingCapacity.remove(stream.id);
+    if (!this.#awaitingCapacity.isEmpty) this.#scheduleTurn();
     if (this.#isClosing && this.#streams.size === 0 && !this.#isFlushing) this.#flush();
   }
 
@@ -299,6 +312,7 @@ export class Http2Connection implements StreamCarrier {
   readonly #nextTurn = (): void => {
     this.#isTurnScheduled = this.#hasHeldBack = false;
     this.#deliveries = 0;
+    this.#awaitingCapacity.wake(() => this.#backpressureBytes - this.#responseMemory.bytes);
     for (const open of this.#deferred) {
       if (!this.#takesInput()) break;
       this.#deferred.delete(open);

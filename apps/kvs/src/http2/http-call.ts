@@ -79,8 +79,13 @@ export class HttpCall implements StreamHandler {
       this.#end();
       return;
     }
-    this.#output = new ResponseBody(stream);
-    this.#output.on('close', () => this.#end());
+    const output = new ResponseBody(stream);
+    this.#output = output;
+    output.on('close', () => {
+      // A clean end would make a part of a backup look like all of it.
+      if (!output.writableEnded) stream.abort();
+      this.#end();
+    });
     // As with HTTP/1, a write after the end is dropped. The output closes then.
     this.#output.on('error', () => undefined);
     produce(this.#output);

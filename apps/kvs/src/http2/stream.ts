@@ -43,6 +43,10 @@ export interface StreamCarrier {
   waits(stream: Http2Stream): void;
   /** Whether the connection may hold so many more bytes of responses. */
   mayQueue(bytes: number): boolean;
+  /** Whether the connection holds its share of responses. */
+  readonly isFull: boolean;
+  /** See `Http2Stream.defer`. */
+  defer(stream: Http2Stream, bytes: number, wake: () => void): void;
   /** Counts bytes of responses that wait; negative if they wait no more. */
   queued(bytes: number): void;
   /** Ends the stream at once. Its handler is told later. */
@@ -98,6 +102,26 @@ export class Http2Stream {
     this.#count(cost);
     this.#carrier.waits(this);
     return false;
+  }
+
+  /**
+   * Whether the next write should wait, because the connection holds its share of responses. A write that does not
+   * wait then resets the stream.
+   * @param bytes What the write will take; 0 if that is not known.
+   */
+  mustDefer(bytes: number): boolean {
+    const isSmall = bytes > 0 && bytes + BUFFER_OVERHEAD_BYTES <= SMALL_OUTPUT_BYTES;
+    return !isSmall && !this.#isGone && this.#carrier.isFull;
+  }
+
+  /** After `mustDefer`: calls `wake` once the client has read enough of earlier responses. */
+  defer(bytes: number, wake: () => void): void {
+    this.#carrier.defer(this, bytes, wake);
+  }
+
+  /** Ends the stream so that its client knows that the response is incomplete. */
+  abort(): void {
+    if (!this.#isGone) this.#carrier.reset(this, ErrorCode.Internal);
   }
 
   /** The handler is no longer busy. */

@@ -2,7 +2,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
-import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2';
+import { type ClientHttp2Session, connect, constants, type IncomingHttpHeaders } from 'node:http2';
 import { serveKvs, type Served } from './support.js';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -70,6 +70,22 @@ describe("the HTTP routes of etcd's port over HTTP/2", () => {
       await request('POST', '/v3/kv/put', JSON.stringify({ key: base64('w'), value: base64(value) }));
     await until(() => text.includes(base64('last')), 'the last event');
     stream.close();
+  });
+
+  it('reset a response that a shutdown cuts short', async () => {
+    await using other = await serveKvs(1);
+    const session = connect(`http://${other.endpoints[0] ?? ''}`).on('error', () => undefined);
+    const value = base64('v'.repeat(1_000_000));
+    await request('POST', '/v3/kv/put', JSON.stringify({ key: base64('a'), value }), session);
+    const stream = session.request({ ':method': 'POST', ':path': '/v3/maintenance/snapshot' }).end('{}');
+    const closed = new Promise((resolve) => stream.on('error', () => undefined).once('close', resolve));
+    await once(stream, 'response');
+    const stopped = other.processes[0]?.stop('SIGTERM');
+    await once(session, 'goaway');
+    stream.resume();
+    await Promise.all([closed, stopped]);
+    expect(stream.rstCode).to.equal(constants.NGHTTP2_INTERNAL_ERROR);
+    session.destroy();
   });
 
   it('serve a client with a small header table', async () => {

@@ -19,7 +19,12 @@ describe('a long response over gRPC', () => {
       close: () => seen.closes++,
     };
     // It never has room after a write.
-    const stream = { respond: () => undefined, write: () => seen.written++ < 0, end: () => seen.ends++ };
+    const stream = {
+      respond: () => undefined,
+      write: () => seen.written++ < 0,
+      end: () => seen.ends++,
+      mustDefer: () => false,
+    };
     const call = new UnaryCall(
       stream as unknown as Http2Stream,
       { answer: () => Promise.resolve(message) },

@@ -1,0 +1,40 @@
+interface Waiter {
+  /** What its response will take, if that is known. */
+  readonly bytes: number;
+  readonly wake: () => void;
+}
+
+/** The streams of a connection that wait until its client has read earlier responses, the oldest first. */
+export class CapacityQueue {
+  readonly #waiting = new Map<number, Waiter>();
+  /** The bytes that woken streams are about to send, by stream id. */
+  readonly #reserved = new Map<number, number>();
+  #reservedBytes = 0;
+
+  get isEmpty(): boolean {
+    return this.#waiting.size === 0;
+  }
+
+  add(id: number, waiter: Waiter): void {
+    this.remove(id);
+    this.#waiting.set(id, waiter);
+  }
+
+  remove(id: number): void {
+    this.#waiting.delete(id);
+    this.#reservedBytes -= this.#reserved.get(id) ?? 0;
+    this.#reserved.delete(id);
+  }
+
+  /** Wakes as many streams as fit. One that waits again at once is not woken twice. */
+  wake(freeBytes: () => number): void {
+    let left = this.#waiting.size;
+    for (const [id, { bytes, wake }] of this.#waiting) {
+      if (left-- === 0 || freeBytes() <= this.#reservedBytes) return;
+      this.#waiting.delete(id);
+      this.#reserved.set(id, bytes);
+      this.#reservedBytes += bytes;
+      wake();
+    }
+  }
+}
