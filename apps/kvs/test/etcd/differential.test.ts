@@ -5,6 +5,7 @@ import {
   makeGenericClientConstructor,
   type ServiceDefinition,
   type ServiceError,
+  status,
 } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { Random, until } from '@lolraft/tool-process-kit';
@@ -101,6 +102,9 @@ describe('random requests to etcd and to a follower of kvs', () => {
     const requests = new RandomRequests(new Random(SEED));
     const compare = async (request: Request): Promise<void> => {
       const [found, expected] = await Promise.all([ours.call(request), theirs.call(request)]);
+      // A transaction may have a wrong revision and a wrong lease. etcd 3.4 names the lease; 3.7 and kvs name the first.
+      const codes = [found, expected].map(({ error }) => error?.[0]).join();
+      if (request[0] === 'KV.Txn' && codes === [status.OUT_OF_RANGE, status.NOT_FOUND].join()) return;
       expect(found, `${request[0]} ${JSON.stringify(plain(request[1]))}`).to.deep.equal(expected);
       requests.revision = Math.max(requests.revision, expected['header'] ?? 0);
     };
