@@ -1,11 +1,5 @@
 import { milliseconds } from '@lolraft/cli-kit';
-import {
-  DEFAULT_MAX_VALUE_BYTES,
-  encodeQuery,
-  LESSOR_SERVICE,
-  MAX_VALUE_BYTES,
-  REQUEST_OVERHEAD_BYTES,
-} from '@lolraft/kvs-client';
+import { DEFAULT_MAX_VALUE_BYTES, LESSOR_SERVICE, MAX_VALUE_BYTES, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import {
   type AppBackup,
   choice,
@@ -34,6 +28,7 @@ import type { Lessor } from './http/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
 import { quotaReport } from './quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
+import { STATS_QUERY } from './state/stats-query.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -62,9 +57,6 @@ const OWN_CALL_MS = 10_000;
 
 /** As many as a service can begin with: each has a group of its own, beside that of the map. */
 const MAX_SHARDS = 4_095;
-
-/** How large the store is: every state answers that, at no cost. */
-const NOTHING = encodeQuery({ type: 'stats' });
 
 export const KVS_BACKUP: AppBackup = {
   async read(state) {
@@ -231,7 +223,7 @@ export const KVS: NodeApp<KvsSettings> = {
       },
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
-      barrier: (group, options) => group.read(NOTHING, options),
+      barrier: (group, options) => group.read(STATS_QUERY, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
         const isRestored = settings.restore !== undefined;

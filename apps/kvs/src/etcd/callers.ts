@@ -1,5 +1,5 @@
 import { Effort, Slices } from '@lolraft/app-kit';
-import { decodeNamedLeases, encodeQuery } from '@lolraft/kvs-client';
+import { decodeNamedLeases } from '@lolraft/kvs-client';
 import type { AppSecurity, HttpCaller } from '@lolraft/node-kit';
 import {
   type AccessRole,
@@ -26,7 +26,7 @@ import { FIRST_REVISION, NODE, type Users } from '../users/users.js';
 import { CertifiedUser, type Credential, tokenOf } from './credential.js';
 import { EtcdError, isAboutCaller, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
-import { STATS } from './requests.js';
+import { STATS_QUERY } from '../state/stats-query.js';
 
 /** How often a call is tried whose rights have changed while it was under way. */
 const MAX_TRIES = 5;
@@ -168,7 +168,7 @@ export class Callers {
 
   /** Waits until this node has what the leader has. @throws {RaftError} @returns the store's revision then. */
   async lookUp(): Promise<number> {
-    await this.#site.group.read(encodeQuery(STATS));
+    await this.#site.group.read(STATS_QUERY);
     return this.#site.state().revision;
   }
 

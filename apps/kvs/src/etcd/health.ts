@@ -1,8 +1,7 @@
-import { encodeQuery } from '@lolraft/kvs-client';
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
-import { STATS } from './requests.js';
+import { STATS_QUERY } from '../state/stats-query.js';
 
 /** Some clients, Patroni among them, send a body with a GET. As with etcd, it is not read. */
 const GET = { method: 'GET', maxBodyBytes: 64 * 1024 } as const;
@@ -50,7 +49,7 @@ export function healthRoutes(group: RaftGroup, isFull: () => boolean): Route[] {
 function readCheck(group: RaftGroup, level: 'local' | 'linearizable'): Check {
   return async () => {
     try {
-      await group.read(encodeQuery(STATS), { level, timeout: READ_MS });
+      await group.read(STATS_QUERY, { level, timeout: READ_MS });
       return undefined;
     } catch (error) {
       if (error instanceof RaftError) return error.message;

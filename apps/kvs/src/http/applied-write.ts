@@ -1,9 +1,6 @@
-import { encodeQuery } from '@lolraft/kvs-client';
 import { type ApplyOptions, RaftError, type RaftGroup, UnavailableError, type WriteResult } from '@lolraft/raft-core';
 import type { KvsGroup } from './store-calls.js';
-
-/** Every state responds to this, at no cost and to every caller. */
-const ANY_QUERY = encodeQuery({ type: 'stats' });
+import { STATS_QUERY } from '../state/stats-query.js';
 
 /** A group whose role is known saves the leader a read after each write. */
 export type LocalGroup = KvsGroup & Partial<Pick<RaftGroup, 'consensusState'>>;
@@ -27,7 +24,7 @@ export function withAppliedWrites(group: LocalGroup): KvsGroup {
 async function untilApplied(group: KvsGroup, result: WriteResult, options: ApplyOptions = {}): Promise<WriteResult> {
   const { signal, timeout } = options;
   try {
-    await group.read(ANY_QUERY, { signal, timeout, level: { type: 'local', minIndex: result.index } });
+    await group.read(STATS_QUERY, { signal, timeout, level: { type: 'local', minIndex: result.index } });
     return result;
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;

@@ -1,5 +1,4 @@
 import { type KeeperOptions, Leadership } from '@lolraft/app-kit';
-import { encodeQuery } from '@lolraft/kvs-client';
 import {
   type Clock,
   DEFAULT_GROUP,
@@ -19,9 +18,7 @@ import { NeededVersion } from './needed-version.js';
 import type { ServedGroup, StoreSite } from './site.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
 import { StoreLeases } from './store-leases.js';
-
-/** A query that every state answers, at no cost. */
-const ANY_QUERY = encodeQuery({ type: 'stats' });
+import { STATS_QUERY } from '../state/stats-query.js';
 
 export interface KvsServiceOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;
@@ -53,7 +50,7 @@ export class KvsService implements Disposable {
 
   constructor({ events, stores, clock = systemClock() }: KvsServiceHost, options: KvsServiceOptions) {
     for (const { group, app } of stores) {
-      const site: StoreSite = { group, app, clock, leadership: new Leadership(group, ANY_QUERY, clock) };
+      const site: StoreSite = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
       const leases = new StoreLeases(site, options.leases);
       const needed = new NeededVersion(group, clock);
       const version = new InitialVersion(site, options.isRestored === true);

@@ -1,14 +1,11 @@
-import { encodeQuery } from '@lolraft/kvs-client';
 import type { GroupId, RaftHost } from '@lolraft/raft-core';
+import { STATS_QUERY } from '../state/stats-query.js';
 
 /** Readers are not told of a leader that is lost for less: most elections are over by then (milliseconds). */
 export const GRACE_MS = 1_000;
 /** How often a node makes sure that it has all that the leader has, and how long that may take (milliseconds). */
 const CHECK_MS = 5_000;
 const PATIENCE_MS = 15_000;
-
-/** Every state answers it, at no cost. */
-const NOTHING = encodeQuery({ type: 'stats' });
 
 /**
  * Whether a node hears of what is written: it knows a leader, and comes to have what that has. Who watches a node without
@@ -29,7 +26,7 @@ export class Contact {
   readonly #forget: () => void;
 
   /** @throws {GroupNotFoundError} @param tell is called when it changes. @param probe A query that every state answers, at no cost. */
-  constructor(host: RaftHost, group: GroupId, tell: (exists: boolean) => void, probe = NOTHING) {
+  constructor(host: RaftHost, group: GroupId, tell: (exists: boolean) => void, probe = STATS_QUERY) {
     this.#host = host;
     this.#group = group;
     this.#tell = tell;
