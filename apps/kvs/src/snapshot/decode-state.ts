@@ -1,7 +1,7 @@
 import { ItemSplitter, Slices } from '@lolraft/app-kit';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
-import { MAX_ITEM_BYTES, CROWDED_STATE_VERSION, STATE_VERSION } from './format.js';
+import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
 import { StateBuilder } from './state-builder.js';
 
 /** Between two looks at the clock: some thousand items. */
@@ -38,8 +38,8 @@ function checkVersion(version: number): void {
     throw new UnknownEntryError(
       'this is a snapshot of one shard, and not of the whole store: kvs snapshot save, without --node and --group, saves all shards',
     );
-  if (version >= STATE_VERSION && version <= CROWDED_STATE_VERSION) return;
+  if (version >= STATE_VERSION && version <= SECTIONS_STATE_VERSION) return;
   throw new UnknownEntryError(
-    `the state in a snapshot has version ${String(version)}, and this build knows versions ${String(STATE_VERSION)} to ${String(CROWDED_STATE_VERSION)}: run another build`,
+    `the state in a snapshot has version ${String(version)}, and this build knows versions ${String(STATE_VERSION)} to ${String(SECTIONS_STATE_VERSION)}: run another build`,
   );
 }

@@ -13,9 +13,11 @@ import {
   type Head,
   LEASED_STATE_VERSION,
   MOVED_STATE_VERSION,
+  SECTIONS_STATE_VERSION,
   STATE_VERSION,
   USERS_STATE_VERSION,
 } from './format.js';
+import { LEASE_SECTIONS } from './lease-sections.js';
 import { writeUsers } from './users-items.js';
 import { ItemWriter } from './item-writer.js';
 
@@ -27,6 +29,7 @@ import { ItemWriter } from './item-writer.js';
 export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8Array, void, undefined> {
   const items = new ItemWriter(given);
   const version = versionOf(store);
+  const sections = version >= SECTIONS_STATE_VERSION ? LEASE_SECTIONS : [];
   items.byte(version);
   writeHead(items, headOf(store));
   if (version >= GUARDED_STATE_VERSION) {
@@ -38,7 +41,9 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
       items.varint(store.users.users.size);
     }
     // A store that was put together of shards has as many guards as they had, and has never moved a key.
-    if (version >= MOVED_STATE_VERSION) items.varint(Math.max(store.moveRevision, 1));
+    const leastMoveRevision = store.guards.size > MAX_GUARDS ? 1 : 0;
+    if (version >= MOVED_STATE_VERSION) items.varint(Math.max(store.moveRevision, leastMoveRevision));
+    for (const section of sections) items.varint(section.count(store.leases));
     items.end();
   }
   for (const [id, { ttl, epoch }] of store.leases.after(0)) {
@@ -67,6 +72,7 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
     items.end();
   }
   if (version >= USERS_STATE_VERSION) yield* writeUsers(items, store.users);
+  for (const section of sections) yield* section.write(items, store.leases);
   yield* items.pieces();
   items.begin();
   items.uint32(items.checksum);
@@ -104,6 +110,7 @@ function writeChanges(items: ItemWriter, history: History, first: number): numbe
 
 /** The oldest one that has room for the state: what older builds can read, they are given. */
 function versionOf({ leases, retention, guards, users, moveRevision }: Store): number {
+  if (LEASE_SECTIONS.some((section) => section.count(leases) > 0)) return SECTIONS_STATE_VERSION;
   if (guards.size > MAX_GUARDS) return CROWDED_STATE_VERSION;
   if (moveRevision > 0) return MOVED_STATE_VERSION;
   if (users.revision > FIRST_REVISION) return USERS_STATE_VERSION;

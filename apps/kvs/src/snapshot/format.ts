@@ -57,6 +57,12 @@ export const MOVED_STATE_VERSION = 5;
 /** The same for a shard that has more guards than a store lets in, since some have come with keys. */
 export const CROWDED_STATE_VERSION = 6;
 
+/**
+ * The same for a state that has items of `LEASE_SECTIONS`. The item behind the head ends with the number of items of
+ * each section, and the sections follow the users. The revision of the last move is 0 if there was none.
+ */
+export const SECTIONS_STATE_VERSION = 7;
+
 /** No item is longer: a value is smaller than the largest entry. */
 export const MAX_ITEM_BYTES = MAX_ENTRY_BYTES + MAX_KEY_BYTES;
 

@@ -20,11 +20,13 @@ import {
   type Head,
   LEASED_STATE_VERSION,
   MOVED_STATE_VERSION,
+  SECTIONS_STATE_VERSION,
   STATE_VERSION,
   USERS_STATE_VERSION,
 } from './format.js';
 import { check } from './check.js';
 import { ItemReader } from './item-reader.js';
+import { LEASE_SECTIONS, type LeaseSection } from './lease-sections.js';
 import { isRecord, PastBuilder } from './past-builder.js';
 import { UsersBuilder } from './users-items.js';
 
@@ -48,6 +50,8 @@ export class StateBuilder {
   /** How many guards and leases there are; undefined until it is known. */
   #counts: Counts | undefined;
   #moveRevision = 0;
+  /** The sections that are still to be read, each with the number of items that it lacks. */
+  #sections: { readonly section: LeaseSection; left: number }[] = [];
   #ended = false;
   readonly #reader = new ItemReader();
 
@@ -64,23 +68,41 @@ export class StateBuilder {
     const head = this.#head;
     const counts = this.#counts;
     if (head === undefined) this.#head = readHead(reader, this.#version);
-    else if (counts === undefined) {
-      this.#counts = readCounts(reader, this.#version, head);
-      if (this.#version >= USERS_STATE_VERSION)
-        this.#users = new UsersBuilder(reader.varint(), reader.varint(), !this.#hasMoved);
-      if (this.#hasMoved) this.#moveRevision = readMoveRevision(reader, head);
-    } else if (this.#leases.size < counts.leases) this.#addLease(reader);
+    else if (counts === undefined) this.#addCounts(reader, head);
+    else if (this.#leases.size < counts.leases) this.#addLease(reader);
     else if (this.#live.size < head.keys) this.#addRecord(reader.version(true), head);
     else if (this.#history.size < head.changes) this.#pastBehind(head).add(reader);
     else if (this.#guards.size < counts.guards) this.#addGuard(reader);
     else if (this.#users?.isWhole === false) this.#users.add(reader);
-    else this.#end(reader, checksum());
+    else if (!this.#addToSection(reader)) this.#end(reader, checksum());
     reader.end();
   }
 
   /** Keys have come and gone, so the history does not lead to all that there is. */
   get #hasMoved(): boolean {
-    return this.#version >= MOVED_STATE_VERSION;
+    return this.#moveRevision > 0;
+  }
+
+  #addCounts(reader: ItemReader, head: Head): void {
+    const version = this.#version;
+    this.#counts = readCounts(reader, version, head);
+    if (version < USERS_STATE_VERSION) return;
+    const [roles, users] = [reader.varint(), reader.varint()];
+    if (version >= MOVED_STATE_VERSION) this.#moveRevision = readMoveRevision(reader, version, head);
+    this.#users = new UsersBuilder(roles, users, version === USERS_STATE_VERSION);
+    if (version < SECTIONS_STATE_VERSION) return;
+    this.#sections = LEASE_SECTIONS.map((section) => ({ section, left: reader.varint() })).filter(
+      ({ left }) => left > 0,
+    );
+  }
+
+  /** @returns false if all sections are complete. */
+  #addToSection(reader: ItemReader): boolean {
+    const [first] = this.#sections;
+    if (first === undefined) return false;
+    first.section.read(reader, this.#leases);
+    if (--first.left === 0) this.#sections.shift();
+    return true;
   }
 
   #addLease(reader: ItemReader): void {
@@ -165,7 +187,7 @@ function readCounts(reader: ItemReader, version: number, { retentionRevisions }:
   const guards = reader.varint();
   const leases = version >= LEASED_STATE_VERSION ? reader.varint() : 0;
   check(
-    guards > MAX_GUARDS === version >= CROWDED_STATE_VERSION,
+    version >= SECTIONS_STATE_VERSION || guards > MAX_GUARDS === (version === CROWDED_STATE_VERSION),
     'it has as many guards as no state of its version has',
   );
   const isNeeded =
@@ -174,9 +196,10 @@ function readCounts(reader: ItemReader, version: number, { retentionRevisions }:
   return { guards, leases };
 }
 
-function readMoveRevision(reader: ItemReader, { revision }: Head): number {
+function readMoveRevision(reader: ItemReader, version: number, { revision }: Head): number {
   const moveRevision = reader.varint();
-  check(moveRevision > 0 && moveRevision <= revision, 'the revision of its last move does not make sense');
+  const least = version >= SECTIONS_STATE_VERSION ? 0 : 1;
+  check(moveRevision >= least && moveRevision <= revision, 'the revision of its last move does not make sense');
   return moveRevision;
 }
 

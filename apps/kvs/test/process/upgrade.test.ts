@@ -51,14 +51,14 @@ describe('two builds in one cluster', function () {
     // Half way, and all the way, the leader last.
     const old = await leaderOf(fleet, FOUNDERS);
     for (const id of [...FOUNDERS.filter((each) => each !== old), old]) await change(id, 'next', fleet, load);
-    const { build } = await fleet.says('n1', 'is the next build', (status) => status.build?.versions.max === 5);
+    const { build } = await fleet.says('n1', 'is the next build', (status) => status.build?.versions.max === 6);
     expect(build?.version).to.match(/^next-/);
     await writes.many(BETWEEN, 3);
     // And back: nothing was written that the older build cannot read, and it can lead those that it came from.
     await change(old, 'this', fleet, load);
     await administrator.transferLeadership(nodeId(old));
     await writes.many(BETWEEN, 3);
-    const early = await failure(administrator.raiseClusterVersion(5));
+    const early = await failure(administrator.raiseClusterVersion(6));
     expect(early).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
     await change(old, 'next', fleet, load);
 
@@ -72,11 +72,11 @@ describe('two builds in one cluster', function () {
     const leader = await leaderOf(fleet, FOUNDERS);
     const [last = '', other = ''] = FOUNDERS.filter((id) => id !== leader);
     await until(async () => {
-      const error = await failure(administrator.raiseClusterVersion(5));
+      const error = await failure(administrator.raiseClusterVersion(6));
       if (error !== undefined && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
       return error === undefined;
     }, 'the version is raised once the leader has met all of them');
-    for (const id of FOUNDERS) await fleet.says(id, 'has version 5', ({ clusterVersion }) => clusterVersion === 5);
+    for (const id of FOUNDERS) await fleet.says(id, 'has version 6', ({ clusterVersion }) => clusterVersion === 6);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
     // The new leader begins its term with what only the next build knows.
     await administrator.transferLeadership(nodeId(other));

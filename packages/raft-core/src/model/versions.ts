@@ -16,7 +16,7 @@ export interface PeerBuild extends VersionRange {
 export const CLUSTER_VERSION = 1;
 /** What this build understands. */
 export const CLUSTER_VERSION_MIN = 1;
-export const CLUSTER_VERSION_MAX = 4;
+export const CLUSTER_VERSION_MAX = 5;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
 
 /** The version of the packages, for people. */

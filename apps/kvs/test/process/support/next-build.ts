@@ -11,15 +11,15 @@ interface Patch {
 const CORE = '/raft-core/';
 
 /**
- * The next build knows cluster version 5, which has an entry kind of its own: each new leader then begins its term with one of those.
- * Before the raise it writes what this build does. So with guarded changes, which are a kind of command of version 5 to it.
+ * The next build knows cluster version 6, which has an entry kind of its own: each new leader then begins its term with one of those.
+ * Before the raise it writes what this build does. So with guarded changes, which are a kind of command of version 6 to it.
  */
 const PATCHES: readonly Patch[] = [
   {
     folder: CORE,
     file: '/model/versions.js',
-    from: 'export const CLUSTER_VERSION_MAX = 4;',
-    to: 'export const CLUSTER_VERSION_MAX = 5;',
+    from: 'export const CLUSTER_VERSION_MAX = 5;',
+    to: 'export const CLUSTER_VERSION_MAX = 6;',
   },
   { folder: CORE, file: '/model/versions.js', from: "export const BUILD = '", to: "export const BUILD = 'next-" },
   {
@@ -28,14 +28,14 @@ const PATCHES: readonly Patch[] = [
     from: 'export function isEntryKind(kind) {',
     to: 'export function isEntryKind(kind) { if (kind === 77) return true;',
   },
-  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 5,' },
+  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 6,' },
   {
     folder: CORE,
     file: '/consensus/leadership.js',
     from: 'record === undefined ? [NOOP] :',
-    to: 'record === undefined ? [s.configuration.clusterVersion >= 5 ? { ...NOOP, kind: 77 } : NOOP] :',
+    to: 'record === undefined ? [s.configuration.clusterVersion >= 6 ? { ...NOOP, kind: 77 } : NOOP] :',
   },
-  { folder: '/kvs/', file: '/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 5' },
+  { folder: '/kvs/', file: '/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 6' },
 ];
 
 /** `kvs` of the next build, as a file for `node`: the sources of this one, changed. So two builds meet in one cluster. */
