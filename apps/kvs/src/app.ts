@@ -16,6 +16,7 @@ import {
   type RaftApp,
   RaftError,
   requireClusterVersion,
+  type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
   UnknownEntryError,
@@ -26,6 +27,7 @@ import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
 import { findFault } from './state/check.js';
+import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { Store } from './state/store.js';
 import {
   answeringAsked,
@@ -137,6 +139,11 @@ export class KvsApp implements RaftApp {
     return ownCommand(this.#store.users, command);
   }
 
+  /** Clients may know revisions that were lost, so the store goes on above all of them. */
+  commandAfterRestore(): RestoreCommand {
+    return newRevisionsCommand(Date.now());
+  }
+
   /** @throws {UnknownEntryError} on a command that this build cannot read: to skip it would make members differ. */
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return complete(this.applyInSteps(commands));
@@ -147,6 +154,12 @@ export class KvsApp implements RaftApp {
     const effort = new Effort();
     const responses: Uint8Array[] = [];
     for (const { index, term, payload } of commands) {
+      const time = readNewRevisions(payload);
+      if (time !== undefined) {
+        yield* this.#store.advanceTo(firstNewRevision(this.#store.revision, time), effort);
+        responses.push(new Uint8Array());
+        continue;
+      }
       const asked = readEntry(payload, index);
       const { request: command } = asked;
       if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();

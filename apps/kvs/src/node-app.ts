@@ -64,9 +64,9 @@ export const KVS_BACKUP: AppBackup = {
     const { size: keys, revision } = await decodeState(state);
     return { keys, revision };
   },
-  async *restored(state, restore) {
+  async *restored(state) {
     const { restoredState } = await import('./snapshot/restored-state.js');
-    yield* restoredState(state, restore);
+    yield* restoredState(state);
   },
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');

@@ -106,6 +106,7 @@ export type { ForwardOptions } from './node/forwarder.js';
 export type { GroupOptions, HostOptions, NewGroupOptions } from './node/host-options.js';
 export type { GroupCallOptions, HostedGroup } from './node/host-groups.js';
 export { compactionOptions, DEFAULT_COMPACTION, type CompactionOptions } from './node/snapshots/compaction-options.js';
+export { RESTORE_TERM_GAP } from './consensus/first-entries.js';
 export { changeSnapshot, importSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from './node/restore.js';
 export type { TakenSnapshot } from './node/snapshots/taking.js';
 export { encodeResource, openResource, type OpenResource, type ResourceHeader } from './node/snapshots/resource.js';

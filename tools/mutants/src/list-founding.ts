@@ -25,7 +25,7 @@ export const FOUNDING: readonly Mutant[] = [
   core(
     'the-record-is-not-the-first-entry',
     'rule 21',
-    'leadership',
+    'first-entries',
     '[configurationEntry(record), NOOP]',
     '[NOOP, configurationEntry(record)]',
   ),

@@ -25,8 +25,8 @@ export const RESTORE: readonly Mutant[] = [
     'a-restored-cluster-has-the-state-as-it-was',
     'lock: sessions end with their cluster',
     'backup/restore-source',
-    'restored?.(state, { token, indexGap }) ?? state',
-    'restored?.(state, { token, indexGap }) === undefined ? state : state',
+    '{ state: backup.restored }',
+    '{}',
   ),
   kit(
     'a-backup-is-not-read-before-it-gets-its-name',

@@ -16,6 +16,7 @@ import {
 } from '@lolraft/sharding';
 import { KvsApp, type KvsAppOptions } from '../app.js';
 import { type Bounds, keyBytes } from '../state/keys.js';
+import { readNewRevisions } from '../state/new-revisions.js';
 import { readCommand, readQuery } from '../users/asked.js';
 import type { WatchSight } from '../watch/sight.js';
 import { type DecodedKeys, decodeKeys, encodeKeys } from './moved-keys.js';
@@ -73,6 +74,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
 
   /** A log may have commands of the time before the store had shards, whatever they are about. */
   keysOfCommand(payload: Uint8Array): Keys {
+    if (readNewRevisions(payload) !== undefined) return [];
     const { request } = readCommand(payload);
     // As long as there are etcd's users, the store is whole, and so it is for who changes them.
     return request === undefined ? ALL_KEYS : keysOf(request);

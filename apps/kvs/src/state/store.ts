@@ -367,6 +367,13 @@ export class Store {
     this.#isTidy = false;
   }
 
+  /** Goes on at a later revision, without history. Reads and watches of earlier revisions fail as compacted. */
+  *advanceTo(revision: number, effort: Effort): Stepwise<void> {
+    yield* this.tidy(effort);
+    this.#revision = revision;
+    yield* this.compact(revision, effort);
+  }
+
   /** Gives up what retention does not keep of the past. Between two revisions only. */
   *tidy(effort: Effort): Stepwise<void> {
     if (this.#isTidy) return;

@@ -1,15 +1,30 @@
+import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { KvsApp } from '../../src/app.js';
 import { KVS_BACKUP } from '../../src/node-app.js';
 import { answer, execute } from '../../src/state/machine.js';
+import { newRevisionsCommand } from '../../src/state/new-revisions.js';
+import type { Store } from '../../src/state/store.js';
 import { code, compact, listing, put, range, txn, when } from '../support/requests.js';
 import { inPieces, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
-async function restored(bytes: Uint8Array, token = '', indexGap?: number): Promise<Buffer> {
+async function restored(bytes: Uint8Array): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
-  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes), { token, indexGap })) pieces.push(Buffer.from(piece));
+  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes))) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
 }
+
+/** The store of a cluster whose first leader was elected at `now`. */
+async function begun(backup: Uint8Array, now: number): Promise<Store> {
+  const app = new KvsApp();
+  const state = await restored(backup);
+  await app.install({ index: 1, term: 1, time: 0, read: () => inPieces(state) });
+  app.apply([{ index: 2, term: 2, time: 0, payload: newRevisionsCommand(now).payload }]);
+  return app.store;
+}
+
+const NOW = Date.UTC(2027, 0);
 
 describe('a cluster that is founded from a backup', () => {
   it('has the same keys, and gives no revision that the old cluster may have given', async () => {
@@ -18,7 +33,7 @@ describe('a cluster that is founded from a backup', () => {
     // What the backup does not know, and some client has read.
     execute(old, put('a', '2'));
     const { revision } = old;
-    const store = await stateOf(await restored(backup));
+    const store = await begun(backup, NOW);
     expect(listing(answer(store, range('a', 'c')))).to.deep.equal(['a=1@2', 'b=1@3']);
     execute(store, put('a', 'other'));
     expect(store.revision).to.be.above(2 ** 40);
@@ -27,17 +42,27 @@ describe('a cluster that is founded from a backup', () => {
     expect(code(answer(store, range('a', '', { revision })))).to.equal('COMPACTED');
   });
 
-  it('has other revisions with another token, and later ones with a later restore index', async () => {
+  it('has later revisions with each restore, also of the backup of a restored store', async () => {
     const backup = stateBytes(storeAfter([put('a', '1')]));
-    const begin = async (token: string, indexGap?: number): Promise<number> =>
-      (await stateOf(await restored(backup, token, indexGap))).revision;
-    const [first, second] = [await begin('first'), await begin('second')];
-    expect(Math.min(first, second)).to.be.above(2 ** 40);
-    expect(Math.abs(first - second)).to.be.above(2 ** 32);
-    expect(await begin('first'), 'each initial member computes the same').to.equal(first);
-    // These clusters have written 1,000 entries each.
-    expect(await begin('third', 2 ** 40 + 1_001)).to.be.above(Math.max(first, second) + 1_000);
-    expect(await begin('third', 1_001)).to.be.above((await begin('third', 0)) + 1_000);
+    const first = await begun(backup, NOW);
+    const second = await begun(stateBytes(first), NOW + 1_000);
+    const third = await begun(backup, NOW + 2_000);
+    expect([second.revision - first.revision, third.revision - second.revision]).to.deep.equal([1e6, 1e6]);
+  });
+
+  it('never goes back, and has revisions left, if the clock is wrong', async () => {
+    const first = await begun(stateBytes(storeAfter([put('a', '1')])), 0);
+    expect(first.revision).to.be.above(2 ** 50);
+    const ahead = await begun(stateBytes(first), Date.UTC(9999, 0));
+    expect(ahead.revision).to.be.below(2 ** 52);
+    const [one, other] = [await begun(stateBytes(ahead), NOW), await begun(stateBytes(ahead), NOW + 1_000)];
+    expect(one.revision).to.be.above(ahead.revision + 2 ** 40);
+    expect(other.revision).to.equal(one.revision + 1e6);
+  });
+
+  it('does not let a client advance the revision', () => {
+    const { payload, clusterVersion } = newRevisionsCommand(NOW);
+    expect(() => new KvsApp().validate(payload, { clusterVersion })).to.throw(RaftError);
   });
 
   it('keeps guards and retention, and can be restored from again', async () => {
@@ -47,7 +72,6 @@ describe('a cluster that is founded from a backup', () => {
     const store = await stateOf(await restored(once));
     expect([store.newestToken('lock'), store.retention]).to.deep.equal([7, { revisions: 5, bytes: 1000 }]);
     expect([store.size, store.bytes, store.history.size]).to.deep.equal([2, old.bytes, 0]);
-    expect(store.revision).to.equal(old.revision + 2 ** 41);
     expect(await restored(stateBytes(old)), 'each founder makes the same').to.deep.equal(once);
   });
 });

@@ -23,6 +23,7 @@ import {
   type Member,
   membersOf,
   type NodeId,
+  RESTORE_TERM_GAP,
   type SnapshotRecord,
   type SnapshotStore,
   type StoreId,
@@ -32,12 +33,6 @@ import {
 } from '@lolraft/raft-core';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor } from './survivor.js';
-
-/**
- * Terms serve as fencing tokens, and the lost nodes may have reached higher ones than the survivor. At one election a
- * second the gap lasts for half a year. That of a restore is larger, so a restore after a recovery raises them too.
- */
-const TERM_GAP = 2 ** 24;
 
 /** Who is to be in the recovered cluster beside the survivor: learners, for they have nothing yet. */
 export interface RecoveredMember {
@@ -121,7 +116,9 @@ export async function recover(
         const first = withAgreement(configuration, snapshot.configuration);
         const record = await carrySnapshot(snapshot, first, owner, places.snapshots, snapshots);
         // Its vote was for a candidate of another cluster.
-        await target.write([{ group, snapshot: record, hardState: { term: term + TERM_GAP, votedFor: undefined } }]);
+        await target.write([
+          { group, snapshot: record, hardState: { term: term + RESTORE_TERM_GAP, votedFor: undefined } },
+        ]);
         for await (const batch of survivor.entries(surviving))
           await target.write([{ group, entries: withMembers(batch, configuration) }]);
         recovered.push({ group, lastIndex, lastTerm, configuration });

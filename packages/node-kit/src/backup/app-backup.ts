@@ -15,18 +15,9 @@ export interface AppBackup {
   readonly read: StateReader;
   /**
    * Makes the first state of a new cluster from that of a backup, if the two differ. The result must depend on the
-   * arguments alone, because each of the first members makes it for itself.
-   * @param restore tells this restore from others of the same backup. It is the same on all first members.
+   * backup alone, because each of the first members makes it for itself.
    */
-  readonly restored?: (
-    state: AsyncIterable<Uint8Array>,
-    restore?: {
-      /** The cluster token. Empty with the manual bootstrap, whose members need not agree on one. */
-      readonly token: string;
-      /** How far `restoreIndex` is above the index of the backup; undefined if it is not set. */
-      readonly indexGap: number | undefined;
-    },
-  ) => AsyncIterable<Uint8Array>;
+  readonly restored?: (state: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
   /**
    * How to take the snapshot of a store that is split over many groups, so that no node can. Undefined: the main group has everything.
    * @throws {RaftError}

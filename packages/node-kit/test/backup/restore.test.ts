@@ -107,18 +107,6 @@ describe('a cluster that is founded from a file', function () {
     expect(new Set(ids)).to.have.lengthOf(2);
   });
 
-  it('tells the app what sets this restore apart from others', async () => {
-    const seen = new Set<string>();
-    const restored: NonNullable<typeof POT.backup>['restored'] = (state, restore) => {
-      seen.add(`${restore?.token} ${restore?.indexGap}`);
-      return state;
-    };
-    const app = { ...POT, backup: { read: readPot, restored } };
-    await start('first', { restore: file }, app);
-    await start('second', { restore: file, restoreIndex: taken + 9 }, app);
-    expect([...seen]).to.deep.equal(['first undefined', 'second 9']);
-  });
-
   it('begins with what the app makes of the state', async () => {
     const app = { ...POT, backup: { read: readPot, restored: firstDrop } };
     const { value } = await write(await start('first', { restore: file }, app));

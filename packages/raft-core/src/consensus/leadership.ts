@@ -1,10 +1,9 @@
 import { EntryDraft } from '../model/entry-draft.js';
-import { EntryKind, type Proposal } from '../model/entry.js';
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import { appendOwn, configurationEntry } from './append.js';
-import { recordToAppend } from './bootstrap.js';
+import { appendOwn } from './append.js';
 import { abandonChange } from './change.js';
+import { firstEntries } from './first-entries.js';
 import { Progress } from './progress.js';
 import { quorumValue } from './quorum.js';
 import { adoptWaiting, failReads, hurryReads, readsDeadline } from './reads.js';
@@ -17,8 +16,6 @@ import { replicateAll, sendCommitNotices, sendHeartbeats } from './replication.j
 import { isQuiet, mayRest, roundsApart } from './rest.js';
 import { VOTES, type ConsensusState, type Leadership } from './state.js';
 import { considerFullDisk, considerPriority, isHandingOver, transferDeadline } from './transfer.js';
-
-const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 /** The election is won: announce it, and append the no-op that will commit what came before (Raft §8). */
 export function becomeLeader(s: ConsensusState): void {
@@ -61,10 +58,9 @@ export function becomeLeader(s: ConsensusState): void {
   };
   s.leadership = l;
   s.emitState();
-  // The record comes first, so that a node with any entry has it (rule 21).
-  const record = recordToAppend(s);
+  const entries = firstEntries(s);
   s.proposedRecord = undefined;
-  appendOwn(s, l, EntryDraft.of(record === undefined ? [NOOP] : [configurationEntry(record), NOOP]));
+  appendOwn(s, l, EntryDraft.of(entries));
   beat(s, l);
   replicateAll(s, l);
 }

@@ -1,4 +1,5 @@
 import { findMember, isBlank, membersOf, type Configuration, type Member } from '../model/configuration.js';
+import type { RestoreCommand } from '../ports/app.js';
 import type { EntryBatch } from '../model/entry-batch.js';
 import type { LeaderHint, RaftError } from '../model/errors.js';
 import { invariant } from '../model/errors.js';
@@ -65,6 +66,8 @@ export interface Identity {
   readonly precedence?: number;
   /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
   readonly initialMembers?: readonly NodeId[] | undefined;
+  /** See `RaftApp.commandAfterRestore`. */
+  readonly commandAfterRestore?: (() => RestoreCommand) | undefined;
 }
 
 /** A snapshot on its way to this node. */

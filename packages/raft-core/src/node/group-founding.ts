@@ -1,3 +1,4 @@
+import { RESTORE_TERM_GAP } from '../consensus/first-entries.js';
 import { BLANK_CONFIGURATION, type Configuration } from '../model/configuration.js';
 import { InvalidArgumentError } from '../model/errors.js';
 import { bindsAnother } from '../model/seat.js';
@@ -20,7 +21,7 @@ export interface NewGroup {
 export async function beginGroup(
   owner: SnapshotOwner,
   initial: Configuration,
-  { restore }: GroupOptions,
+  { app, restore }: GroupOptions,
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
 ): Promise<NewGroup> {
   const { group, node, store } = owner;
@@ -31,7 +32,9 @@ export async function beginGroup(
       ? foundingRecord(configuration)
       : await importSnapshot(snapshots, clock, owner, configuration, restore);
   const { index, term } = snapshot;
-  const hardState = { term, votedFor: undefined };
+  // By the gap the first leader knows of the restore.
+  const gap = snapshot.tag !== undefined && app.commandAfterRestore !== undefined ? RESTORE_TERM_GAP : 0;
+  const hardState = { term: term + gap, votedFor: undefined };
   return {
     write: { group, hardState, snapshot },
     stored: { group, hardState, snapshot, firstIndex: index + 1, lastIndex: index },

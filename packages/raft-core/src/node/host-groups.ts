@@ -338,11 +338,20 @@ export class HostGroups {
     const { node, store } = this.#identity;
     const { build } = this.#site;
     const initialMembers = this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
+    const commandAfterRestore = options.app.commandAfterRestore?.bind(options.app);
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
       stored,
-      { node, store, realm: snapshots?.realm, build, precedence: precedenceOf(id), initialMembers },
+      {
+        node,
+        store,
+        realm: snapshots?.realm,
+        build,
+        precedence: precedenceOf(id),
+        initialMembers,
+        commandAfterRestore,
+      },
       settings,
       limits.maxReadBytes,
       Math.floor(clock.random() * 0x1_0000_0000),

@@ -158,6 +158,13 @@ export interface RaftApp {
    */
   prepareEntry?(payload: Uint8Array): Uint8Array;
 
+  /**
+   * Called at the first leader of a group that was restored from a backup, or made by `raftctl recover`. Returns a
+   * command that is applied before every new one, and is not validated. With it, the app can skip numbers that the lost
+   * cluster may have given out. If that leader fails, the next one may be asked; only one command is applied.
+   */
+  commandAfterRestore?(): RestoreCommand;
+
   /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
   attachToHost?(host: AppHost): void;
 
@@ -168,4 +175,11 @@ export interface RaftApp {
   readonly servicesToMount?: readonly MountedService[];
 
   readonly comparison?: AppComparison;
+}
+
+/** See `RaftApp.commandAfterRestore`. */
+export interface RestoreCommand {
+  readonly payload: Uint8Array;
+  /** The group is raised to this version first. Members with builds that do not support it stop. */
+  readonly clusterVersion: number;
 }

@@ -11,6 +11,7 @@ import { Consensus } from '../../src/consensus/consensus.js';
 import type { Effect, Input } from '../../src/consensus/effects.js';
 import { foundingRecord } from '../../src/node/founding.js';
 import type { LogBase } from '../../src/consensus/log.js';
+import type { RaftApp } from '../../src/ports/app.js';
 import { consensusOptions, type ConsensusOptions } from '../../src/consensus/options.js';
 
 export interface Wire {
@@ -31,6 +32,7 @@ export interface NetOptions {
   readonly rests?: boolean;
   /** Whether the nodes know their initial members, as the groups in the options of a host do. */
   readonly knowsInitialMembers?: boolean;
+  readonly commandAfterRestore?: RaftApp['commandAfterRestore'];
 }
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
@@ -153,6 +155,7 @@ export class Net {
   readonly #options: ConsensusOptions;
   readonly #own: NonNullable<NetOptions['own']>;
   readonly #founding: Configuration;
+  readonly #commandAfterRestore: RaftApp['commandAfterRestore'];
   readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
   /** Sees every message in the moment that it leaves. */
@@ -162,6 +165,7 @@ export class Net {
 
   constructor(ids: readonly string[], given: NetOptions = {}) {
     this.#options = consensusOptions({ ...BASE, rest: given.rests === true, ...given.options });
+    this.#commandAfterRestore = given.commandAfterRestore;
     this.#own = given.own ?? {};
     this.#seed = given.seed ?? 1;
     this.#initialMembers = given.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
@@ -188,7 +192,7 @@ export class Net {
     remembered: { commitIndex?: number; notes?: Notes } = {},
   ): Consensus {
     return new Consensus(
-      { node: id, store, build, initialMembers: this.#initialMembers },
+      { node: id, store, build, initialMembers: this.#initialMembers, commandAfterRestore: this.#commandAfterRestore },
       { hardState, snapshot, base, ...remembered },
       consensusOptions(this.#own[id], this.#options),
       this.#seed++,

@@ -8,6 +8,7 @@ import {
   encodeError,
   InvalidArgumentError,
   type RaftApp,
+  type RestoreCommand,
   type SnapshotSource,
   type Steps,
   type StoredSnapshot,
@@ -45,6 +46,7 @@ export class ShardApp implements RaftApp {
   readonly snapshot?: () => SnapshotSource;
   readonly prepareEntry?: (payload: Uint8Array) => Uint8Array;
   readonly attachToHost?: (host: AppHost) => void;
+  readonly commandAfterRestore?: () => RestoreCommand;
   readonly describeCode?: () => Uint8Array;
   readonly comparison?: AppComparison;
 
@@ -71,6 +73,7 @@ export class ShardApp implements RaftApp {
     if (prepare !== undefined)
       this.prepareEntry = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
     if (app.attachToHost !== undefined) this.attachToHost = app.attachToHost.bind(app);
+    if (app.commandAfterRestore !== undefined) this.commandAfterRestore = app.commandAfterRestore.bind(app);
     if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
   }

@@ -31,7 +31,7 @@ const PATCHES: readonly Patch[] = [
   { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 6,' },
   {
     folder: CORE,
-    file: '/consensus/leadership.js',
+    file: '/consensus/first-entries.js',
     from: 'record === undefined ? [NOOP] :',
     to: 'record === undefined ? [s.configuration.clusterVersion >= 6 ? { ...NOOP, kind: 77 } : NOOP] :',
   },

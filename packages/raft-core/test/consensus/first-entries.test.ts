@@ -1,0 +1,70 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { RESTORE_TERM_GAP } from '../../src/consensus/first-entries.js';
+import { command, Net, type NetOptions } from '../support/net.js';
+
+const IDS = ['a', 'b', 'c'];
+const commandAfterRestore = () => ({ payload: command('R').payload, clusterVersion: 2 });
+
+/** Starts all nodes again as `raftctl recover` and a restore leave them. */
+function restore(net: Net): void {
+  for (const [id, node] of net.nodes) {
+    net.crash(id);
+    node.hardState = { term: node.hardState.term + RESTORE_TERM_GAP, votedFor: undefined };
+  }
+  for (const id of net.nodes.keys()) net.restart(id);
+}
+
+function used(options: NetOptions = { commandAfterRestore }): Net {
+  const net = new Net(IDS, options);
+  net.elect('a');
+  net.propose('a', 'x');
+  net.advance(200);
+  return net;
+}
+
+describe("the app's command after a restore", () => {
+  it('follows the version that it needs, and comes before every new command', () => {
+    const net = used();
+    expect(net.node('a').log, 'a new group has none').to.equal('c-x');
+    restore(net);
+    net.elect('b');
+    net.propose('b', 'y');
+    net.advance(200);
+    for (const node of net.nodes.values()) {
+      expect(node.committedLog).to.equal('c-xcR-y');
+      expect(node.state.configuration.clusterVersion).to.equal(2);
+    }
+  });
+
+  it('is not repeated by later leaders, but by the next restore', () => {
+    const net = used();
+    restore(net);
+    net.elect('a');
+    for (const id of IDS) net.crash(id);
+    for (const id of IDS) net.restart(id);
+    expect(net.elect('c').log).to.equal('c-xcR--');
+    restore(net);
+    expect(net.elect('b').log).to.equal('c-xcR--R-');
+  });
+
+  it('is appended by the next leader if only the configuration has survived', () => {
+    const net = used();
+    restore(net);
+    net.elect('a');
+    for (const [id, node] of net.nodes) {
+      net.crash(id);
+      node.disk.length -= 2;
+      node.noted = 0;
+    }
+    for (const id of IDS) net.restart(id);
+    expect(net.elect('b').log).to.equal('c-xcR-');
+  });
+
+  it('leaves the log and the version alone if the app has none', () => {
+    const net = used({});
+    restore(net);
+    const leader = net.elect('b');
+    expect([leader.log, leader.state.configuration.clusterVersion]).to.deep.equal(['c-x-', 1]);
+  });
+});
