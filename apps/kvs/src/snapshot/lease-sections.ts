@@ -1,4 +1,5 @@
 import type { Leases } from '../state/leases.js';
+import { ALIAS_SECTION } from './alias-section.js';
 import type { ItemReader } from './item-reader.js';
 import type { ItemWriter } from './item-writer.js';
 
@@ -15,4 +16,5 @@ export interface LeaseSection {
 export const LEASE_SECTIONS: readonly LeaseSection[] = [
   // 1. Checkpoints.
   // 2. Aliases.
+  ALIAS_SECTION,
 ];

@@ -2,6 +2,7 @@ import { newTree, type Tree } from '@lolraft/app-kit';
 import type { LeaseInfo } from '@lolraft/kvs-client';
 import { encodeDeletion } from './encode-version.js';
 import { type Bounds, keyBytes } from './keys.js';
+import { LeaseAliases } from './lease-aliases.js';
 import { VersionTree } from './version-tree.js';
 
 /** What a lease takes, with what its leader keeps of it, about. All of that is for the garbage collector. */
@@ -31,6 +32,7 @@ export class Leases {
    */
   readonly #keys: VersionTree;
   #keyBytes: number;
+  #aliases = LeaseAliases.empty();
 
   private constructor(terms: Tree<number, LeaseTerms>, keys: VersionTree, keyBytes: number) {
     this.#terms = terms;
@@ -44,13 +46,16 @@ export class Leases {
 
   /** Takes the same short time for every size; neither of the two sees the other change. */
   clone(): Leases {
-    return new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
+    const copy = new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
+    copy.#aliases = this.#aliases.clone();
+    return copy;
   }
 
   /** The same leases in another log, whose indexes say nothing of their grants. */
   withoutEpochs(): Leases {
     const copy = this.clone();
     for (const [id, { ttl }] of this.#terms.entries()) copy.#terms.set(id, { ttl, epoch: 0 });
+    copy.#aliases.dropEnded();
     return copy;
   }
 
@@ -69,6 +74,16 @@ export class Leases {
     }
   }
 
+  /** The ids that etcd's API shows in the place of native ones. */
+  get aliases(): LeaseAliases {
+    return this.#aliases;
+  }
+
+  /** Gives a lease an alias, which stays after its `end` until the history is compacted. `id` is `leaseIdOf(alias)`. */
+  setAlias(id: number, alias: bigint): void {
+    this.#aliases.set(id, { alias, wasUsed: true, endedAt: 0 });
+  }
+
   /** Keys that are attached to any lease. */
   get attached(): number {
     return this.#keys.size;
@@ -76,7 +91,8 @@ export class Leases {
 
   /** Memory that leases and attachments take, about, in bytes. */
   get memoryBytes(): number {
-    return this.#terms.size * LEASE_BYTES + this.#keys.size * ATTACHMENT_BYTES + this.#keyBytes;
+    const attachments = this.#keys.size * ATTACHMENT_BYTES + this.#keyBytes;
+    return this.#terms.size * LEASE_BYTES + attachments + this.#aliases.memoryBytes;
   }
 
   has(id: number): boolean {
@@ -105,10 +121,12 @@ export class Leases {
 
   grant(id: number, terms: LeaseTerms): void {
     this.#terms.set(id, terms);
+    this.#aliases.granted(id);
   }
 
-  /** A lease ends to which no key is attached any more. */
-  end(id: number): void {
+  /** A lease ends to which no key is attached any more. @param revision of the store after that. */
+  end(id: number, revision: number): void {
+    this.#aliases.ended(id, revision);
     this.#terms.delete(id);
   }
 
@@ -121,6 +139,7 @@ export class Leases {
       this.#keyBytes -= key.length;
     }
     if (to !== 0) {
+      this.#aliases.used(to);
       const place = placeOf(to, key);
       this.#keys.seek(place);
       this.#keys.put(encodeDeletion(0, place));

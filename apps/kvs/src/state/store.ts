@@ -166,7 +166,7 @@ export class Store {
     leases: Iterable<MovedLease> = [],
     epoch = 0,
   ): void {
-    for (const [id] of [...this.leasesWithin(bounds)]) this.#leases.end(id);
+    for (const [id] of [...this.leasesWithin(bounds)]) this.#leases.end(id, this.#revision);
     for (const { id, ttl } of leases) this.#leases.grant(id, { ttl, epoch });
     this.#revision = Math.max(this.#revision, revision);
     this.#moveRevision = this.#revision;
@@ -407,7 +407,7 @@ export class Store {
   /** Ends a lease, and deletes its keys: all of them make up one revision. @returns how many there were. See also `divideLeases`. */
   *endLease(id: number, effort: Effort): Stepwise<number> {
     if (this.#isHomeOf !== undefined) {
-      this.#leases.end(id);
+      this.#leases.end(id, this.#revision);
       return 0;
     }
     let deleted = 0;
@@ -416,7 +416,7 @@ export class Store {
       deleted++;
       if (effort.spend(2 * key.length)) yield;
     }
-    this.#leases.end(id);
+    this.#leases.end(id, this.visibleRevision);
     this.commit();
     return deleted;
   }
@@ -438,11 +438,13 @@ export class Store {
     const history = this.#history;
     for (let oldest = history.oldestRevision; oldest !== undefined; oldest = history.oldestRevision) {
       if (oldest > this.#compactRevision) {
-        if (history.bytes <= this.#retention.bytes) return;
+        if (history.bytes <= this.#retention.bytes) break;
         this.#retainAfter(oldest);
       }
       if (effort.spend(history.dropOldest())) yield;
     }
+    // A watch from the compacted revision still gets the events of that revision.
+    if (this.#leases.aliases.size > 0) yield* this.#leases.aliases.dropBefore(this.#compactRevision, effort);
   }
 
   #retainAfter(revision: number): void {
