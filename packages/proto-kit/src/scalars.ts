@@ -1,4 +1,4 @@
-type Scalar = number | string | boolean | Uint8Array;
+type Scalar = number | bigint | string | boolean | Uint8Array;
 
 /**
  * The scalar fields of a decoded message, which are always there: a decoder makes instances that have the

@@ -121,6 +121,34 @@ export class WireReader extends Reader {
     throw new ProtocolError('a number is beyond 2^53 - 1');
   }
 
+  /** Any uint64: a number up to 2^53 - 1, and a bigint above. @throws {ProtocolError} on more than 64 bits. */
+  exactUint64(): number | bigint {
+    return this.#isShort() ? this.uint64() : narrowed(this.#bits64());
+  }
+
+  /** Any int64: a number up to 2^53 - 1 to either side, and a bigint beyond. @throws as `exactUint64`. */
+  exactInt64(): number | bigint {
+    return this.#isShort() ? this.uint64() : narrowed(BigInt.asIntN(64, this.#bits64()));
+  }
+
+  /** Whether the next number has at most 49 bits, so that it needs no bigint. */
+  #isShort(): boolean {
+    const end = Math.min(this.len, this.pos + 7);
+    for (let at = this.pos; at < end; at++) if ((this.buf[at] as number) < 0x80) return true;
+    return false;
+  }
+
+  #bits64(): bigint {
+    let value = 0n;
+    for (let shift = 0n; shift < 64n; shift += 7n) {
+      if (this.pos >= this.len) throw new ProtocolError('a number ends too early');
+      const byte = this.buf[this.pos++] as number;
+      value |= BigInt(byte & 0x7f) << shift;
+      if (byte < 0x80 && value >> 64n === 0n) return value;
+    }
+    throw new ProtocolError('a number has more than 64 bits');
+  }
+
   /** @throws {ProtocolError} above 2^32 - 1. */
   override uint32(): number {
     const value = this.uint64();
@@ -168,6 +196,10 @@ export class WireReader extends Reader {
     if (this.#strict) throw new UnknownEntryError(`it has a field ${String(field)}, which this build does not know`);
     return super.skipType(wireType, depth, field);
   }
+}
+
+function narrowed(value: bigint): number | bigint {
+  return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
 /** The reader as generated code takes it. */

@@ -56,6 +56,14 @@ export class WireWriter extends protobuf.Writer {
     return this.uint64(value);
   }
 
+  /** Writes an int64 or a uint64. @throws {InvalidArgumentError} on a value that is neither. */
+  bigint64(value: bigint): protobuf.Writer {
+    if (value < -(2n ** 63n) || value >= 2n ** 64n)
+      throw new InvalidArgumentError(`${value} cannot be sent: expected a whole number of 64 bits`);
+    const [low, high] = [Number(BigInt.asIntN(32, value)), Number(BigInt.asIntN(32, value >> 32n))];
+    return super.uint64({ low, high, unsigned: true });
+  }
+
   /** @throws {InvalidArgumentError} on what is not a whole number from 0 to 2^32 - 1. */
   override uint32(value: number): protobuf.Writer {
     if (value >>> 0 !== value)
