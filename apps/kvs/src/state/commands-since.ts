@@ -26,7 +26,7 @@ export const USERS_SINCE = 3;
  * The first command that needs one of these versions has the cluster version raised to it, if every member knows it. For all later versions an
  * administrator decides: there is no way back from them.
  */
-export const RAISED_BY_USE = 3;
+export const RAISED_BY_USE = 5;
 
 /** What was added to commands that are older. */
 const LEASE_OF_A_KEY = 2;
