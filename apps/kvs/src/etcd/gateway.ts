@@ -4,6 +4,7 @@ import { GrpcStatus } from '../grpc/status.js';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { quoteLargeNumbers } from '../json/large-numbers.js';
 import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
@@ -76,7 +77,7 @@ async function answer(service: EtcdService, method: EtcdMethod, request: HttpReq
 async function converse(service: EtcdService, stream: EtcdStream, request: HttpRequest): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
-    const requests = parseJsonValues(request.body).map((json) => messageOf(stream, json));
+    const requests = parseJsonValues(quoteLargeNumbers(request.body)).map((json) => messageOf(stream, json));
     const { lines, firstError } = openStream(service, stream, caller, requests);
     // The status tells `curl -f` that a refusal is no backup. Other streams may be silent for long, so they begin now.
     const refused = stream.name === 'Snapshot' ? await firstError : undefined;
@@ -140,7 +141,7 @@ function callerOf({ headers, certificate, signal }: HttpRequest): Caller {
 
 /** @throws {RaftError} on what is no such message. */
 function readRequest(method: EtcdMethod, body: Uint8Array): object {
-  const [json = {}, ...others] = parseJsonValues(body);
+  const [json = {}, ...others] = parseJsonValues(quoteLargeNumbers(body));
   if (others.length > 0) throw new InvalidArgumentError(`${method.name} takes one request, and the body has more`);
   return messageOf(method, json);
 }

@@ -56,7 +56,7 @@ function splitValues(bytes: Uint8Array): Uint8Array[] {
 }
 
 /** The position of the closing quote, or the end of the bytes. */
-function endOfString(bytes: Uint8Array, opening: number): number {
+export function endOfString(bytes: Uint8Array, opening: number): number {
   for (let at = bytes.indexOf(QUOTE, opening + 1); at >= 0; at = bytes.indexOf(QUOTE, at + 1)) {
     let backslashes = 0;
     while (bytes[at - 1 - backslashes] === BACKSLASH) backslashes++;

@@ -32,12 +32,14 @@ export const RAISED_BY_USE = 5;
 const LEASE_OF_A_KEY = 2;
 const UNBOUNDED_DELETION = 2;
 const LONG_HISTORY = 2;
+const LEASE_ALIAS = 5;
 
 /**
  * The cluster version that a build must know to have this state. A restored store can have leases or users before its
  * version is raised. Older builds cannot read that state, so the commands of its version exclude no further member.
  */
 export function versionOfState({ users, leases }: Store): number {
+  if (leases.aliases.size > 0) return LEASE_ALIAS;
   if (users.areEnabled) return USERS_SINCE;
   return leases.size > 0 ? SINCE.leaseGrant : 0;
 }
@@ -54,6 +56,8 @@ export function sinceOf(command: Command): number {
       return Math.max(since, sinceOf(command.change));
     case 'setRetention':
       return command.revisions > MAX_RETENTION_REVISIONS ? LONG_HISTORY : since;
+    case 'leaseGrant':
+      return command.alias === undefined ? since : LEASE_ALIAS;
     default:
       return since;
   }

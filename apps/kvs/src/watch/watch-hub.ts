@@ -35,9 +35,11 @@ class Step {
   work = 0;
   #pauseAt = PAUSE;
   #liveStore: Store | undefined;
+  leases: Store['leases'];
 
   constructor(store: Store) {
     this.history = store.history;
+    this.leases = store.leases;
     this.#liveStore = store;
   }
 
@@ -45,7 +47,7 @@ class Step {
   pauses(): boolean {
     if (this.work < this.#pauseAt) return false;
     this.#pauseAt = this.work + PAUSE;
-    if (this.#liveStore !== undefined) this.history = this.#liveStore.clone().history;
+    if (this.#liveStore !== undefined) ({ history: this.history, leases: this.leases } = this.#liveStore.clone());
     this.#liveStore = undefined;
     return true;
   }

@@ -2,11 +2,14 @@ import type { KeyValue } from '@lolraft/kvs-client';
 import type { LoggedChange } from '../state/chunk.js';
 import type { History } from '../state/history.js';
 import { toKeyValue } from '../state/key-value.js';
+import type { LeaseAliases } from '../state/lease-aliases.js';
+import type { Leases } from '../state/leases.js';
 import type { Version } from '../state/version.js';
 
 /** The history that changes are read from. A view of it may replace it, if the store is about to change. */
 export interface ChangeSource {
   readonly history: History;
+  readonly leases: Leases;
 }
 
 /**
@@ -49,6 +52,11 @@ export class WatchedChange {
   /** As it was before, also where that revision is compacted; undefined if it was not there. */
   get previous(): KeyValue | undefined {
     return this.#replaced.exists ? toKeyValue(this.#replaced) : undefined;
+  }
+
+  /** Those of the leases that `kv` and `previous` name. */
+  get aliases(): LeaseAliases {
+    return this.#source.leases.aliases;
   }
 
   get keyLength(): number {
