@@ -40,6 +40,16 @@ function $enum(values) {
 }
 `;
 
+const SATURATED = `/** The nearest safe integer. */
+function $saturated(value) {
+  return typeof value === "number" ? value : value < 0 ? Number.MIN_SAFE_INTEGER : Number.MAX_SAFE_INTEGER;
+}
+`;
+/** The methods of proto-kit's reader that take all 64 bits. @type {Readonly<Record<string, string | undefined>>} */
+const EXACT_READS = { int64: 'exactInt64', uint64: 'exactUint64' };
+
+/** @typedef {readonly string[] | undefined} ExactFields See `codecModule`. */
+
 /** The name of its variable. @param {protobuf.ReflectionObject} named */
 const nameOf = (named) => named.fullName.slice(1).replaceAll('.', '_');
 
@@ -83,8 +93,23 @@ function differs(field) {
   return field.type === 'double' || field.type === 'float' ? '!Object.is(v, 0)' : `v !== ${defaultOf(field)}`;
 }
 
-/** @param {protobuf.Field} field */
-function encodeField(field) {
+/** Whether the field takes all 64 bits. @param {protobuf.Field} field @param {ExactFields} exact */
+function isWide(field, exact) {
+  if (exact === undefined || EXACT_READS[field.type] === undefined) return false;
+  if (field.repeated) throw new Error(`${field.fullName} repeats 64-bit numbers, for which no exact code is generated`);
+  return true;
+}
+
+/** @param {protobuf.Field} field @param {ExactFields} exact */
+function readScalar(field, exact) {
+  const { method } = formOf(field);
+  if (!isWide(field, exact)) return `r.${method === 'string' ? 'stringVerify' : method}()`;
+  const read = `r.${EXACT_READS[field.type]}()`;
+  return exact?.includes(field.name) ? read : `$saturated(${read})`;
+}
+
+/** @param {protobuf.Field} field @param {ExactFields} exact */
+function encodeField(field, exact) {
   const { wireType, method, message } = formOf(field);
   const isSent = `if ((v = m.${field.name}) != null${hasPresence(field) && !field.repeated ? '' : ` && ${differs(field)}`})`;
   const tagged = `w.uint32(${tagOf(field, wireType)})`;
@@ -93,21 +118,22 @@ function encodeField(field) {
     message === undefined
       ? `${tagged}.${method}(${value});`
       : `${message}.encode(${value}, ${tagged}.fork(), depth + 1).ldelim();`;
+  if (isWide(field, exact)) return `${isSent} typeof v === "bigint" ? ${tagged}.bigint64(v) : ${write('v')}`;
   if (!field.repeated) return `${isSent} ${write('v')}`;
   if (field.packed && wireType !== LENGTH_DELIMITED)
     return `${isSent} w.uint32(${tagOf(field, LENGTH_DELIMITED)}).${method}s(v);`;
   return `${isSent} for (let i = 0; i < v.length; i++) ${write('v[i]')}`;
 }
 
-/** @param {protobuf.Field} field */
-function decodeField(field) {
+/** @param {protobuf.Field} field @param {ExactFields} exact */
+function decodeField(field, exact) {
   const { wireType, method, message } = formOf(field);
   const place = `m.${field.name}`;
   const when = `case ${tagOf(field, wireType)}:`;
   // A message that comes again is merged into the one before.
   const read =
     message === undefined
-      ? `r.${method === 'string' ? 'stringVerify' : method}()`
+      ? readScalar(field, exact)
       : `${message}.decode(r, r.size(), depth + 1${field.repeated ? '' : `, ${place}`})`;
   if (field.repeated) {
     const packed = `case ${tagOf(field, LENGTH_DELIMITED)}: r.${method}s(${place}); break;`;
@@ -120,8 +146,8 @@ function decodeField(field) {
   return [`${when} { const v = ${read}; ${choose} ${place} = v; break; }`];
 }
 
-/** @param {protobuf.Type} type */
-function messageClass(type) {
+/** @param {protobuf.Type} type @param {ExactFields} exact */
+function messageClass(type, exact) {
   const fields = [...type.fieldsArray].sort((a, b) => a.id - b.id);
   const choices = type.oneofsArray.filter(isChoice);
   return block(`class ${nameOf(type)}`, [
@@ -137,7 +163,7 @@ function messageClass(type) {
     ...block('static encode(m, w = $Writer.create(), depth = 0)', [
       '$checkDepth(depth);',
       'let v;',
-      ...fields.map(encodeField),
+      ...fields.map((field) => encodeField(field, exact)),
       'return w;',
     ]),
     ...block('static decode(r, length, depth = 0, before)', [
@@ -145,7 +171,10 @@ function messageClass(type) {
       `const outer = $enter(r, length, depth), m = before ?? new ${nameOf(type)}();`,
       ...block('while (r.pos < r.len)', [
         'const tag = r.tag();',
-        ...block('switch (tag)', [...fields.flatMap(decodeField), 'default: r.skipType(tag & 7, depth, tag >>> 3);']),
+        ...block('switch (tag)', [
+          ...fields.flatMap((field) => decodeField(field, exact)),
+          'default: r.skipType(tag & 7, depth, tag >>> 3);',
+        ]),
       ]),
       'r.len = outer;',
       'return m;',
@@ -159,32 +188,36 @@ const membersOf = (scope) => scope.nestedArray.filter((member) => !(member insta
 /**
  * A package, a message or an enum, with all that is within it.
  * @param {protobuf.ReflectionObject} named
+ * @param {ExactFields} exact
  * @returns {string[]}
  */
-function declare(named) {
+function declare(named, exact) {
   const name = nameOf(named);
   if (named instanceof protobuf.Enum) return [`const ${name} = $enum(${JSON.stringify(named.values)});`, ''];
   if (!(named instanceof protobuf.Namespace)) throw new Error(`no code is generated for such as ${named.fullName}`);
   const members = membersOf(named);
   const own =
     named instanceof protobuf.Type
-      ? [...messageClass(named), ...members.map((member) => `${name}.${member.name} = ${nameOf(member)};`)]
+      ? [...messageClass(named, exact), ...members.map((member) => `${name}.${member.name} = ${nameOf(member)};`)]
       : [`const ${name} = {`, ...indented(members.map((member) => `${member.name}: ${nameOf(member)},`)), '};'];
-  return [...members.flatMap(declare), ...own, ''];
+  return [...members.flatMap((member) => declare(member, exact)), ...own, ''];
 }
 
 /**
  * The text of an ES module that exports the packages of some .proto files.
  * @param {protobuf.INamespace} json the files, as pbjs writes them with `--target json`.
  * @param {string} runtime the module whose default is protobufjs.
+ * @param {ExactFields} [exact] If given, all int64 and uint64 fields take 64 bits, which needs proto-kit's reader and
+ * writer. Beyond 2^53 - 1, fields of these names are read as bigints, and the others as the nearest safe integer.
  * @returns {string}
  */
-export function codecModule(json, runtime) {
+export function codecModule(json, runtime, exact) {
   const packages = membersOf(protobuf.Root.fromJSON(json).resolveAll());
   return [
     `import $protobuf from ${JSON.stringify(runtime)};\n`,
     SHARED,
-    ...packages.flatMap(declare),
+    ...(exact === undefined ? [] : [SATURATED]),
+    ...packages.flatMap((each) => declare(each, exact)),
     `export { ${packages.map(nameOf).join(', ')} };\n`,
   ].join('\n');
 }

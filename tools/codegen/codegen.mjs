@@ -17,7 +17,14 @@ const MODULES = [
   { name: 'kvs-client', namespace: 'lol.kvs.v1', isDescribed: true },
   { name: 'lock-client', namespace: 'lol.lock.v1', isDescribed: true, isPublic: true },
   { name: 'raft-metrics', namespace: 'lol.metrics.v1', isDescribed: true },
-  { name: 'kvs', folder: 'apps', namespace: 'etcdserverpb', isJson: true, isDescribed: true },
+  {
+    name: 'kvs',
+    folder: 'apps',
+    namespace: 'etcdserverpb',
+    isJson: true,
+    isDescribed: true,
+    exactFields: ['ID', 'lease', 'watch_id'],
+  },
 ];
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');

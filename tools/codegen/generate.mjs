@@ -135,6 +135,18 @@ function fitted(text) {
   return code;
 }
 
+/**
+ * The types, in which the fields of these names may be bigints too.
+ * @param {string} types
+ * @param {readonly string[]} names
+ */
+function withBigints(types, names = []) {
+  return names.reduce(
+    (text, name) => text.replaceAll(new RegExp(`\\b${name}\\??: \\(?number\\b`, 'g'), '$&|bigint'),
+    types,
+  );
+}
+
 /** @param {string} folder */
 function protoFiles(folder) {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -149,11 +161,14 @@ function protoFiles(folder) {
  * files always give the same text.
  * @param {string} protoFolder absolute; imports are relative to it.
  * @param {string} namespace package of the .proto files; exported as `proto`, because a name with dots cannot be imported.
- * @param {{ isDescribed?: boolean, isJson?: boolean, isPublic?: boolean }} options `isJson`: with shapes; fields are named as in the .proto files.
+ * @param {{ isDescribed?: boolean, isJson?: boolean, isPublic?: boolean, exactFields?: readonly string[] }} options
+ * `isJson`: with shapes; fields are named as in the .proto files.
  * `isPublic`: users get the messages, so these are the classes of pbjs with all that they can do.
+ * `exactFields`: see `codecModule`.
  * @returns {Map<string, string>}
  */
-export function generate(protoFolder, namespace, { isDescribed = false, isJson = false, isPublic = false } = {}) {
+export function generate(protoFolder, namespace, options = {}) {
+  const { isDescribed = false, isJson = false, isPublic = false, exactFields } = options;
   const sources = protoFiles(protoFolder);
   if (sources.length === 0) throw new Error(`no .proto file in ${protoFolder}`);
   const temporary = mkdtempSync(path.join(os.tmpdir(), 'lol-codegen-'));
@@ -171,12 +186,14 @@ export function generate(protoFolder, namespace, { isDescribed = false, isJson =
       return readFileSync(out('made'), 'utf8');
     };
     const json = made(['--target', 'json', ...casing]);
-    const code = isPublic ? fitted(made([...flags, '--no-comments'])) : codecModule(JSON.parse(json), RUNTIME);
+    const code = isPublic
+      ? fitted(made([...flags, '--no-comments']))
+      : codecModule(JSON.parse(json), RUNTIME, exactFields);
     const long = replaceOnce(readFileSync(out('wire.d.ts'), 'utf8'), 'import Long = require("long");\n', '');
     const types = replaceOnce(long, '* as $protobuf from "protobufjs"', `$protobuf from "${RUNTIME}"`);
     if (/\bLong\b/.test(types)) throw new Error('the generated types have a Long in spite of --force-number');
     return new Map([
-      ['wire.d.ts', `${HEADER}${types}\nexport import proto = ${namespace};\n`],
+      ['wire.d.ts', `${HEADER}${withBigints(types, exactFields)}\nexport import proto = ${namespace};\n`],
       ['wire.js', `${HEADER}${code}\nexport const proto = ${namespace};\n`],
       ...(isDescribed ? describe(protoFolder) : []),
       ...(isJson ? shapes(json) : []),

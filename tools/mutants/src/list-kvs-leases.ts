@@ -4,11 +4,41 @@ const kvs = mutantsOf('apps/kvs/src');
 const EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
 const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';
+const ALIASES = 'kvs: a 64-bit lease id is shown as it was given, and names no other lease';
 const OLD_BUILDS = 'rule 20: nothing is written that a member cannot read';
 
 /** Faults of the leases of the key-value server; those of who keeps them are in `list-lease-keeping`. */
 export const KVS_LEASES: readonly Mutant[] = [
   kvs('an-expiry-of-another-leadership-ends-a-lease', EARLY, 'state/machine', 'if (term !== place.term) return 0;', ''),
+  kvs(
+    'an-alias-goes-with-its-lease',
+    ALIASES,
+    'state/lease-aliases',
+    'if (entry.wasUsed) this.set(',
+    'if (!entry.wasUsed) this.set(',
+  ),
+  kvs('an-alias-goes-a-revision-early', ALIASES, 'state/lease-aliases', 'oldest[0] >= before', 'oldest[0] > before'),
+  kvs(
+    'a-grant-takes-the-id-of-an-ended-alias',
+    ALIASES,
+    'state/machine',
+    '(known !== undefined || leases.has(id))',
+    'leases.has(id)',
+  ),
+  kvs(
+    'a-grant-depends-on-its-batch',
+    ALIASES,
+    'state/machine',
+    'if (leases.aliases.get(id) !== undefined) yield*',
+    'if (id < 0) yield*',
+  ),
+  kvs(
+    'a-follower-misses-a-collision',
+    ALIASES,
+    'etcd/lease-ids',
+    'if (unknown.length > 0) await',
+    'if (unknown.length < 0) await',
+  ),
   kvs(
     'an-expiry-ends-another-lease-of-the-same-id',
     EARLY,

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { shapes } from './wire.js';
+import { type Int64, shapes } from './wire.js';
 
 type Shape = typeof shapes;
 type Field = NonNullable<Shape['fields']>[string];
@@ -8,7 +8,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const PACKAGE = shapes.nested?.['etcdserverpb'] ?? {};
 const NUMBERS = new Set(['int64', 'uint64']);
 /** A number of up to 64 bits as JSON writes it: `10`, `10.0` and `1e1` are the same. */
-const NUMBER = /^-?\d{1,20}(\.0{1,20})?([eE]\+?\d{1,2})?$/;
+const NUMBER = /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:[eE]\+?(\d{1,2}))?$/;
 
 /** A message or an enum, named in a field of `scope`, or of the package. */
 function shapeOf(name: string, scope: Shape = {}): Shape | undefined {
@@ -89,10 +89,8 @@ function fieldsByName(shape: Shape): ReadonlyMap<string, readonly [string, Field
 function valueFromJson({ type }: Field, value: unknown, scope: Shape, where: string): unknown {
   switch (type) {
     case 'int64':
-    case 'uint64': {
-      const number = typeof value === 'string' && NUMBER.test(value) ? Number(value) : value;
-      return Number.isSafeInteger(number) ? number : wrong(where, 'a whole number');
-    }
+    case 'uint64':
+      return integerOf(type, value, where);
     case 'bytes':
       return typeof value === 'string' ? bytesOf(value, where) : wrong(where, 'a text of base64');
     case 'bool':
@@ -104,6 +102,23 @@ function valueFromJson({ type }: Field, value: unknown, scope: Shape, where: str
   if (shape?.values === undefined) return messageFromJson(shape ?? {}, value, where);
   const number = typeof value === 'string' ? shape.values[value] : value;
   return Number.isSafeInteger(number) ? number : wrong(where, `one of ${Object.keys(shape.values).join(', ')}`);
+}
+
+/** A JSON number beyond 2^53 - 1 has lost digits, so it must come as a string: see `quoteLargeNumbers`. */
+function integerOf(type: 'int64' | 'uint64', value: unknown, where: string): Int64 {
+  const exact = typeof value === 'string' || Number.isSafeInteger(value) ? parseInteger(String(value)) : undefined;
+  if (exact === undefined) return wrong(where, 'a whole number');
+  const fitted = type === 'int64' ? BigInt.asIntN(64, exact) : BigInt.asUintN(64, exact);
+  if (fitted !== exact) return wrong(where, `a whole number within the range of ${type}`);
+  return Number.isSafeInteger(Number(exact)) ? Number(exact) : exact;
+}
+
+function parseInteger(text: string): bigint | undefined {
+  const [, whole, fraction = '', exponent = '0'] = NUMBER.exec(text) ?? [];
+  if (whole === undefined) return undefined;
+  const scaled = BigInt(whole + fraction) * 10n ** BigInt(exponent);
+  const divisor = 10n ** BigInt(fraction.length);
+  return scaled % divisor === 0n ? scaled / divisor : undefined;
 }
 
 /** The usual letters, or those for URLs; padded or not; with line breaks or not. */

@@ -4,14 +4,16 @@ import { RaftError, UnavailableError } from '@lolraft/raft-core';
 import type { StoreCalls } from '../http/store-calls.js';
 import type { EtcdConversation, EtcdReader } from './contract.js';
 import { refusal } from './errors.js';
-import type { proto } from './wire.js';
+import { type LeaseIds, mayCollide, nativeId } from './lease-ids.js';
+import type { Int64, proto } from './wire.js';
 
-/** Renewals that one stream may have queued. Their ids take 2 MiB. */
+/** Renewals that one stream may have queued. Their ids take 2 MiB, or 8 MiB as bigints. */
 export const MAX_QUEUED_RENEWALS = 2 ** 18;
 const SECOND = 1_000;
 
 export interface LeaseRenewalsDeps {
   readonly store: Pick<StoreCalls, 'renewLeases'>;
+  readonly ids: Pick<LeaseIds, 'colliding'>;
   readonly header: () => proto.ResponseHeader.$Properties;
   /** Repeats an attempt for a while if it fails because there is no leader. */
   readonly patiently: <T>(attempt: () => Promise<T>) => Promise<T>;
@@ -24,7 +26,7 @@ export interface LeaseRenewalsDeps {
 export class LeaseRenewals implements EtcdConversation {
   readonly #reader: EtcdReader;
   readonly #deps: LeaseRenewalsDeps;
-  #queue: number[] = [];
+  #queue: Int64[] = [];
   #isRunning = false;
   #hasAllRequests = false;
   #hasEnded = false;
@@ -82,11 +84,13 @@ export class LeaseRenewals implements EtcdConversation {
   }
 
   /** @returns the milliseconds that each lease lives from now on, by its id. */
-  async #renew(ids: readonly number[]): Promise<ReadonlyMap<number, number>> {
-    const leases = [...new Set(ids)].filter((id) => id > 0);
-    if (leases.length === 0 || this.#hasEnded) return new Map();
+  async #renew(ids: readonly Int64[]): Promise<ReadonlyMap<Int64, number>> {
     try {
-      const ttls = await this.#deps.store.renewLeases(leases);
+      // An id that collides with that of another lease names no lease.
+      const colliding = ids.some(mayCollide) ? await this.#deps.ids.colliding(ids) : undefined;
+      const leases = [...new Set(ids)].filter((id) => id !== 0 && colliding?.has(id) !== true);
+      if (leases.length === 0 || this.#hasEnded) return new Map();
+      const ttls = await this.#deps.store.renewLeases(leases.map(nativeId));
       return new Map(leases.map((id, at) => [id, ttls[at] ?? 0]));
     } catch (error) {
       // A second renewal does no harm, so a call that was lost with the leader counts as not made.
@@ -96,7 +100,7 @@ export class LeaseRenewals implements EtcdConversation {
     }
   }
 
-  async #respond(ids: readonly number[], ttls: ReadonlyMap<number, number>): Promise<void> {
+  async #respond(ids: readonly Int64[], ttls: ReadonlyMap<Int64, number>): Promise<void> {
     const header = this.#deps.header();
     for (const id of ids) {
       if (this.#hasEnded) return;

@@ -9,19 +9,21 @@ import type { Credential } from './credential.js';
 import { downgrade } from './downgrade.js';
 import { refusal } from './errors.js';
 import * as kv from './kv.js';
+import { LeaseIds, leasesOf, mayCollide } from './lease-ids.js';
 import { LeaseRenewals } from './lease-renewals.js';
 import * as leases from './leases.js';
 import { hashKv } from './hash.js';
-import { LongAnswer } from './long-answer.js';
+import { type Listener, LongAnswer } from './long-answer.js';
 import { addressFrom, type ClientUrls, numberOf } from './members.js';
 import { describe, method } from './method.js';
 import * as ownership from './ownership.js';
 import type { QueueSite } from './queue.js';
 import { type RangeStreamSite, tellRange } from './range-stream.js';
 import { isReadOnly, STATS } from './requests.js';
+import { ShownLeases } from './shown-leases.js';
 import { userMethods } from './user-methods.js';
 import type { Views } from './views.js';
-import type { proto } from './wire.js';
+import type { Int64, proto } from './wire.js';
 
 /**
  * The release of etcd whose API this is: clients look what a server can do by its version. Numbers and dots only.
@@ -93,7 +95,9 @@ export function streamsOf({
           header,
           patiently: (attempt) => patiently(call, attempt),
         };
-        return new LongAnswer<proto.RangeRequest.$Properties>(reader, (request, to) => tellRange(site, request, to));
+        return new LongAnswer<proto.RangeRequest.$Properties>(reader, (request, to) =>
+          tellRange(site, request, showingLeases(state, to)),
+        );
       },
     },
     {
@@ -102,6 +106,7 @@ export function streamsOf({
         call.needs('write');
         return new LeaseRenewals(reader, {
           store: store(call.credential),
+          ids: idsOf({ state, store }, call),
           header: () => header(state().revision),
           // etcd's Go client always requires a leader here, and etcd still keeps its stream through an election.
           patiently: (attempt) => patiently({ needsLeader: false }, attempt),
@@ -112,9 +117,9 @@ export function streamsOf({
       ...describe('Election', 'Observe', '/v3/election/observe', 'LeaderRequest', 'LeaderResponse'),
       open: (call, reader) => {
         call.needs('read');
-        const site = { store: store(call.credential), views, changed };
+        const site = { store: store(call.credential), ids: idsOf({ state, store }, call), views, changed };
         return new LongAnswer<proto.LeaderRequest.$Properties>(reader, (request, to) =>
-          ownership.observe(site, header, request, to),
+          ownership.observe(site, header, request, showingLeases(state, to)),
         );
       },
     },
@@ -139,6 +144,20 @@ export function streamsOf({
   ];
 }
 
+function idsOf({ state, store }: Pick<EtcdSite, 'state' | 'store'>, { credential }: EtcdCall): LeaseIds {
+  return new LeaseIds(state, store(credential));
+}
+
+function showingLeases(state: () => Store, listener: Listener): Listener {
+  const shown = new ShownLeases(state);
+  return { gone: listener.gone, tell: (response) => listener.tell(shown.show(response)) };
+}
+
+/** Runs a request that names a lease. Most ids need no check, and do not wait for one. */
+function withLease<T>(site: EtcdSite, call: EtcdCall, id: Int64 | null | undefined, run: () => Promise<T>): Promise<T> {
+  return id && mayCollide(id) ? idsOf(site, call).check([id]).then(run) : run();
+}
+
 function ignoreCluster(error: unknown): void {
   if (!(error instanceof RaftError)) throw error;
 }
@@ -158,14 +177,16 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       '/v3/lease/revoke',
       ['LeaseRevokeRequest', 'LeaseRevokeResponse'],
       'write',
-      (request, call) => leases.revoke(store(call), request),
+      (request: proto.LeaseRevokeRequest.$Properties, call) =>
+        withLease(site, call, request.ID, () => leases.revoke(store(call), request)),
     ),
     method(
       ['Lease', 'LeaseTimeToLive'],
       '/v3/lease/timetolive',
       ['LeaseTimeToLiveRequest', 'LeaseTimeToLiveResponse'],
       'read',
-      (request, call) => leases.timeToLive(store(call), request),
+      (request: proto.LeaseTimeToLiveRequest.$Properties, call) =>
+        withLease(site, call, request.ID, () => leases.timeToLive(store(call), request)),
     ),
     method(
       ['Lease', 'LeaseLeases'],
@@ -174,7 +195,7 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       'read',
       async (_, call) => {
         await site.callers.checkLeaseList(call.credential);
-        return leases.list(store(call));
+        return leases.list(store(call), idsOf(site, call));
       },
     ),
   ];
@@ -182,28 +203,38 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
 
 function keyMethods(site: EtcdSite): EtcdMethod[] {
   const store = ({ credential }: EtcdCall): StoreCalls => site.store(credential);
+  const shown = (): ShownLeases => new ShownLeases(site.state);
   return [
     method(['KV', 'Range'], '/v3/kv/range', ['RangeRequest', 'RangeResponse'], 'read', (request, call) =>
-      kv.range({ store: store(call), views: site.views }, request, call),
+      shown().answer(kv.range({ store: store(call), views: site.views }, request, call)),
     ),
-    method(['KV', 'Put'], '/v3/kv/put', ['PutRequest', 'PutResponse'], 'write', (request, call) =>
-      kv.put(store(call), request),
+    method(
+      ['KV', 'Put'],
+      '/v3/kv/put',
+      ['PutRequest', 'PutResponse'],
+      'write',
+      (request: proto.PutRequest.$Properties, call) =>
+        withLease(site, call, request.lease, () =>
+          request.prev_kv === true ? shown().answer(kv.put(store(call), request)) : kv.put(store(call), request),
+        ),
     ),
     method(
       ['KV', 'DeleteRange'],
       '/v3/kv/deleterange',
       ['DeleteRangeRequest', 'DeleteRangeResponse'],
       'write',
-      (request, call) => kv.deleteRange(store(call), request),
+      (request, call) => shown().answer(kv.deleteRange(store(call), request)),
     ),
     method(
       ['KV', 'Txn'],
       '/v3/kv/txn',
       ['TxnRequest', 'TxnResponse'],
       'read',
-      (request: proto.TxnRequest.$Properties, call) => {
+      async (request: proto.TxnRequest.$Properties, call) => {
         if (!isReadOnly(request)) call.needs('write');
-        return kv.txn({ store: store(call), views: site.views }, request, call);
+        const found = leasesOf(request);
+        if (found.named.length + found.bounds.length > 0) await idsOf(site, call).checkTxn(found);
+        return await shown().answer(kv.txn({ store: store(call), views: site.views }, request, call));
       },
     ),
     method(
@@ -223,7 +254,7 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
   /** @throws {EtcdError} */
   const change = async (
     { passedOn: credential }: EtcdCall,
-    ID: number | null | undefined,
+    ID: Int64 | null | undefined,
     changeOf: (id: NodeId) => MemberChange,
   ): Promise<Answered<{ readonly members: proto.Member.$Properties[] }>> => {
     const member = group.status().membership.members.find(({ id }) => numberOf(id) === ID);
@@ -365,10 +396,11 @@ function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMe
   ];
 }
 
-function ownershipMethods({ store, views, changed }: EtcdSite): EtcdMethod[] {
+function ownershipMethods({ state, store, views, changed }: EtcdSite): EtcdMethod[] {
   const site = ({ credential, gone }: EtcdCall): QueueSite => ({
     views,
     store: store(credential),
+    ids: new LeaseIds(state, store(credential)),
     changed,
     gone,
   });
@@ -398,7 +430,7 @@ function ownershipMethods({ store, views, changed }: EtcdSite): EtcdMethod[] {
       '/v3/election/leader',
       ['LeaderRequest', 'LeaderResponse'],
       'read',
-      (request, call) => ownership.leader(site(call), request),
+      (request, call) => new ShownLeases(state).answer(ownership.leader(site(call), request)),
     ),
     method(
       ['Election', 'Resign'],

@@ -69,7 +69,9 @@ export async function leader(
 /** @throws {EtcdError} */
 function placeOf(given: proto.LeaderKey.$Properties | null | undefined): Place {
   if (!given) throw refusal('noLeaderKey');
-  return { key: given.key ?? NO_VALUE, since: given.rev ?? 0, lease: given.lease ?? 0 };
+  const rev = given.rev ?? 0;
+  // Native revisions have no sign. No key was created at either of the two.
+  return { key: given.key ?? NO_VALUE, since: rev < 0 ? Number.MAX_SAFE_INTEGER : rev, lease: given.lease ?? 0 };
 }
 
 /** Tells who leads, and what that says, until nobody listens. A slow reader hears the latest, and not all that was between. */

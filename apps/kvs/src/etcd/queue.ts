@@ -6,8 +6,9 @@ import type { WatchTerms } from '../watch/watch-sink.js';
 import { refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
 import * as kv from './kv.js';
+import { type LeaseIds, nativeId } from './lease-ids.js';
 import { grant } from './leases.js';
-import { proto } from './wire.js';
+import { type Int64, proto } from './wire.js';
 
 const { SortOrder, SortTarget } = proto.RangeRequest;
 const ONE_KEY = new Uint8Array(0);
@@ -19,10 +20,11 @@ export interface Place {
   readonly key: Uint8Array;
   /** Of the store, when it came. */
   readonly since: number;
-  readonly lease: number;
+  readonly lease: Int64;
 }
 
 export interface QueueSite extends kv.ReadSite {
+  readonly ids: LeaseIds;
   /** Waits until this node has seen such a change. */
   readonly changed: (terms: WatchTerms, gone: AbortSignal) => Promise<void>;
   /** Fires if whoever waits gives up. */
@@ -44,14 +46,15 @@ export class Queue {
   }
 
   /** Takes the place of a lease, or finds it there. @param lease 0: a new one. @throws {EtcdError | KvsError | RaftError} as all. */
-  async enter(given: number, value: Uint8Array): Promise<Place> {
-    const { store } = this.#site;
-    const lease = given > 0 ? given : ((await grant(store, { TTL })).answer.ID ?? 0);
+  async enter(given: Int64, value: Uint8Array): Promise<Place> {
+    const { store, ids } = this.#site;
+    await ids.check([given]);
+    const lease = given !== 0 ? given : ((await grant(store, { TTL })).answer.ID ?? 0);
     const key = Buffer.concat([this.#range.key, Buffer.from(lease.toString(16))]);
     const { revision, result } = await store.change(
       {
         ...ifSince(key, 0),
-        success: [{ type: 'put', key, value, prevKv: false, lease }],
+        success: [{ type: 'put', key, value, prevKv: false, lease: nativeId(lease) }],
         failure: [{ type: 'range', key, rangeEnd: ONE_KEY, limit: 1, revision: 0, keysOnly: false, countOnly: false }],
       },
       kv.NO_TERMS,
@@ -109,7 +112,8 @@ export class Queue {
 
   /** Another value for a place. @throws {EtcdError} if it is not there any more. @returns the revision. */
   async change({ key, since, lease }: Place, value: Uint8Array): Promise<number> {
-    const put = { type: 'put', key, value, prevKv: false, lease } as const;
+    await this.#site.ids.check([lease]);
+    const put = { type: 'put', key, value, prevKv: false, lease: nativeId(lease) } as const;
     const terms = { ...ifSince(key, since), success: [put], failure: [] };
     const { revision, result } = await this.#site.store.change(terms, kv.NO_TERMS);
     if (!result.succeeded) throw refusal('notElected');

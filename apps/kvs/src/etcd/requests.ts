@@ -12,8 +12,9 @@ import {
 import { scalars } from '@lolraft/proto-kit';
 import { findConflict } from '../state/conflicts.js';
 import { EtcdError, refusal } from './errors.js';
+import { nativeId } from './lease-ids.js';
 import { EtcdRange } from './range.js';
-import { proto } from './wire.js';
+import { type Int64, proto } from './wire.js';
 
 /** Asks for the revision of a store, and for its size. */
 export const STATS = { type: 'stats' } as const;
@@ -38,11 +39,11 @@ function keyOf({ key }: { readonly key?: Uint8Array | null }): Uint8Array {
 
 /** @throws {EtcdError} */
 export function putOf(given: proto.PutRequest.$Properties): PutRequest {
-  const { value, lease, prev_kv, ignore_value, ignore_lease } = scalars(given);
+  const { value, prev_kv, ignore_value, ignore_lease } = scalars(given);
+  const lease = nativeId(given.lease ?? 0);
   const key = keyOf(given);
   if (ignore_value && value.length > 0) throw refusal('valueProvided');
   if (ignore_lease && lease !== 0) throw refusal('leaseProvided');
-  if (lease < 0) throw refusal('leaseNotFound');
   const kept = { ...(ignore_value && { keepValue: true }), ...(ignore_lease && { keepLease: true }) };
   return { type: 'put', key, value, prevKv: prev_kv, ...(lease > 0 && { lease }), ...kept };
 }
@@ -80,22 +81,21 @@ function convert({ compare, success, failure }: proto.TxnRequest.$Properties): T
 
 function compareOf(given: proto.Compare.$Properties): Compare {
   const { range_end, result } = scalars(given);
-  const compare = { key: keyOf(given), rangeEnd: range_end, relation: RELATIONS[result], target: targetOf(given) };
-  if (compare.target.field === 'value' || compare.target.number >= 0) return compare;
-  // Native numbers have no sign. No field of a key is negative, so the comparison holds for every key or for none.
-  const holds = compare.relation === '>' || compare.relation === '!=';
+  const relation = RELATIONS[result];
+  const compare = { key: keyOf(given), rangeEnd: range_end, relation, target: targetOf(given, relation) };
+  if (compare.target.field === 'value') return compare;
+  const { number } = compare.target;
+  if (number >= 0 && number <= UNREACHABLE) return compare;
+  // No field of a key is outside the native numbers, so the comparison holds for every key or for none.
+  const holds = relation === '!=' || relation === (number < 0 ? '>' : '<');
   return { ...compare, relation: '<', target: { field: 'version', number: holds ? UNREACHABLE : 0 } };
 }
 
 /** Of the values only that one counts which the target names. */
-function targetOf({
-  target,
-  version,
-  create_revision,
-  mod_revision,
-  value,
-  lease,
-}: proto.Compare.$Properties): CompareTarget {
+function targetOf(
+  { target, version, create_revision, mod_revision, value, lease }: proto.Compare.$Properties,
+  relation: Relation,
+): CompareTarget {
   switch (target ?? Target.VERSION) {
     case Target.VERSION:
       return { field: 'version', number: version ?? 0 };
@@ -104,31 +104,25 @@ function targetOf({
     case Target.MOD:
       return { field: 'modRevision', number: mod_revision ?? 0 };
     case Target.LEASE:
-      return { field: 'lease', number: lease ?? 0 };
+      return { field: 'lease', number: comparedLease(lease ?? 0, relation) };
     case Target.VALUE:
       return { field: 'value', value: value ?? new Uint8Array(0) };
   }
+}
+
+/** `LeaseIds.checkTxn` refuses a comparison by order that aliases would make wrong. */
+function comparedLease(id: Int64, relation: Relation): number {
+  return relation === '<' || relation === '>' ? Number(id) : nativeId(id);
 }
 
 /** @throws {EtcdError} */
 function operationOf(given: proto.RequestOp.$Properties): Operation {
   const { request_range, request_put, request_delete_range, request_txn } = given;
   if (request_range) return new EtcdRange(request_range).request;
-  if (request_put) return (request_put.lease ?? 0) < 0 ? failingPut(request_put) : putOf(request_put);
+  if (request_put) return putOf(request_put);
   if (request_delete_range) return deletionOf(request_delete_range);
   if (request_txn) return convert(request_txn);
   throw refusal('keyNotFound');
-}
-
-/**
- * A put with a negative lease fails only if its branch is taken. Native ids have no sign, so it names the largest id.
- * If somebody has granted that lease, the read of an unreachable revision still fails the transaction.
- * @throws {EtcdError}
- */
-function failingPut(given: proto.PutRequest.$Properties): TxnRequest {
-  const put = putOf(new proto.PutRequest({ ...given, lease: Number.MAX_SAFE_INTEGER }));
-  const { request: read } = new EtcdRange(new proto.RangeRequest({ key: put.key, revision: UNREACHABLE }));
-  return { type: 'txn', compare: [], success: [put, read], failure: [] };
 }
 
 /** Whether a transaction can change nothing, whichever branch is done. */

@@ -1,16 +1,23 @@
+import type { KeyValue } from '@lolraft/kvs-client';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import type { WatchedChange } from '../watch/watched-change.js';
 import { keyValueOf } from './answers.js';
-import { proto } from './wire.js';
+import { type Int64, proto } from './wire.js';
 
 const { EventType } = proto.Event;
 
 /** A revision with more than this is sent in fragments, if its reader wants that (bytes). */
 const FRAGMENT_BYTES = 1024 * 1024;
 
-function eventOf({ kv, key, revision }: WatchedChange): proto.Event.$Properties {
+function shown(kv: KeyValue, { aliases }: WatchedChange): proto.KeyValue.$Properties {
+  const alias = aliases.get(kv.lease);
+  return alias === undefined ? keyValueOf(kv) : { ...keyValueOf(kv), lease: alias };
+}
+
+function eventOf(change: WatchedChange): proto.Event.$Properties {
+  const { kv, key, revision } = change;
   if (kv === undefined) return { type: EventType.DELETE, kv: { key, mod_revision: revision } };
-  return { type: EventType.PUT, kv: keyValueOf(kv) };
+  return { type: EventType.PUT, kv: shown(kv, change) };
 }
 
 /** Encodes events as the field `events` of a `WatchResponse`. Such bytes can be joined, and all streams share them. */
@@ -18,7 +25,7 @@ export class EventEncoding {
   static readonly BARE = new EventEncoding(eventOf);
   static readonly WITH_PREVIOUS = new EventEncoding((change) => {
     const { previous } = change;
-    return previous === undefined ? eventOf(change) : { ...eventOf(change), prev_kv: keyValueOf(previous) };
+    return previous === undefined ? eventOf(change) : { ...eventOf(change), prev_kv: shown(previous, change) };
   });
 
   /** For `WatchedChange.once`. */
@@ -56,12 +63,12 @@ export class EventEncoding {
 /** A `WatchResponse` whose events are encoded already. */
 export class EventsResponse implements proto.WatchResponse.$Properties {
   readonly header: proto.ResponseHeader.$Properties;
-  readonly watch_id: number;
+  readonly watch_id: Int64;
   readonly fragment: boolean;
   readonly #encoded: readonly Uint8Array[];
 
   /** @param encoded comes from `EventEncoding`. */
-  constructor(header: proto.ResponseHeader.$Properties, id: number, encoded: readonly Uint8Array[], fragment: boolean) {
+  constructor(header: proto.ResponseHeader.$Properties, id: Int64, encoded: readonly Uint8Array[], fragment: boolean) {
     this.header = header;
     this.watch_id = id;
     this.fragment = fragment;

@@ -8,7 +8,7 @@ import type { WatchedRevision, WatchSink } from '../watch/watch-sink.js';
 import { cancelReason, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { EventEncoding, EventsResponse } from './watch-events.js';
-import { proto } from './wire.js';
+import { type Int64, proto } from './wire.js';
 
 const { FilterType } = proto.WatchCreateRequest;
 
@@ -48,12 +48,12 @@ export interface WatchSite {
 export class EtcdWatches {
   readonly #site: WatchSite;
   readonly #reader: WatchReader;
-  readonly #watches = new Map<number, EtcdWatch>();
+  readonly #watches = new Map<Int64, EtcdWatch>();
   readonly #blocked = new BlockedWatches(() => this.#maySendEvents());
   /** Ids of watches that a compaction has ended, and that the client has not cancelled yet. */
-  readonly #compactedIds = new Set<number>();
+  readonly #compactedIds = new Set<Int64>();
   /** Encoded events of watches that catch up, by watch id. They are sent within this turn of the event loop. */
-  readonly #batches = new Map<number, Uint8Array[]>();
+  readonly #batches = new Map<Int64, Uint8Array[]>();
   #batchBytes = 0;
   /** The rights under which all watches were checked last. */
   #rights: object | undefined;
@@ -87,7 +87,8 @@ export class EtcdWatches {
   }
 
   #create(request: proto.WatchCreateRequest.$Properties): void {
-    const { key, range_end, start_revision, watch_id } = scalars(request);
+    const { key, range_end, start_revision } = scalars(request);
+    const watch_id = request.watch_id ?? 0;
     const range = { key: key.length === 0 ? FIRST_KEY : key, rangeEnd: range_end };
     const bounds = boundsOf(range);
     const { hub } = this.#site;
@@ -121,7 +122,7 @@ export class EtcdWatches {
   }
 
   /** @param reason is left out if the client has asked for it. */
-  #cancel(id: number, reason?: string): void {
+  #cancel(id: Int64, reason?: string): void {
     const watch = this.#watches.get(id);
     if (watch === undefined && !this.#compactedIds.delete(id)) return;
     watch?.end();
@@ -130,7 +131,7 @@ export class EtcdWatches {
     this.#send(reason === undefined ? response : { ...response, cancel_reason: reason });
   }
 
-  #forget(id: number): void {
+  #forget(id: Int64): void {
     const watch = this.#watches.get(id);
     if (watch === undefined) return;
     this.#blocked.delete(watch);
@@ -199,7 +200,7 @@ export class EtcdWatches {
         this.#send(new EventsResponse(header, id, [fragment], i < fragments.length - 1));
   }
 
-  #addToBatch(id: number, events: Uint8Array): void {
+  #addToBatch(id: Int64, events: Uint8Array): void {
     if (this.#batchBytes + events.length > BATCH_BYTES) this.#sendBatches();
     if (this.#batches.size === 0) queueMicrotask(() => this.#sendBatches());
     const batch = this.#batches.get(id);
@@ -307,7 +308,7 @@ interface WatchOutput {
 }
 
 class EtcdWatch implements WatchSink {
-  readonly id: number;
+  readonly id: Int64;
   /** Memory that it takes, about. */
   readonly bytes: number;
   readonly encoding: EventEncoding;
@@ -324,7 +325,7 @@ class EtcdWatch implements WatchSink {
   #watch: Watch | undefined;
   #hasSpoken = false;
 
-  constructor(id: number, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
+  constructor(id: Int64, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
     const { prev_kv, fragment, progress_notify, start_revision } = scalars(request);
     const filters = request.filters ?? [];
     const [noPuts, noDeletions] = [filters.includes(FilterType.NOPUT), filters.includes(FilterType.NODELETE)];

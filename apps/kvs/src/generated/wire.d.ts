@@ -114,7 +114,7 @@ export namespace etcdserverpb {
         value: Uint8Array;
 
         /** KeyValue lease. */
-        lease: number;
+        lease: number|bigint;
 
         /**
          * Encodes the specified KeyValue message. Does not implicitly {@link etcdserverpb.KeyValue.verify|verify} messages.
@@ -156,7 +156,7 @@ export namespace etcdserverpb {
             value?: (Uint8Array|null);
 
             /** KeyValue lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -485,7 +485,7 @@ export namespace etcdserverpb {
         value: Uint8Array;
 
         /** PutRequest lease. */
-        lease: number;
+        lease: number|bigint;
 
         /** PutRequest prev_kv. */
         prev_kv: boolean;
@@ -527,7 +527,7 @@ export namespace etcdserverpb {
             value?: (Uint8Array|null);
 
             /** PutRequest lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** PutRequest prev_kv */
             prev_kv?: (boolean|null);
@@ -966,7 +966,7 @@ export namespace etcdserverpb {
         value?: (Uint8Array|null);
 
         /** Compare lease. */
-        lease?: (number|null);
+        lease?: (number|bigint|null);
 
         /** Compare range_end. */
         range_end: Uint8Array;
@@ -1020,7 +1020,7 @@ export namespace etcdserverpb {
             value?: (Uint8Array|null);
 
             /** Compare lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** Compare range_end */
             range_end?: (Uint8Array|null);
@@ -1041,11 +1041,11 @@ export namespace etcdserverpb {
           create_revision?: number|null;
           mod_revision?: number|null;
           value?: Uint8Array|null;
-          lease?: number|null;
+          lease?: number|bigint|null;
           range_end?: Uint8Array|null;
           $unknowns?: Uint8Array[];
         } & (
-          ({ target_union?: undefined; version?: null; create_revision?: null; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "version"; version: number; create_revision?: null; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "create_revision"; version?: null; create_revision: number; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "mod_revision"; version?: null; create_revision?: null; mod_revision: number; value?: null; lease?: null }|{ target_union?: "value"; version?: null; create_revision?: null; mod_revision?: null; value: Uint8Array; lease?: null }|{ target_union?: "lease"; version?: null; create_revision?: null; mod_revision?: null; value?: null; lease: number })
+          ({ target_union?: undefined; version?: null; create_revision?: null; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "version"; version: number; create_revision?: null; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "create_revision"; version?: null; create_revision: number; mod_revision?: null; value?: null; lease?: null }|{ target_union?: "mod_revision"; version?: null; create_revision?: null; mod_revision: number; value?: null; lease?: null }|{ target_union?: "value"; version?: null; create_revision?: null; mod_revision?: null; value: Uint8Array; lease?: null }|{ target_union?: "lease"; version?: null; create_revision?: null; mod_revision?: null; value?: null; lease: number|bigint })
         );
 
         /** CompareResult enum. */
@@ -1551,7 +1551,7 @@ export namespace etcdserverpb {
         prev_kv: boolean;
 
         /** WatchCreateRequest watch_id. */
-        watch_id: number;
+        watch_id: number|bigint;
 
         /** WatchCreateRequest fragment. */
         fragment: boolean;
@@ -1599,7 +1599,7 @@ export namespace etcdserverpb {
             prev_kv?: (boolean|null);
 
             /** WatchCreateRequest watch_id */
-            watch_id?: (number|null);
+            watch_id?: (number|bigint|null);
 
             /** WatchCreateRequest fragment */
             fragment?: (boolean|null);
@@ -1642,7 +1642,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** WatchCancelRequest watch_id. */
-        watch_id: number;
+        watch_id: number|bigint;
 
         /**
          * Encodes the specified WatchCancelRequest message. Does not implicitly {@link etcdserverpb.WatchCancelRequest.verify|verify} messages.
@@ -1669,7 +1669,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** WatchCancelRequest watch_id */
-            watch_id?: (number|null);
+            watch_id?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -1753,7 +1753,7 @@ export namespace etcdserverpb {
         header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
         /** WatchResponse watch_id. */
-        watch_id: number;
+        watch_id: number|bigint;
 
         /** WatchResponse created. */
         created: boolean;
@@ -1801,7 +1801,7 @@ export namespace etcdserverpb {
             header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
             /** WatchResponse watch_id */
-            watch_id?: (number|null);
+            watch_id?: (number|bigint|null);
 
             /** WatchResponse created */
             created?: (boolean|null);
@@ -1852,7 +1852,7 @@ export namespace etcdserverpb {
         TTL: number;
 
         /** LeaseGrantRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified LeaseGrantRequest message. Does not implicitly {@link etcdserverpb.LeaseGrantRequest.verify|verify} messages.
@@ -1882,7 +1882,7 @@ export namespace etcdserverpb {
             TTL?: (number|null);
 
             /** LeaseGrantRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -1915,7 +1915,7 @@ export namespace etcdserverpb {
         header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
         /** LeaseGrantResponse ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** LeaseGrantResponse TTL. */
         TTL: number;
@@ -1951,7 +1951,7 @@ export namespace etcdserverpb {
             header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
             /** LeaseGrantResponse ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** LeaseGrantResponse TTL */
             TTL?: (number|null);
@@ -1987,7 +1987,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** LeaseRevokeRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified LeaseRevokeRequest message. Does not implicitly {@link etcdserverpb.LeaseRevokeRequest.verify|verify} messages.
@@ -2014,7 +2014,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** LeaseRevokeRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -2101,7 +2101,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** LeaseKeepAliveRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified LeaseKeepAliveRequest message. Does not implicitly {@link etcdserverpb.LeaseKeepAliveRequest.verify|verify} messages.
@@ -2128,7 +2128,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** LeaseKeepAliveRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -2161,7 +2161,7 @@ export namespace etcdserverpb {
         header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
         /** LeaseKeepAliveResponse ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** LeaseKeepAliveResponse TTL. */
         TTL: number;
@@ -2194,7 +2194,7 @@ export namespace etcdserverpb {
             header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
             /** LeaseKeepAliveResponse ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** LeaseKeepAliveResponse TTL */
             TTL?: (number|null);
@@ -2227,7 +2227,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** LeaseTimeToLiveRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** LeaseTimeToLiveRequest keys. */
         keys: boolean;
@@ -2257,7 +2257,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** LeaseTimeToLiveRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** LeaseTimeToLiveRequest keys */
             keys?: (boolean|null);
@@ -2293,7 +2293,7 @@ export namespace etcdserverpb {
         header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
         /** LeaseTimeToLiveResponse ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** LeaseTimeToLiveResponse TTL. */
         TTL: number;
@@ -2332,7 +2332,7 @@ export namespace etcdserverpb {
             header?: (etcdserverpb.ResponseHeader.$Properties|null);
 
             /** LeaseTimeToLiveResponse ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** LeaseTimeToLiveResponse TTL */
             TTL?: (number|null);
@@ -2422,7 +2422,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** LeaseStatus ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified LeaseStatus message. Does not implicitly {@link etcdserverpb.LeaseStatus.verify|verify} messages.
@@ -2449,7 +2449,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** LeaseStatus ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -2542,7 +2542,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** Member ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** Member name. */
         name: string;
@@ -2581,7 +2581,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** Member ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Member name */
             name?: (string|null);
@@ -5635,7 +5635,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** MemberRemoveRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified MemberRemoveRequest message. Does not implicitly {@link etcdserverpb.MemberRemoveRequest.verify|verify} messages.
@@ -5662,7 +5662,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** MemberRemoveRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -5755,7 +5755,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** MemberUpdateRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** MemberUpdateRequest peerURLs. */
         peerURLs: string[];
@@ -5785,7 +5785,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** MemberUpdateRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** MemberUpdateRequest peerURLs */
             peerURLs?: (string[]|null);
@@ -5881,7 +5881,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** MemberPromoteRequest ID. */
-        ID: number;
+        ID: number|bigint;
 
         /**
          * Encodes the specified MemberPromoteRequest message. Does not implicitly {@link etcdserverpb.MemberPromoteRequest.verify|verify} messages.
@@ -5908,7 +5908,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** MemberPromoteRequest ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -6398,7 +6398,7 @@ export namespace etcdserverpb {
         $unknowns?: Uint8Array[];
 
         /** StoredLease ID. */
-        ID: number;
+        ID: number|bigint;
 
         /** StoredLease TTL. */
         TTL: number;
@@ -6428,7 +6428,7 @@ export namespace etcdserverpb {
         interface $Properties {
 
             /** StoredLease ID */
-            ID?: (number|null);
+            ID?: (number|bigint|null);
 
             /** StoredLease TTL */
             TTL?: (number|null);
@@ -6602,7 +6602,7 @@ export namespace etcdserverpb {
         name: Uint8Array;
 
         /** LockRequest lease. */
-        lease: number;
+        lease: number|bigint;
 
         /**
          * Encodes the specified LockRequest message. Does not implicitly {@link etcdserverpb.LockRequest.verify|verify} messages.
@@ -6632,7 +6632,7 @@ export namespace etcdserverpb {
             name?: (Uint8Array|null);
 
             /** LockRequest lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -6848,7 +6848,7 @@ export namespace etcdserverpb {
         rev: number;
 
         /** LeaderKey lease. */
-        lease: number;
+        lease: number|bigint;
 
         /**
          * Encodes the specified LeaderKey message. Does not implicitly {@link etcdserverpb.LeaderKey.verify|verify} messages.
@@ -6884,7 +6884,7 @@ export namespace etcdserverpb {
             rev?: (number|null);
 
             /** LeaderKey lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
@@ -6917,7 +6917,7 @@ export namespace etcdserverpb {
         name: Uint8Array;
 
         /** CampaignRequest lease. */
-        lease: number;
+        lease: number|bigint;
 
         /** CampaignRequest value. */
         value: Uint8Array;
@@ -6950,7 +6950,7 @@ export namespace etcdserverpb {
             name?: (Uint8Array|null);
 
             /** CampaignRequest lease */
-            lease?: (number|null);
+            lease?: (number|bigint|null);
 
             /** CampaignRequest value */
             value?: (Uint8Array|null);

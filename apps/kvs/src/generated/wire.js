@@ -30,6 +30,11 @@ function $enum(values) {
   return Object.assign(Object.create(names), values);
 }
 
+/** The nearest safe integer. */
+function $saturated(value) {
+  return typeof value === "number" ? value : value < 0 ? Number.MIN_SAFE_INTEGER : Number.MAX_SAFE_INTEGER;
+}
+
 class etcdserverpb_ResponseHeader {
   constructor(properties) {
     this.cluster_id = 0;
@@ -41,10 +46,10 @@ class etcdserverpb_ResponseHeader {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.cluster_id) != null && v !== 0) w.uint32(8).uint64(v);
-    if ((v = m.member_id) != null && v !== 0) w.uint32(16).uint64(v);
-    if ((v = m.revision) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.raft_term) != null && v !== 0) w.uint32(32).uint64(v);
+    if ((v = m.cluster_id) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
+    if ((v = m.member_id) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).uint64(v);
+    if ((v = m.revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.raft_term) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -53,10 +58,10 @@ class etcdserverpb_ResponseHeader {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.cluster_id = r.uint64(); break;
-        case 16: m.member_id = r.uint64(); break;
-        case 24: m.revision = r.int64(); break;
-        case 32: m.raft_term = r.uint64(); break;
+        case 8: m.cluster_id = $saturated(r.exactUint64()); break;
+        case 16: m.member_id = $saturated(r.exactUint64()); break;
+        case 24: m.revision = $saturated(r.exactInt64()); break;
+        case 32: m.raft_term = $saturated(r.exactUint64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -79,11 +84,11 @@ class etcdserverpb_KeyValue {
     $checkDepth(depth);
     let v;
     if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
-    if ((v = m.create_revision) != null && v !== 0) w.uint32(16).int64(v);
-    if ((v = m.mod_revision) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.version) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.create_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
+    if ((v = m.mod_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.version) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     if ((v = m.value) != null && v.length) w.uint32(42).bytes(v);
-    if ((v = m.lease) != null && v !== 0) w.uint32(48).int64(v);
+    if ((v = m.lease) != null && v !== 0) typeof v === "bigint" ? w.uint32(48).bigint64(v) : w.uint32(48).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -93,11 +98,11 @@ class etcdserverpb_KeyValue {
       const tag = r.tag();
       switch (tag) {
         case 10: m.key = r.bytes(); break;
-        case 16: m.create_revision = r.int64(); break;
-        case 24: m.mod_revision = r.int64(); break;
-        case 32: m.version = r.int64(); break;
+        case 16: m.create_revision = $saturated(r.exactInt64()); break;
+        case 24: m.mod_revision = $saturated(r.exactInt64()); break;
+        case 32: m.version = $saturated(r.exactInt64()); break;
         case 42: m.value = r.bytes(); break;
-        case 48: m.lease = r.int64(); break;
+        case 48: m.lease = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -132,17 +137,17 @@ class etcdserverpb_RangeRequest {
     let v;
     if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
     if ((v = m.range_end) != null && v.length) w.uint32(18).bytes(v);
-    if ((v = m.limit) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.revision) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.limit) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     if ((v = m.sort_order) != null && v !== 0) w.uint32(40).int32(v);
     if ((v = m.sort_target) != null && v !== 0) w.uint32(48).int32(v);
     if ((v = m.serializable) != null && v !== false) w.uint32(56).bool(v);
     if ((v = m.keys_only) != null && v !== false) w.uint32(64).bool(v);
     if ((v = m.count_only) != null && v !== false) w.uint32(72).bool(v);
-    if ((v = m.min_mod_revision) != null && v !== 0) w.uint32(80).int64(v);
-    if ((v = m.max_mod_revision) != null && v !== 0) w.uint32(88).int64(v);
-    if ((v = m.min_create_revision) != null && v !== 0) w.uint32(96).int64(v);
-    if ((v = m.max_create_revision) != null && v !== 0) w.uint32(104).int64(v);
+    if ((v = m.min_mod_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(80).bigint64(v) : w.uint32(80).int64(v);
+    if ((v = m.max_mod_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(88).bigint64(v) : w.uint32(88).int64(v);
+    if ((v = m.min_create_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(96).bigint64(v) : w.uint32(96).int64(v);
+    if ((v = m.max_create_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(104).bigint64(v) : w.uint32(104).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -153,17 +158,17 @@ class etcdserverpb_RangeRequest {
       switch (tag) {
         case 10: m.key = r.bytes(); break;
         case 18: m.range_end = r.bytes(); break;
-        case 24: m.limit = r.int64(); break;
-        case 32: m.revision = r.int64(); break;
+        case 24: m.limit = $saturated(r.exactInt64()); break;
+        case 32: m.revision = $saturated(r.exactInt64()); break;
         case 40: m.sort_order = r.int32(); break;
         case 48: m.sort_target = r.int32(); break;
         case 56: m.serializable = r.bool(); break;
         case 64: m.keys_only = r.bool(); break;
         case 72: m.count_only = r.bool(); break;
-        case 80: m.min_mod_revision = r.int64(); break;
-        case 88: m.max_mod_revision = r.int64(); break;
-        case 96: m.min_create_revision = r.int64(); break;
-        case 104: m.max_create_revision = r.int64(); break;
+        case 80: m.min_mod_revision = $saturated(r.exactInt64()); break;
+        case 88: m.max_mod_revision = $saturated(r.exactInt64()); break;
+        case 96: m.min_create_revision = $saturated(r.exactInt64()); break;
+        case 104: m.max_create_revision = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -188,7 +193,7 @@ class etcdserverpb_RangeResponse {
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
     if ((v = m.kvs) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_KeyValue.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
     if ((v = m.more) != null && v !== false) w.uint32(24).bool(v);
-    if ((v = m.count) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.count) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -200,7 +205,7 @@ class etcdserverpb_RangeResponse {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
         case 18: m.kvs.push(etcdserverpb_KeyValue.decode(r, r.size(), depth + 1)); break;
         case 24: m.more = r.bool(); break;
-        case 32: m.count = r.int64(); break;
+        case 32: m.count = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -250,7 +255,7 @@ class etcdserverpb_PutRequest {
     let v;
     if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
     if ((v = m.value) != null && v.length) w.uint32(18).bytes(v);
-    if ((v = m.lease) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.lease) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
     if ((v = m.prev_kv) != null && v !== false) w.uint32(32).bool(v);
     if ((v = m.ignore_value) != null && v !== false) w.uint32(40).bool(v);
     if ((v = m.ignore_lease) != null && v !== false) w.uint32(48).bool(v);
@@ -264,7 +269,7 @@ class etcdserverpb_PutRequest {
       switch (tag) {
         case 10: m.key = r.bytes(); break;
         case 18: m.value = r.bytes(); break;
-        case 24: m.lease = r.int64(); break;
+        case 24: m.lease = r.exactInt64(); break;
         case 32: m.prev_kv = r.bool(); break;
         case 40: m.ignore_value = r.bool(); break;
         case 48: m.ignore_lease = r.bool(); break;
@@ -348,7 +353,7 @@ class etcdserverpb_DeleteRangeResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.deleted) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.deleted) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     if ((v = m.prev_kvs) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_KeyValue.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
     return w;
   }
@@ -359,7 +364,7 @@ class etcdserverpb_DeleteRangeResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.deleted = r.int64(); break;
+        case 16: m.deleted = $saturated(r.exactInt64()); break;
         case 26: m.prev_kvs.push(etcdserverpb_KeyValue.decode(r, r.size(), depth + 1)); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -468,11 +473,11 @@ class etcdserverpb_Compare {
     if ((v = m.result) != null && v !== 0) w.uint32(8).int32(v);
     if ((v = m.target) != null && v !== 0) w.uint32(16).int32(v);
     if ((v = m.key) != null && v.length) w.uint32(26).bytes(v);
-    if ((v = m.version) != null) w.uint32(32).int64(v);
-    if ((v = m.create_revision) != null) w.uint32(40).int64(v);
-    if ((v = m.mod_revision) != null) w.uint32(48).int64(v);
+    if ((v = m.version) != null) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
+    if ((v = m.create_revision) != null) typeof v === "bigint" ? w.uint32(40).bigint64(v) : w.uint32(40).int64(v);
+    if ((v = m.mod_revision) != null) typeof v === "bigint" ? w.uint32(48).bigint64(v) : w.uint32(48).int64(v);
     if ((v = m.value) != null) w.uint32(58).bytes(v);
-    if ((v = m.lease) != null) w.uint32(64).int64(v);
+    if ((v = m.lease) != null) typeof v === "bigint" ? w.uint32(64).bigint64(v) : w.uint32(64).int64(v);
     if ((v = m.range_end) != null && v.length) w.uint32(514).bytes(v);
     return w;
   }
@@ -485,11 +490,11 @@ class etcdserverpb_Compare {
         case 8: m.result = r.int32(); break;
         case 16: m.target = r.int32(); break;
         case 26: m.key = r.bytes(); break;
-        case 32: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "version"; m.version = v; break; }
-        case 40: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "create_revision"; m.create_revision = v; break; }
-        case 48: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "mod_revision"; m.mod_revision = v; break; }
+        case 32: { const v = $saturated(r.exactInt64()); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "version"; m.version = v; break; }
+        case 40: { const v = $saturated(r.exactInt64()); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "create_revision"; m.create_revision = v; break; }
+        case 48: { const v = $saturated(r.exactInt64()); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "mod_revision"; m.mod_revision = v; break; }
         case 58: { const v = r.bytes(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "value"; m.value = v; break; }
-        case 64: { const v = r.int64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "lease"; m.lease = v; break; }
+        case 64: { const v = r.exactInt64(); if (m.target_union !== undefined) m[m.target_union] = null; m.target_union = "lease"; m.lease = v; break; }
         case 514: m.range_end = r.bytes(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -574,7 +579,7 @@ class etcdserverpb_CompactionRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.revision) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     if ((v = m.physical) != null && v !== false) w.uint32(16).bool(v);
     return w;
   }
@@ -584,7 +589,7 @@ class etcdserverpb_CompactionRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.revision = r.int64(); break;
+        case 8: m.revision = $saturated(r.exactInt64()); break;
         case 16: m.physical = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -708,11 +713,11 @@ class etcdserverpb_WatchCreateRequest {
     let v;
     if ((v = m.key) != null && v.length) w.uint32(10).bytes(v);
     if ((v = m.range_end) != null && v.length) w.uint32(18).bytes(v);
-    if ((v = m.start_revision) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.start_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
     if ((v = m.progress_notify) != null && v !== false) w.uint32(32).bool(v);
     if ((v = m.filters) != null && v.length) w.uint32(42).int32s(v);
     if ((v = m.prev_kv) != null && v !== false) w.uint32(48).bool(v);
-    if ((v = m.watch_id) != null && v !== 0) w.uint32(56).int64(v);
+    if ((v = m.watch_id) != null && v !== 0) typeof v === "bigint" ? w.uint32(56).bigint64(v) : w.uint32(56).int64(v);
     if ((v = m.fragment) != null && v !== false) w.uint32(64).bool(v);
     return w;
   }
@@ -724,12 +729,12 @@ class etcdserverpb_WatchCreateRequest {
       switch (tag) {
         case 10: m.key = r.bytes(); break;
         case 18: m.range_end = r.bytes(); break;
-        case 24: m.start_revision = r.int64(); break;
+        case 24: m.start_revision = $saturated(r.exactInt64()); break;
         case 32: m.progress_notify = r.bool(); break;
         case 40: m.filters.push(r.int32()); break;
         case 42: r.int32s(m.filters); break;
         case 48: m.prev_kv = r.bool(); break;
-        case 56: m.watch_id = r.int64(); break;
+        case 56: m.watch_id = r.exactInt64(); break;
         case 64: m.fragment = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -748,7 +753,7 @@ class etcdserverpb_WatchCancelRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.watch_id) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.watch_id) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -757,7 +762,7 @@ class etcdserverpb_WatchCancelRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.watch_id = r.int64(); break;
+        case 8: m.watch_id = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -805,10 +810,10 @@ class etcdserverpb_WatchResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.watch_id) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.watch_id) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     if ((v = m.created) != null && v !== false) w.uint32(24).bool(v);
     if ((v = m.canceled) != null && v !== false) w.uint32(32).bool(v);
-    if ((v = m.compact_revision) != null && v !== 0) w.uint32(40).int64(v);
+    if ((v = m.compact_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(40).bigint64(v) : w.uint32(40).int64(v);
     if ((v = m.cancel_reason) != null && v !== "") w.uint32(50).string(v);
     if ((v = m.fragment) != null && v !== false) w.uint32(56).bool(v);
     if ((v = m.events) != null && v.length) for (let i = 0; i < v.length; i++) etcdserverpb_Event.encode(v[i], w.uint32(90).fork(), depth + 1).ldelim();
@@ -821,10 +826,10 @@ class etcdserverpb_WatchResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.watch_id = r.int64(); break;
+        case 16: m.watch_id = r.exactInt64(); break;
         case 24: m.created = r.bool(); break;
         case 32: m.canceled = r.bool(); break;
-        case 40: m.compact_revision = r.int64(); break;
+        case 40: m.compact_revision = $saturated(r.exactInt64()); break;
         case 50: m.cancel_reason = r.stringVerify(); break;
         case 56: m.fragment = r.bool(); break;
         case 90: m.events.push(etcdserverpb_Event.decode(r, r.size(), depth + 1)); break;
@@ -845,8 +850,8 @@ class etcdserverpb_LeaseGrantRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.TTL) != null && v !== 0) w.uint32(8).int64(v);
-    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -855,8 +860,8 @@ class etcdserverpb_LeaseGrantRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.TTL = r.int64(); break;
-        case 16: m.ID = r.int64(); break;
+        case 8: m.TTL = $saturated(r.exactInt64()); break;
+        case 16: m.ID = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -877,8 +882,8 @@ class etcdserverpb_LeaseGrantResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
-    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
     if ((v = m.error) != null && v !== "") w.uint32(34).string(v);
     return w;
   }
@@ -889,8 +894,8 @@ class etcdserverpb_LeaseGrantResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.ID = r.int64(); break;
-        case 24: m.TTL = r.int64(); break;
+        case 16: m.ID = r.exactInt64(); break;
+        case 24: m.TTL = $saturated(r.exactInt64()); break;
         case 34: m.error = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -908,7 +913,7 @@ class etcdserverpb_LeaseRevokeRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -917,7 +922,7 @@ class etcdserverpb_LeaseRevokeRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.int64(); break;
+        case 8: m.ID = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -960,7 +965,7 @@ class etcdserverpb_LeaseKeepAliveRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -969,7 +974,7 @@ class etcdserverpb_LeaseKeepAliveRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.int64(); break;
+        case 8: m.ID = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -989,8 +994,8 @@ class etcdserverpb_LeaseKeepAliveResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
-    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1000,8 +1005,8 @@ class etcdserverpb_LeaseKeepAliveResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.ID = r.int64(); break;
-        case 24: m.TTL = r.int64(); break;
+        case 16: m.ID = r.exactInt64(); break;
+        case 24: m.TTL = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1019,7 +1024,7 @@ class etcdserverpb_LeaseTimeToLiveRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     if ((v = m.keys) != null && v !== false) w.uint32(16).bool(v);
     return w;
   }
@@ -1029,7 +1034,7 @@ class etcdserverpb_LeaseTimeToLiveRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.int64(); break;
+        case 8: m.ID = r.exactInt64(); break;
         case 16: m.keys = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -1052,9 +1057,9 @@ class etcdserverpb_LeaseTimeToLiveResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.ID) != null && v !== 0) w.uint32(16).int64(v);
-    if ((v = m.TTL) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.grantedTTL) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
+    if ((v = m.TTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.grantedTTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     if ((v = m.keys) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(42).bytes(v[i]);
     return w;
   }
@@ -1065,9 +1070,9 @@ class etcdserverpb_LeaseTimeToLiveResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.ID = r.int64(); break;
-        case 24: m.TTL = r.int64(); break;
-        case 32: m.grantedTTL = r.int64(); break;
+        case 16: m.ID = r.exactInt64(); break;
+        case 24: m.TTL = $saturated(r.exactInt64()); break;
+        case 32: m.grantedTTL = $saturated(r.exactInt64()); break;
         case 42: m.keys.push(r.bytes()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -1108,7 +1113,7 @@ class etcdserverpb_LeaseStatus {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1117,7 +1122,7 @@ class etcdserverpb_LeaseStatus {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.int64(); break;
+        case 8: m.ID = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1167,7 +1172,7 @@ class etcdserverpb_Member {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     if ((v = m.name) != null && v !== "") w.uint32(18).string(v);
     if ((v = m.peerURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(26).string(v[i]);
     if ((v = m.clientURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(34).string(v[i]);
@@ -1180,7 +1185,7 @@ class etcdserverpb_Member {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.uint64(); break;
+        case 8: m.ID = r.exactUint64(); break;
         case 18: m.name = r.stringVerify(); break;
         case 26: m.peerURLs.push(r.stringVerify()); break;
         case 34: m.clientURLs.push(r.stringVerify()); break;
@@ -1263,7 +1268,7 @@ class etcdserverpb_AlarmRequest {
     $checkDepth(depth);
     let v;
     if ((v = m.action) != null && v !== 0) w.uint32(8).int32(v);
-    if ((v = m.memberID) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.memberID) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).uint64(v);
     if ((v = m.alarm) != null && v !== 0) w.uint32(24).int32(v);
     return w;
   }
@@ -1274,7 +1279,7 @@ class etcdserverpb_AlarmRequest {
       const tag = r.tag();
       switch (tag) {
         case 8: m.action = r.int32(); break;
-        case 16: m.memberID = r.uint64(); break;
+        case 16: m.memberID = $saturated(r.exactUint64()); break;
         case 24: m.alarm = r.int32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -1294,7 +1299,7 @@ class etcdserverpb_AlarmMember {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.memberID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.memberID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     if ((v = m.alarm) != null && v !== 0) w.uint32(16).int32(v);
     return w;
   }
@@ -1304,7 +1309,7 @@ class etcdserverpb_AlarmMember {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.memberID = r.uint64(); break;
+        case 8: m.memberID = $saturated(r.exactUint64()); break;
         case 16: m.alarm = r.int32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -1385,13 +1390,13 @@ class etcdserverpb_StatusResponse {
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
     if ((v = m.version) != null && v !== "") w.uint32(18).string(v);
-    if ((v = m.dbSize) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.leader) != null && v !== 0) w.uint32(32).uint64(v);
-    if ((v = m.raftIndex) != null && v !== 0) w.uint32(40).uint64(v);
-    if ((v = m.raftTerm) != null && v !== 0) w.uint32(48).uint64(v);
-    if ((v = m.raftAppliedIndex) != null && v !== 0) w.uint32(56).uint64(v);
+    if ((v = m.dbSize) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.leader) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).uint64(v);
+    if ((v = m.raftIndex) != null && v !== 0) typeof v === "bigint" ? w.uint32(40).bigint64(v) : w.uint32(40).uint64(v);
+    if ((v = m.raftTerm) != null && v !== 0) typeof v === "bigint" ? w.uint32(48).bigint64(v) : w.uint32(48).uint64(v);
+    if ((v = m.raftAppliedIndex) != null && v !== 0) typeof v === "bigint" ? w.uint32(56).bigint64(v) : w.uint32(56).uint64(v);
     if ((v = m.errors) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(66).string(v[i]);
-    if ((v = m.dbSizeInUse) != null && v !== 0) w.uint32(72).int64(v);
+    if ((v = m.dbSizeInUse) != null && v !== 0) typeof v === "bigint" ? w.uint32(72).bigint64(v) : w.uint32(72).int64(v);
     if ((v = m.isLearner) != null && v !== false) w.uint32(80).bool(v);
     return w;
   }
@@ -1403,13 +1408,13 @@ class etcdserverpb_StatusResponse {
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
         case 18: m.version = r.stringVerify(); break;
-        case 24: m.dbSize = r.int64(); break;
-        case 32: m.leader = r.uint64(); break;
-        case 40: m.raftIndex = r.uint64(); break;
-        case 48: m.raftTerm = r.uint64(); break;
-        case 56: m.raftAppliedIndex = r.uint64(); break;
+        case 24: m.dbSize = $saturated(r.exactInt64()); break;
+        case 32: m.leader = $saturated(r.exactUint64()); break;
+        case 40: m.raftIndex = $saturated(r.exactUint64()); break;
+        case 48: m.raftTerm = $saturated(r.exactUint64()); break;
+        case 56: m.raftAppliedIndex = $saturated(r.exactUint64()); break;
         case 66: m.errors.push(r.stringVerify()); break;
-        case 72: m.dbSizeInUse = r.int64(); break;
+        case 72: m.dbSizeInUse = $saturated(r.exactInt64()); break;
         case 80: m.isLearner = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -1476,7 +1481,7 @@ class etcdserverpb_MoveLeaderRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.targetID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.targetID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1485,7 +1490,7 @@ class etcdserverpb_MoveLeaderRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.targetID = r.uint64(); break;
+        case 8: m.targetID = $saturated(r.exactUint64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1555,7 +1560,7 @@ class etcdserverpb_AuthStatusResponse {
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
     if ((v = m.enabled) != null && v !== false) w.uint32(16).bool(v);
-    if ((v = m.authRevision) != null && v !== 0) w.uint32(24).uint64(v);
+    if ((v = m.authRevision) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1566,7 +1571,7 @@ class etcdserverpb_AuthStatusResponse {
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
         case 16: m.enabled = r.bool(); break;
-        case 24: m.authRevision = r.uint64(); break;
+        case 24: m.authRevision = $saturated(r.exactUint64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2573,7 +2578,7 @@ class etcdserverpb_MemberRemoveRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2582,7 +2587,7 @@ class etcdserverpb_MemberRemoveRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.uint64(); break;
+        case 8: m.ID = r.exactUint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2629,7 +2634,7 @@ class etcdserverpb_MemberUpdateRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     if ((v = m.peerURLs) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(18).string(v[i]);
     return w;
   }
@@ -2639,7 +2644,7 @@ class etcdserverpb_MemberUpdateRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.uint64(); break;
+        case 8: m.ID = r.exactUint64(); break;
         case 18: m.peerURLs.push(r.stringVerify()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -2686,7 +2691,7 @@ class etcdserverpb_MemberPromoteRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2695,7 +2700,7 @@ class etcdserverpb_MemberPromoteRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.uint64(); break;
+        case 8: m.ID = r.exactUint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2741,7 +2746,7 @@ class etcdserverpb_HashKVRequest {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.revision) != null && v !== 0) w.uint32(8).int64(v);
+    if ((v = m.revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2750,7 +2755,7 @@ class etcdserverpb_HashKVRequest {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.revision = r.int64(); break;
+        case 8: m.revision = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2772,8 +2777,8 @@ class etcdserverpb_HashKVResponse {
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
     if ((v = m.hash) != null && v !== 0) w.uint32(16).uint32(v);
-    if ((v = m.compact_revision) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.hash_revision) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.compact_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.hash_revision) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2784,8 +2789,8 @@ class etcdserverpb_HashKVResponse {
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
         case 16: m.hash = r.uint32(); break;
-        case 24: m.compact_revision = r.int64(); break;
-        case 32: m.hash_revision = r.int64(); break;
+        case 24: m.compact_revision = $saturated(r.exactInt64()); break;
+        case 32: m.hash_revision = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2829,7 +2834,7 @@ class etcdserverpb_SnapshotResponse {
     $checkDepth(depth);
     let v;
     if ((v = m.header) != null) etcdserverpb_ResponseHeader.encode(v, w.uint32(10).fork(), depth + 1).ldelim();
-    if ((v = m.remaining_bytes) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.remaining_bytes) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).uint64(v);
     if ((v = m.blob) != null && v.length) w.uint32(26).bytes(v);
     if ((v = m.version) != null && v !== "") w.uint32(34).string(v);
     return w;
@@ -2841,7 +2846,7 @@ class etcdserverpb_SnapshotResponse {
       const tag = r.tag();
       switch (tag) {
         case 10: m.header = etcdserverpb_ResponseHeader.decode(r, r.size(), depth + 1, m.header); break;
-        case 16: m.remaining_bytes = r.uint64(); break;
+        case 16: m.remaining_bytes = $saturated(r.exactUint64()); break;
         case 26: m.blob = r.bytes(); break;
         case 34: m.version = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
@@ -2922,8 +2927,8 @@ class etcdserverpb_StoredLease {
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
-    if ((v = m.ID) != null && v !== 0) w.uint32(8).int64(v);
-    if ((v = m.TTL) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.ID) != null && v !== 0) typeof v === "bigint" ? w.uint32(8).bigint64(v) : w.uint32(8).int64(v);
+    if ((v = m.TTL) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2932,8 +2937,8 @@ class etcdserverpb_StoredLease {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
-        case 8: m.ID = r.int64(); break;
-        case 16: m.TTL = r.int64(); break;
+        case 8: m.ID = r.exactInt64(); break;
+        case 16: m.TTL = $saturated(r.exactInt64()); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3016,7 +3021,7 @@ class etcdserverpb_LockRequest {
     $checkDepth(depth);
     let v;
     if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
-    if ((v = m.lease) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.lease) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3026,7 +3031,7 @@ class etcdserverpb_LockRequest {
       const tag = r.tag();
       switch (tag) {
         case 10: m.name = r.bytes(); break;
-        case 16: m.lease = r.int64(); break;
+        case 16: m.lease = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3129,8 +3134,8 @@ class etcdserverpb_LeaderKey {
     let v;
     if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
     if ((v = m.key) != null && v.length) w.uint32(18).bytes(v);
-    if ((v = m.rev) != null && v !== 0) w.uint32(24).int64(v);
-    if ((v = m.lease) != null && v !== 0) w.uint32(32).int64(v);
+    if ((v = m.rev) != null && v !== 0) typeof v === "bigint" ? w.uint32(24).bigint64(v) : w.uint32(24).int64(v);
+    if ((v = m.lease) != null && v !== 0) typeof v === "bigint" ? w.uint32(32).bigint64(v) : w.uint32(32).int64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3141,8 +3146,8 @@ class etcdserverpb_LeaderKey {
       switch (tag) {
         case 10: m.name = r.bytes(); break;
         case 18: m.key = r.bytes(); break;
-        case 24: m.rev = r.int64(); break;
-        case 32: m.lease = r.int64(); break;
+        case 24: m.rev = $saturated(r.exactInt64()); break;
+        case 32: m.lease = r.exactInt64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3162,7 +3167,7 @@ class etcdserverpb_CampaignRequest {
     $checkDepth(depth);
     let v;
     if ((v = m.name) != null && v.length) w.uint32(10).bytes(v);
-    if ((v = m.lease) != null && v !== 0) w.uint32(16).int64(v);
+    if ((v = m.lease) != null && v !== 0) typeof v === "bigint" ? w.uint32(16).bigint64(v) : w.uint32(16).int64(v);
     if ((v = m.value) != null && v.length) w.uint32(26).bytes(v);
     return w;
   }
@@ -3173,7 +3178,7 @@ class etcdserverpb_CampaignRequest {
       const tag = r.tag();
       switch (tag) {
         case 10: m.name = r.bytes(); break;
-        case 16: m.lease = r.int64(); break;
+        case 16: m.lease = r.exactInt64(); break;
         case 26: m.value = r.bytes(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }

@@ -4,6 +4,7 @@ import {
   type Compare,
   type Guard,
   type KeyRange,
+  type LeaseGrantRequest,
   MAX_GUARD_NAME_BYTES,
   MAX_KEPT_LEASES,
   MAX_KEY_BYTES,
@@ -15,6 +16,7 @@ import {
   type TxnRequest,
 } from '@lolraft/kvs-client';
 import { findConflict } from './conflicts.js';
+import { isAlias, leaseIdOf } from './lease-aliases.js';
 
 /**
  * What is wrong with a request whatever the state, for people; undefined where it is in order. The limits are the same
@@ -35,7 +37,7 @@ export function findFault(request: Command | Query): string | undefined {
     case 'guarded':
       return faultOfGuard(request.guard) ?? findFault(request.change);
     case 'leaseGrant':
-      return faultOfId(request.id) ?? faultOfTtl(request.ttl);
+      return faultOfId(request.id) ?? faultOfTtl(request.ttl) ?? faultOfAlias(request);
     case 'leaseRevoke':
     case 'lease':
       return faultOfId(request.id);
@@ -57,6 +59,12 @@ function faultOfPut({ key, value, lease = 0, keepValue = false, keepLease = fals
 
 function faultOfId(id: number): string | undefined {
   return id > 0 ? undefined : 'the id of a lease is a whole number from 1';
+}
+
+function faultOfAlias({ id, alias }: LeaseGrantRequest): string | undefined {
+  if (alias === undefined) return undefined;
+  const isValid = /^-?[1-9]\d{0,18}$/.test(alias) && isAlias(BigInt(alias)) && leaseIdOf(BigInt(alias)) === id;
+  return isValid ? undefined : 'the alias of a lease does not belong to its id: leave the alias out';
 }
 
 function faultOfTtl(ttl: number): string | undefined {

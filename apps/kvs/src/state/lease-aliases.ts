@@ -1,7 +1,7 @@
 import { type Effort, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
 
 /** Memory that an alias takes, about. */
-export const ALIAS_BYTES = 160;
+export const ALIAS_BYTES = 192;
 
 /** No lease with a smaller id has an alias. The ids that kvs chooses are smaller, so they never collide with one. */
 export const FIRST_ALIASED_ID = 2 ** 52;
@@ -40,22 +40,26 @@ export class LeaseAliases {
   readonly #entries: Tree<number, AliasEntry>;
   /** The entries of ended leases, in the order in which they are dropped. */
   readonly #endings: Tree<Ending, true>;
+  /** Native ids by alias. */
+  readonly #ids: Tree<bigint, number>;
 
-  private constructor(entries: Tree<number, AliasEntry>, endings: Tree<Ending, true>) {
+  private constructor(entries: Tree<number, AliasEntry>, endings: Tree<Ending, true>, ids: Tree<bigint, number>) {
     this.#entries = entries;
     this.#endings = endings;
+    this.#ids = ids;
   }
 
   static empty(): LeaseAliases {
     return new LeaseAliases(
       newTree((a, b) => a - b),
       newTree((a, b) => a[0] - b[0] || a[1] - b[1]),
+      newTree((a, b) => (a < b ? -1 : Number(a > b))),
     );
   }
 
   /** Takes the same short time for every size; neither of the two sees the other change. */
   clone(): LeaseAliases {
-    return new LeaseAliases(this.#entries.clone(), this.#endings.clone());
+    return new LeaseAliases(this.#entries.clone(), this.#endings.clone(), this.#ids.clone());
   }
 
   get size(): number {
@@ -71,6 +75,10 @@ export class LeaseAliases {
     return this.#entries.maxKey() ?? 0;
   }
 
+  get hasNegative(): boolean {
+    return (this.#ids.minKey() ?? 0n) < 0n;
+  }
+
   get(id: number): bigint | undefined {
     return this.#entry(id)?.alias;
   }
@@ -80,10 +88,25 @@ export class LeaseAliases {
     return this.#entries.entries();
   }
 
+  /** Each alias with its native id, in the order of unsigned numbers. The aliases must not change meanwhile. */
+  *unsigned(): Generator<readonly [bigint, number], void, undefined> {
+    yield* this.#ids.entries(0n);
+    for (const pair of this.#ids.entries()) {
+      if (pair[0] > 0n) return;
+      yield pair;
+    }
+  }
+
   set(id: number, entry: AliasEntry): void {
     this.#delete(id);
     this.#entries.set(id, entry);
+    this.#ids.set(entry.alias, id);
     if (entry.endedAt > 0) this.#endings.set([entry.endedAt, id], true);
+  }
+
+  /** Gives a new lease its alias. The history may still show an earlier lease that had the same one. */
+  add(id: number, alias: bigint): void {
+    this.set(id, { alias, wasUsed: this.#entry(id) !== undefined, endedAt: 0 });
   }
 
   /** The lease is granted, perhaps for a second time. */
@@ -95,7 +118,7 @@ export class LeaseAliases {
   /** A key is attached to the lease. */
   used(id: number): void {
     const entry = this.#entry(id);
-    if (entry?.wasUsed === false) this.set(id, { ...entry, wasUsed: true });
+    if (entry?.wasUsed === false) this.#entries.set(id, { ...entry, wasUsed: true });
   }
 
   ended(id: number, revision: number): void {
@@ -127,8 +150,10 @@ export class LeaseAliases {
   }
 
   #delete(id: number): void {
-    const endedAt = this.#entry(id)?.endedAt ?? 0;
-    if (endedAt > 0) this.#endings.delete([endedAt, id]);
+    const entry = this.#entry(id);
+    if (entry === undefined) return;
+    this.#endings.delete([entry.endedAt, id]);
+    this.#ids.delete(entry.alias);
     this.#entries.delete(id);
   }
 }

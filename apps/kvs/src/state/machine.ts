@@ -4,6 +4,7 @@ import {
   type Failure,
   type GuardedRequest,
   type LeaseExpireRequest,
+  type LeaseGrantRequest,
   MAX_GUARDS,
   type PutRequest,
   type Query,
@@ -104,8 +105,7 @@ function* perform(store: Store, command: Command, place: Place, effort: Effort):
       yield* store.setRetention({ revisions: command.revisions, bytes: command.bytes }, effort);
       return { type: 'setRetention' };
     case 'leaseGrant':
-      if (store.leases.has(command.id)) throw new Refusal('LEASE_EXISTS', `there is a lease ${command.id} already`);
-      store.grantLease(command.id, command.ttl, place.index);
+      yield* grant(store, command, place, effort);
       return { type: 'leaseGrant' };
     case 'leaseRevoke':
       if (!store.leases.has(command.id)) throw noLease(command.id);
@@ -113,6 +113,24 @@ function* perform(store: Store, command: Command, place: Place, effort: Effort):
     case 'leaseExpire':
       return { type: 'leaseExpire', expired: yield* expire(store, command, place, effort) };
   }
+}
+
+/** A native id names one lease for as long as the history can show an alias of it. @throws {Refusal} */
+function* grant(store: Store, request: LeaseGrantRequest, place: Place, effort: Effort): Stepwise<void> {
+  const { id, ttl } = request;
+  const { leases } = store;
+  const alias = request.alias === undefined ? undefined : BigInt(request.alias);
+  // Whether the alias of an ended lease is still there must not depend on how the commands were batched.
+  if (leases.aliases.get(id) !== undefined) yield* store.tidy(effort);
+  const known = leases.aliases.get(id);
+  if (known !== alias && (known !== undefined || leases.has(id)))
+    throw new Refusal(
+      'INVALID',
+      `the lease id ${alias ?? id} collides with the id of another lease: use a different id`,
+    );
+  if (leases.has(id)) throw new Refusal('LEASE_EXISTS', `there is a lease ${id} already`);
+  store.grantLease(id, ttl, place.index);
+  if (alias !== undefined) leases.aliases.add(id, alias);
 }
 
 /**

@@ -38,7 +38,7 @@ function entryOf(encoded: string): Stored {
     decodeMessage('KeyValue', proto.KeyValue, latin1(encoded)),
   );
   const revisions = { createRevision: create_revision, modRevision: mod_revision };
-  return { key: text(key), value: text(value), ...revisions, version, lease };
+  return { key: text(key), value: text(value), ...revisions, version, lease: Number(lease) };
 }
 
 /** What etcd would have at a revision: the last change of each key up to then. */

@@ -4,6 +4,8 @@ import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { fromJson, toJson } from '../../src/etcd/json.js';
 import { proto } from '../../src/etcd/wire.js';
+import { quoteLargeNumbers } from '../../src/json/large-numbers.js';
+import { parseJsonValues } from '../../src/json/scan.js';
 
 const { RangeRequest, TxnRequest, RangeResponse } = proto;
 
@@ -36,7 +38,8 @@ describe("messages of etcd's API as JSON", () => {
       [[], 'RangeRequest must be an object'],
       ...['ä', 'hello', '1', 'YQ=', 'Y=Q=', 'YWJj=='].map((key) => [{ key }, 'key must be a text of base64'] as const),
       [{ limit: '1.5' }, 'RangeRequest.limit must be a whole number'],
-      [{ limit: '9223372036854775807' }, 'RangeRequest.limit must be a whole number'],
+      [{ limit: '9223372036854775808' }, 'RangeRequest.limit must be a whole number'],
+      [{ limit: 2 ** 53 }, 'RangeRequest.limit must be a whole number'],
       [{ keys_only: 1 }, 'RangeRequest.keys_only must be true or false'],
       [{ sort_order: 'UP' }, 'RangeRequest.sort_order must be one of NONE, ASCEND, DESCEND'],
     ];
@@ -45,6 +48,16 @@ describe("messages of etcd's API as JSON", () => {
     expect(() => fromJson('TxnRequest', { success: [{ request_put: { key: 1 } }] })).to.throw(
       'TxnRequest.success.request_put.key must be a text of base64',
     );
+  });
+
+  it('keep all digits of large numbers, and leave strings as they are', () => {
+    const read = (text: string): object =>
+      fromJson('PutRequest', parseJsonValues(quoteLargeNumbers(Buffer.from(text)))[0]);
+    for (const lease of ['9007199254740993', '"9007199254740993"', '9.007199254740993e15', '9007199254740993.0'])
+      expect(read(`{"other": [{"a": 1e30}], "lease": ${lease}}`)).to.deep.equal({ lease: 9007199254740993n });
+    expect(() => read('{"lease": 9007199254740993.5}')).to.throw('must be a whole number');
+    const text = Buffer.from('{"name": "a\\", :9007199254740993,", "b": 1}');
+    expect(quoteLargeNumbers(text)).to.equal(text);
   });
 
   it('have only one member of a oneof', () => {

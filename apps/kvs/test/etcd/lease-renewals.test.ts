@@ -30,6 +30,7 @@ function open(failure?: Error) {
       fail: (error) => seen.ends.push(error),
     },
     {
+      ids: { colliding: () => Promise.resolve(new Set()) },
       store: {
         renewLeases: async (ids) => {
           seen.calls.push(ids.length);

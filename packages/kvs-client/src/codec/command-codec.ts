@@ -78,8 +78,8 @@ function fromProto(command: proto.Command.$Properties): Command {
 
 function leaseFromProto({ leaseGrant, leaseRevoke, leaseExpire }: proto.Command.$Properties): Command {
   if (leaseGrant) {
-    const { id, ttl } = scalars(leaseGrant);
-    return { type: 'leaseGrant', id, ttl };
+    const { id, ttl, alias } = scalars(leaseGrant);
+    return { type: 'leaseGrant', id, ttl, ...(alias !== '' && { alias }) };
   }
   if (leaseRevoke) return { type: 'leaseRevoke', id: scalars(leaseRevoke).id };
   if (leaseExpire) return expiryFromProto(leaseExpire);

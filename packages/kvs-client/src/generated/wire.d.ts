@@ -1737,6 +1737,9 @@ export namespace lol {
                 /** Time to live in milliseconds. */
                 ttl: number;
 
+                /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+                alias: string;
+
                 /**
                  * Encodes the specified LeaseGrant message. Does not implicitly {@link lol.kvs.v1.LeaseGrant.verify|verify} messages.
                  * @param message LeaseGrant message or plain object to encode
@@ -1766,6 +1769,9 @@ export namespace lol {
 
                     /** Time to live in milliseconds. */
                     ttl?: (number|null);
+
+                    /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+                    alias?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

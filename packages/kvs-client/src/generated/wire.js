@@ -768,6 +768,7 @@ class lol_kvs_v1_LeaseGrant {
   constructor(properties) {
     this.id = 0;
     this.ttl = 0;
+    this.alias = "";
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -775,6 +776,7 @@ class lol_kvs_v1_LeaseGrant {
     let v;
     if ((v = m.id) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.ttl) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.alias) != null && v !== "") w.uint32(26).string(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -785,6 +787,7 @@ class lol_kvs_v1_LeaseGrant {
       switch (tag) {
         case 8: m.id = r.uint64(); break;
         case 16: m.ttl = r.uint64(); break;
+        case 26: m.alias = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -134,6 +134,8 @@ export interface LeaseGrantRequest {
   readonly id: number;
   /** Milliseconds. */
   readonly ttl: number;
+  /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+  readonly alias?: string;
 }
 
 /** Ends a lease. */

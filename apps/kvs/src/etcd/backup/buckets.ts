@@ -5,7 +5,7 @@ import type { Users } from '../../users/users.js';
 import type { BoltBucket } from '../bolt/database.js';
 import type { BoltEntry } from '../bolt/open-page.js';
 import { permissionMessage } from '../user-methods.js';
-import { proto } from '../wire.js';
+import { type Int64, proto } from '../wire.js';
 import type { ChangeList } from './change-list.js';
 import { numberBytes, RevisionName } from './revision-name.js';
 
@@ -67,8 +67,18 @@ function named<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T) => Uin
 }
 
 function* leaseEntries({ leases }: Store): Generator<BoltEntry, void, undefined> {
-  for (const [ID, { ttl }] of leases.after(0))
-    yield entry(numberBytes(ID), encodeMessage(proto.StoredLease, { ID, TTL: Math.ceil(ttl / 1000) }));
+  for (const [id, { ttl }] of leases.after(0)) if (leases.aliases.get(id) === undefined) yield leaseEntry(id, ttl);
+  // As bytes, all aliases come after the native ids.
+  for (const [alias, id] of leases.aliases.unsigned()) {
+    const terms = leases.get(id);
+    if (terms !== undefined) yield leaseEntry(alias, terms.ttl);
+  }
+}
+
+function leaseEntry(ID: Int64, ttl: number): BoltEntry {
+  const key = Buffer.alloc(8);
+  key.writeBigInt64BE(BigInt(ID));
+  return entry(key, encodeMessage(proto.StoredLease, { ID, TTL: Math.ceil(ttl / 1000) }));
 }
 
 function metaEntries({ compactRevision }: Store): readonly BoltEntry[] {

@@ -46,7 +46,7 @@ export class ChangeList {
     const changes = history.firstAfter(revision) - first;
     const past = yield* Past.at(store, compactRevision, effort);
     const revisions = new Float64Array(past.count(ALL));
-    const places = new VersionPlaces(changes + revisions.length);
+    const places = new VersionPlaces(changes + revisions.length, store.leases.aliases);
     let before = 0;
     const add = (version: Version): void => {
       if (!version.exists) return;
@@ -109,7 +109,7 @@ class ChangeEntry implements BoltEntry {
 
   deletion(revision: number, deleted: Version): this {
     this.#deleted = deleted;
-    this.valueLength = keyValueLength(deleted, true);
+    this.valueLength = keyValueLength(deleted, this.#places.aliases, true);
     return this.#named(revision);
   }
 
@@ -121,7 +121,8 @@ class ChangeEntry implements BoltEntry {
   }
 
   writeValue(target: Buffer, at: number): void {
-    if (this.#deleted === undefined) writeKeyValue(target, at, this.#places.at(this.#place));
-    else writeKeyValue(target, at, this.#deleted, true);
+    const { aliases } = this.#places;
+    if (this.#deleted === undefined) writeKeyValue(target, at, this.#places.at(this.#place), aliases);
+    else writeKeyValue(target, at, this.#deleted, aliases, true);
   }
 }

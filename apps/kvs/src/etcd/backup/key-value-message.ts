@@ -1,5 +1,8 @@
+import { encodeMessage } from '@lolraft/proto-kit';
 import { copyInto, varintLength, writeVarint } from '../../state/bytes.js';
+import type { LeaseAliases } from '../../state/lease-aliases.js';
 import type { Version } from '../../state/version.js';
+import { proto } from '../wire.js';
 
 /** Tags of the message KeyValue: the number of a field, and whether it is a number or bytes. */
 const KEY = 0x0a;
@@ -10,7 +13,7 @@ const VALUE = 0x2a;
 const LEASE = 0x30;
 
 /** Of the message that `writeKeyValue` writes. */
-export function keyValueLength(from: Version, isDeleted = false): number {
+export function keyValueLength(from: Version, aliases: LeaseAliases, isDeleted = false): number {
   const { keyLength, valueLength } = from;
   const key = bytesLength(keyLength);
   if (isDeleted) return key;
@@ -18,7 +21,7 @@ export function keyValueLength(from: Version, isDeleted = false): number {
     numberLength(from.createRevision) +
     numberLength(from.modRevision) +
     numberLength(from.version) +
-    numberLength(from.lease);
+    (aliasField(from, aliases)?.length ?? numberLength(from.lease));
   return key + numbers + bytesLength(valueLength);
 }
 
@@ -26,7 +29,13 @@ export function keyValueLength(from: Version, isDeleted = false): number {
  * A key with its value as the message KeyValue; of one that is deleted only its name. Straight from the memory of the state, as there are
  * millions of them.
  */
-export function writeKeyValue(target: Buffer, start: number, from: Version, isDeleted = false): void {
+export function writeKeyValue(
+  target: Buffer,
+  start: number,
+  from: Version,
+  aliases: LeaseAliases,
+  isDeleted = false,
+): void {
   const { bytes, keyAt, keyLength, valueAt, valueLength } = from;
   let at = writeBytes(target, start, KEY, bytes, keyAt, keyLength);
   if (isDeleted) return;
@@ -34,7 +43,15 @@ export function writeKeyValue(target: Buffer, start: number, from: Version, isDe
   at = writeNumber(target, at, MOD_REVISION, from.modRevision);
   at = writeNumber(target, at, VERSION, from.version);
   at = writeBytes(target, at, VALUE, bytes, valueAt, valueLength);
-  writeNumber(target, at, LEASE, from.lease);
+  const alias = aliasField(from, aliases);
+  if (alias === undefined) writeNumber(target, at, LEASE, from.lease);
+  else target.set(alias, at);
+}
+
+/** The field `lease`, if the lease has an alias. */
+function aliasField(from: Version, aliases: LeaseAliases): Uint8Array | undefined {
+  const lease = aliases.get(from.lease);
+  return lease === undefined ? undefined : encodeMessage(proto.KeyValue, { lease });
 }
 
 /** What is zero or empty is left out. */

@@ -1,3 +1,4 @@
+import type { LeaseAliases } from '../../state/lease-aliases.js';
 import { Version } from '../../state/version.js';
 import { keyValueLength } from './key-value-message.js';
 
@@ -9,10 +10,12 @@ const NUMBERS = 4;
  * lengths without looking at them.
  */
 export class VersionPlaces {
+  readonly aliases: LeaseAliases;
   readonly #buffers: Buffer[] = [];
   readonly #numbers: Uint32Array;
 
-  constructor(size: number) {
+  constructor(size: number, aliases: LeaseAliases) {
+    this.aliases = aliases;
     this.#numbers = new Uint32Array(NUMBERS * size);
   }
 
@@ -24,7 +27,7 @@ export class VersionPlaces {
     this.#numbers[at] = this.#buffers.length - 1;
     this.#numbers[at + 1] = start;
     this.#numbers[at + 2] = end;
-    this.#numbers[at + 3] = keyValueLength(version);
+    this.#numbers[at + 3] = keyValueLength(version, this.aliases);
   }
 
   /** Of the message KeyValue; 0: nothing was set. */

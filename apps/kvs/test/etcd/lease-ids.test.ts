@@ -1,0 +1,23 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { LeaseIds } from '../../src/etcd/lease-ids.js';
+import type { StoreCalls } from '../../src/http/store-calls.js';
+import { leaseIdOf } from '../../src/state/lease-aliases.js';
+import { execute } from '../../src/state/machine.js';
+import { Store } from '../../src/state/store.js';
+
+describe("lease ids of etcd's API", () => {
+  it('are checked after a read barrier, unless the node knows their lease', async () => {
+    const store = Store.empty();
+    const id = leaseIdOf(-1n);
+    let barriers = 0;
+    const read = (): Promise<unknown> => {
+      barriers++;
+      return Promise.resolve(execute(store, { type: 'leaseGrant', id, ttl: 5_000, alias: '-1' }));
+    };
+    const ids = new LeaseIds(() => store, { read } as Pick<StoreCalls, 'read'>);
+    expect([...(await ids.colliding([id, -1, -2]))]).to.deep.equal([id]);
+    await ids.check([-1, 7]);
+    expect(barriers).to.equal(1);
+  });
+});
