@@ -50,7 +50,7 @@ export const WATCH: readonly Mutant[] = [
     'a-paused-fan-out-reads-a-store-that-changes',
     COMPLETE,
     'watch/watch-hub',
-    'if (this.#liveStore !== undefined) this.history = this.#liveStore.clone().history;',
+    'if (this.#liveStore !== undefined) ({ history: this.history, leases: this.leases } = this.#liveStore.clone());',
     '',
   ),
   kvs(

@@ -1,7 +1,7 @@
 import type { LeaseAliases } from '../state/lease-aliases.js';
 import type { Store } from '../state/store.js';
 import type { Answered } from './contract.js';
-import { type MaybePaged, Pages, viewOf } from './pages.js';
+import { Pages, viewOf } from './pages.js';
 import type { proto } from './wire.js';
 
 type KeyValue = proto.KeyValue.$Properties;
@@ -35,7 +35,7 @@ export class ShownLeases {
   /** Changes the response in place. */
   show<T extends object>(response: T): T {
     // Pages are read later, from their view.
-    const { aliases } = (viewOf(response as MaybePaged)?.store ?? this.#state()).leases;
+    const { aliases } = (viewOf(response)?.store ?? this.#state()).leases;
     const before = this.#before;
     if (aliases.size > 0 || before !== undefined) showIn(response, (id) => aliases.get(id) ?? before?.get(id));
     return response;

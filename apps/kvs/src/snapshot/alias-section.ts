@@ -1,6 +1,8 @@
 import { isAlias, leaseIdOf } from '../state/lease-aliases.js';
+import type { Leases } from '../state/leases.js';
 import { check } from './check.js';
-import type { LeaseSection } from './lease-sections.js';
+import type { ItemReader } from './item-reader.js';
+import type { ItemWriter } from './item-writer.js';
 
 /**
  * One item for each alias, in the order of native ids, which follow from the aliases:
@@ -11,10 +13,10 @@ import type { LeaseSection } from './lease-sections.js';
  * | used | 1 if a key was ever attached to the lease, else 0 |
  * | ended | the store's revision after the lease ended; 0 while it lives |
  */
-export const ALIAS_SECTION: LeaseSection = {
-  count: ({ aliases }) => aliases.size,
+export const ALIAS_SECTION = {
+  count: ({ aliases }: Leases): number => aliases.size,
 
-  *write(items, { aliases }) {
+  *write(items: ItemWriter, { aliases }: Leases): Generator<Uint8Array, void, undefined> {
     for (const [, { alias, wasUsed, endedAt }] of aliases.entries()) {
       if (!items.hasRoom(0)) yield* items.pieces();
       items.begin();
@@ -26,7 +28,7 @@ export const ALIAS_SECTION: LeaseSection = {
     }
   },
 
-  read(reader, leases) {
+  read(reader: ItemReader, leases: Leases): void {
     const alias = BigInt.asIntN(64, BigInt(reader.uint32()) | (BigInt(reader.uint32()) << 32n));
     const used = reader.varint();
     const endedAt = reader.varint();

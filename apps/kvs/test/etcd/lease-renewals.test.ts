@@ -8,6 +8,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { nativeId } from '../../src/etcd/lease-ids.js';
 import { LeaseRenewals, MAX_QUEUED_RENEWALS } from '../../src/etcd/lease-renewals.js';
 import type { proto } from '../../src/etcd/wire.js';
 import { leaderOf, serveKvs } from './support.js';
@@ -54,9 +55,7 @@ describe("etcd's keep-alive stream", () => {
     stream.heardAll();
     await until(() => seen.ends.length > 0, 'the stream ends');
     expect(seen.ends).to.deep.equal(['ok']);
-    expect(seen.responses.map(({ ID, TTL }) => [ID, TTL]).join()).to.equal(
-      ids.map((id) => [id, Math.max(id, 0)]).join(),
-    );
+    expect(seen.responses.map(({ ID, TTL }) => [ID, TTL]).join()).to.equal(ids.map((id) => [id, nativeId(id)]).join());
     expect(seen.calls).to.have.length(Math.ceil(ids.length / MAX_KEPT_LEASES));
   });
 
