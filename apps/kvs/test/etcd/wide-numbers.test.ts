@@ -107,10 +107,10 @@ describe("64-bit numbers in etcd's API", () => {
   before(async function () {
     skipWithout(this, 'etcd', 'etcdctl');
     served.push(await serveEtcd());
-    const cluster = await serveKvs(2);
+    const cluster = await serveKvs(3, ['--snapshot-entries', '20', '--snapshot-trailing', '1']);
     served.push(cluster);
     etcd = new Server(served[0]?.endpoints[0] ?? '');
-    kvs = new Server(cluster.endpoints[1 - (await leaderOf(cluster))] ?? '');
+    kvs = new Server(cluster.endpoints[((await leaderOf(cluster)) + 1) % 3] ?? '');
   });
 
   after(async () => {
@@ -248,12 +248,27 @@ describe("64-bit numbers in etcd's API", () => {
     }
   });
 
-  it('keeps the ids over a restart', async () => {
+  it('shows the ids at a node that was down while the others cut their logs, and when a lease expires', async () => {
     const cluster = served[1] as Served;
-    await cluster.restart(cluster.endpoints.indexOf(kvs.endpoint), 'SIGKILL');
+    const index = cluster.endpoints.indexOf(kvs.endpoint);
+    const connect = (at: number): void => {
+      kvs[Symbol.dispose]();
+      kvs = new Server(cluster.endpoints[at % 3] ?? '');
+    };
+    await cluster.processes[index]?.stop('SIGKILL');
+    connect(index + 1);
+    await same(['Lease.LeaseGrant', { ID: MAX, TTL: 600 }], ['Lease.LeaseGrant', { ID: '-2', TTL: 2 }]);
+    await same(['KV.Put', { key: bytes('short'), lease: '-2' }]);
+    const [{ mod_revision }] = (await same(['KV.Range', { key: bytes('short') }]))['kvs'];
+    const watch = { create_request: { key: bytes('short'), start_revision: mod_revision, prev_kv: true } };
+    const expiry = (): Promise<void> =>
+      sameStream('Watch.Watch', [watch], (all) => all.flatMap(({ events }) => events), 2);
+    await expiry();
+    for (let i = 0; i < 50; i++) await same(['KV.Put', { key, lease: MAX }]);
+    await cluster.restart(index);
+    connect(index);
     await until(async () => (await etcdctl([kvs.endpoint], ['get', 'k'])).code === 0, 'the node serves again');
-    kvs[Symbol.dispose]();
-    kvs = new Server(kvs.endpoint);
     await same(['KV.Range', { key }], ['Lease.LeaseLeases', {}]);
+    await expiry();
   });
 });
