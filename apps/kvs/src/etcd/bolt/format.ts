@@ -1,5 +1,5 @@
 /**
- * Databases of bbolt, the library by which etcd stores, as far as they are written here.
+ * Databases of bbolt, the library by which etcd stores, as far as they are written and read here.
  *
  * A file is a row of pages, numbered from 0. A page begins with its number, 64 bits; its kind and how many elements it has,
  * 16 bits each; and how many of the pages behind it belong to it, 32 bits, since it may need more than one.
@@ -72,6 +72,40 @@ export function writeMeta(target: Buffer, at: number, page: number, { root, free
   let end = start + 16;
   for (const number of [root, counter, freeList, pages, page]) end = writeNumber(target, end, number);
   target.writeBigUInt64LE(fnv1a(target.subarray(start, start + META_BYTES)), end);
+}
+
+/** Bytes of a meta page that are in use. */
+export const META_PAGE_BYTES = HEAD_BYTES + META_BYTES + 8;
+
+export interface StoredMeta extends Meta {
+  readonly pageBytes: number;
+  /** Of the two meta pages, the one with the later transaction counts. */
+  readonly transaction: number;
+}
+
+/** Rounds a number above 2^53, which no valid file has. */
+export function readNumber(source: Buffer, at: number): number {
+  return source.readUInt32LE(at) + source.readUInt32LE(at + 4) * 2 ** 32;
+}
+
+/** Whether these bytes begin like a meta page, valid or not. */
+export function hasMagic(page: Buffer): boolean {
+  return page.length >= HEAD_BYTES + 4 && page.readUInt32LE(HEAD_BYTES) === MAGIC;
+}
+
+/** @returns undefined if the bytes do not begin with a valid meta page. */
+export function readMeta(page: Buffer): StoredMeta | undefined {
+  if (page.length < META_PAGE_BYTES || !hasMagic(page)) return undefined;
+  const meta = page.subarray(HEAD_BYTES);
+  if (meta.readUInt32LE(4) !== VERSION) return undefined;
+  if (meta.readBigUInt64LE(META_BYTES) !== fnv1a(meta.subarray(0, META_BYTES))) return undefined;
+  return {
+    pageBytes: meta.readUInt32LE(8),
+    root: readNumber(meta, 16),
+    freeList: readNumber(meta, 32),
+    pages: readNumber(meta, 40),
+    transaction: readNumber(meta, 48),
+  };
 }
 
 /** The checksum FNV-1a, 64 bits. */
