@@ -1,5 +1,6 @@
 import { newTree } from '@lolraft/app-kit';
 import { compareKeys, toKey } from '../state/keys.js';
+import { isBcrypt } from '../users/bcrypt.js';
 import type { Permission } from '../users/permissions.js';
 import { FIRST_REVISION, type Role, type User, Users } from '../users/users.js';
 import { check } from './check.js';
@@ -42,6 +43,12 @@ export function* writeUsers(items: ItemWriter, users: Users): Generator<Uint8Arr
     for (const role of roles) text(role);
     items.end();
   }
+}
+
+/** Builds that do not know bcrypt would refuse such a user's password, so they must not read the state. */
+export function hasBcryptHash({ users }: Users): boolean {
+  for (const { password } of users.values()) if (password !== null && isBcrypt(password)) return true;
+  return false;
 }
 
 /** One character for each byte. */

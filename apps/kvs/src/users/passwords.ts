@@ -1,5 +1,6 @@
 import { randomBytes, scrypt, type ScryptOptions, timingSafeEqual } from 'node:crypto';
 import { OverloadedError } from '@lolraft/raft-core';
+import { isBcrypt, matchesBcrypt } from './bcrypt.js';
 
 /** Some fifty milliseconds, and 16 MiB for the while. */
 const COST = { N: 2 ** 14, r: 8, p: 1 } as const;
@@ -33,6 +34,7 @@ export class Passwords {
    * @throws {OverloadedError} if too many others wait.
    */
   async isRight(password: string, hash: string): Promise<boolean> {
+    if (isBcrypt(hash)) return this.#limited(() => matchesBcrypt(password, hash));
     const [, N, r, p, salt = '', right = ''] = hash.split('$');
     const expected = Buffer.from(right, 'base64');
     const cost = expected.length === 0 ? COST : { N: Number(N), r: Number(r), p: Number(p) };
@@ -40,15 +42,22 @@ export class Passwords {
     return expected.length > 0 && timingSafeEqual(given, expected);
   }
 
-  async #derive(password: string, salt: Buffer, length: number, cost: ScryptOptions): Promise<Buffer> {
+  #derive(password: string, salt: Buffer, length: number, cost: ScryptOptions): Promise<Buffer> {
+    return this.#limited(
+      () =>
+        new Promise<Buffer>((resolve, reject) =>
+          scrypt(password, salt, length, cost, (error, hash) => (error === null ? resolve(hash) : reject(error))),
+        ),
+    );
+  }
+
+  async #limited<T>(work: () => Promise<T>): Promise<T> {
     if (this.#running >= MAX_RUNNING) {
       if (this.#waiting.length >= this.#maxWaiting) throw new OverloadedError('too many passwords wait to be checked');
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     } else this.#running++;
     try {
-      return await new Promise<Buffer>((resolve, reject) =>
-        scrypt(password, salt, length, cost, (error, hash) => (error === null ? resolve(hash) : reject(error))),
-      );
+      return await work();
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#running--;

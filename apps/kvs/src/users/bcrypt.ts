@@ -1,0 +1,36 @@
+import { Worker } from 'node:worker_threads';
+
+/** Each step doubles the time of a check. etcd's default, 10, takes about 0.1 s. */
+export const MAX_BCRYPT_COST = 14;
+const MIN_BCRYPT_COST = 4;
+const HASH = /^\$2[aby]\$(\d\d)\$[./A-Za-z0-9]{53}$/;
+
+export interface BcryptCheck {
+  readonly password: string;
+  readonly hash: string;
+}
+
+/** @returns undefined if the text is no hash of bcrypt. */
+export function bcryptCostOf(hash: string): number | undefined {
+  const cost = Number(HASH.exec(hash)?.[1]);
+  return cost >= MIN_BCRYPT_COST ? cost : undefined;
+}
+
+/** Whether the text is a hash of bcrypt that kvs checks. Only users that were imported from etcd have one. */
+export function isBcrypt(hash: string): boolean {
+  return (bcryptCostOf(hash) ?? Infinity) <= MAX_BCRYPT_COST;
+}
+
+/**
+ * Checks a password on a thread of its own, since the library would block the event loop for 100 ms at a time.
+ * Starting the thread takes less time than the check, so none is kept.
+ */
+export function matchesBcrypt(password: string, hash: string): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const workerData: BcryptCheck = { password, hash };
+    const worker = new Worker(new URL('./bcrypt-worker.js', import.meta.url), { workerData, execArgv: [] });
+    worker.once('message', (matches) => resolve(matches === true));
+    worker.once('error', reject);
+    worker.once('exit', (code) => reject(new Error(`the thread that checks a password ended with code ${code}`)));
+  });
+}
