@@ -18,7 +18,7 @@ import {
   USERS_STATE_VERSION,
 } from './format.js';
 import { LEASE_SECTIONS } from './lease-sections.js';
-import { writeUsers } from './users-items.js';
+import { hasBcryptHash, writeUsers } from './users-items.js';
 import { ItemWriter } from './item-writer.js';
 
 /**
@@ -111,6 +111,7 @@ function writeChanges(items: ItemWriter, history: History, first: number): numbe
 /** The oldest one that has room for the state: what older builds can read, they are given. */
 function versionOf({ leases, retention, guards, users, moveRevision }: Store): number {
   if (LEASE_SECTIONS.some((section) => section.count(leases) > 0)) return SECTIONS_STATE_VERSION;
+  if (hasBcryptHash(users)) return SECTIONS_STATE_VERSION;
   if (guards.size > MAX_GUARDS) return CROWDED_STATE_VERSION;
   if (moveRevision > 0) return MOVED_STATE_VERSION;
   if (users.revision > FIRST_REVISION) return USERS_STATE_VERSION;

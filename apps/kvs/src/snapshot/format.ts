@@ -60,6 +60,7 @@ export const CROWDED_STATE_VERSION = 6;
 /**
  * The same for a state that has items of `LEASE_SECTIONS`. The item behind the head ends with the number of items of
  * each section, and the sections follow the users. The revision of the last move is 0 if there was none.
+ * A state with a password hash of bcrypt has this version too.
  */
 export const SECTIONS_STATE_VERSION = 7;
 
