@@ -7,6 +7,13 @@ export { settingsOf } from './setting-list.js';
 export { choice, text, whole, type Given } from './given.js';
 export { serveCommand } from './command.js';
 export { healthCommand } from './health-command.js';
-export type { AppBackup, Gathering, GatheringOptions, StateCounts, StateReader } from './backup/app-backup.js';
+export type {
+  AppBackup,
+  Gathering,
+  GatheringOptions,
+  ImportedBackup,
+  StateCounts,
+  StateReader,
+} from './backup/app-backup.js';
 export { snapshotCommand } from './backup/snapshot-command.js';
 export { MAX_RESTORE_INDEX, RESTORE_GAP, restoreSource } from './backup/restore-source.js';

@@ -32,7 +32,7 @@ export async function initialize<Own extends object>(
     // The transport of the host gives the same warnings.
     transport: () => openTransport(settings, secrets, (warning) => log.debug(warning)),
     clients: new AnyClientTransport(secrets.tls),
-    restore: restoreSource(settings, app.backup),
+    restore: restoreSource(settings, app.backup, (warning) => log.warn(warning)),
     onWaiting: () => {
       const endpoint = members.find((member) => member.id === id)?.address ?? members[0]?.address;
       log.info(

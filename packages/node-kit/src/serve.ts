@@ -91,7 +91,7 @@ export async function serve<Own extends object>(
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();
-    const restore = restoreSource(settings, app.backup);
+    const restore = restoreSource(settings, app.backup, (warning) => log.warn(warning));
     const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
     operations?.attach(host, composition, metrics.sources);

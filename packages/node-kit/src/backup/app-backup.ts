@@ -28,10 +28,27 @@ export interface AppBackup {
     },
   ) => AsyncIterable<Uint8Array>;
   /**
+   * Reads a backup of another product. It is called for a regular file that is no snapshot of lol. The state must
+   * depend on the file alone, and goes through `restored` like any other.
+   * @returns undefined if the app does not know the format either.
+   */
+  readonly import?: (file: string) => Promise<ImportedBackup | undefined>;
+  /**
    * How to take the snapshot of a store that is split over many groups, so that no node can. Undefined: the main group has everything.
    * @throws {RaftError}
    */
   readonly gathering?: (connection: Connection) => Promise<Gathering | undefined>;
+}
+
+/** A backup of another product, as a state of the app. */
+export interface ImportedBackup {
+  /** Name of the file's format, such as `etcd`. */
+  readonly format: string;
+  readonly counts: StateCounts;
+  /** What an operator must know, such as data that was changed or left out. */
+  readonly warnings: readonly string[];
+  /** Iterated once at most. A piece is valid until the next one is requested. */
+  readonly state: Iterable<Uint8Array>;
 }
 
 /** @throws {RaftError} from the iteration. */

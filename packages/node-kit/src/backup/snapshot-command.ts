@@ -14,7 +14,8 @@ import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { NodeApp } from '../node-app.js';
-import type { AppBackup, Gathering, StateReader } from './app-backup.js';
+import type { AppBackup, Gathering, ImportedBackup } from './app-backup.js';
+import { importFile } from './import-file.js';
 import { fresh, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
 import { STANDARD_OUTPUT } from './stream-target.js';
@@ -125,14 +126,28 @@ function save(program: Program, backup: AppBackup): Command {
     });
 }
 
-function info(program: Program, read: StateReader): Command {
+function printImported(file: string, { format, counts, warnings }: ImportedBackup, isJson: boolean): void {
+  if (isJson) {
+    print(JSON.stringify({ file, format, ...counts, warnings }));
+    return;
+  }
+  print(table([['format', format], ...Object.entries(counts).map(([name, count]) => [name, String(count)])]));
+  for (const text of warnings) processTerminal.note(`warning: ${text}`);
+}
+
+function info(program: Program, backup: AppBackup): Command {
   return new Command('info')
     .description('verify a saved snapshot, and show what is in it')
     .argument('<file>')
     .option('--json', 'print JSON')
     .action(async (file: string, options: { readonly json?: true }) => {
       await runCommand(program.name, options.json === true, async () => {
-        const { cluster, group, index, term, configuration, counts } = await inspectFile(file, read);
+        const imported = await importFile(file, backup);
+        if (imported !== undefined) {
+          printImported(file, imported, options.json === true);
+          return EXIT.ok;
+        }
+        const { cluster, group, index, term, configuration, counts } = await inspectFile(file, backup.read);
         const members = configuration.voters.map(({ id, address }) => ({ id, address }));
         if (options.json === true) {
           print(JSON.stringify({ file, cluster, group, index, term, ...counts, members }));
@@ -165,5 +180,5 @@ export function snapshotCommand(program: Program, backup: AppBackup): Command {
     )
     .addCommand(now(program))
     .addCommand(save(program, backup))
-    .addCommand(info(program, backup.read));
+    .addCommand(info(program, backup));
 }
