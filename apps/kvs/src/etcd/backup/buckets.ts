@@ -1,9 +1,11 @@
 import type { Tree } from '@lolraft/app-kit';
 import { encodeMessage } from '@lolraft/proto-kit';
 import type { Store } from '../../state/store.js';
+import { isBcrypt } from '../../users/bcrypt.js';
 import type { Users } from '../../users/users.js';
 import type { BoltBucket } from '../bolt/database.js';
 import type { BoltEntry } from '../bolt/open-page.js';
+import { KVS_BUCKET, kvsEntries } from '../import/kvs-bucket.js';
 import { permissionMessage } from '../user-methods.js';
 import { proto } from '../wire.js';
 import type { ChangeList } from './change-list.js';
@@ -22,6 +24,7 @@ export function bucketsOf(store: Store, changes: ChangeList): readonly BoltBucke
     { name: 'authUsers', entries: () => userEntries(users) },
     { name: 'cluster', entries: nothing },
     { name: 'key', entries: () => changes.entries() },
+    { name: KVS_BUCKET, entries: () => kvsEntries(store).map(([key, value]) => entry(key, value)) },
     { name: 'lease', entries: () => leaseEntries(store) },
     { name: 'members', entries: nothing },
     { name: 'members_removed', entries: nothing },
@@ -53,7 +56,12 @@ function roleEntries({ roles }: Users): readonly BoltEntry[] {
 
 function userEntries({ users }: Users): readonly BoltEntry[] {
   return named(users, (name, { roles, password }) =>
-    encodeMessage(proto.StoredUser, { name, roles: [...roles], options: { no_password: password === null } }),
+    encodeMessage(proto.StoredUser, {
+      name,
+      password: Buffer.from(password !== null && isBcrypt(password) ? password : ''),
+      roles: [...roles],
+      options: { no_password: password === null },
+    }),
   );
 }
 
