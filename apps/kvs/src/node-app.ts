@@ -68,6 +68,10 @@ export const KVS_BACKUP: AppBackup = {
     const { restoredState } = await import('./snapshot/restored-state.js');
     yield* restoredState(state, restore);
   },
+  async import(file) {
+    const { importEtcdFile } = await import('./etcd/import/import-file.js');
+    return importEtcdFile(file);
+  },
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');
     return gatheringOf(connection);
@@ -190,7 +194,9 @@ export const KVS: NodeApp<KvsSettings> = {
   async compose(settings) {
     if (settings.shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      return composeSharded({ ...settings, shards: settings.shards }, restoreSource(settings, KVS_BACKUP));
+      return composeSharded({ ...settings, shards: settings.shards }, (warn) =>
+        restoreSource(settings, KVS_BACKUP, warn),
+      );
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;

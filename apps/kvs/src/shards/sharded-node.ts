@@ -78,9 +78,12 @@ class Memory {
  * Shards are ranges and not slots of a hash, so that a range of keys is in few of them, keys that begin alike can be changed together, and a store
  * without shards becomes one with shards as it is: its group goes on as the first shard, and gives ranges to others while it serves.
  *
- * @param restore What the store begins with, if it is founded.
+ * @param restoreOf Gives what the store begins with, if it is founded.
  */
-export function composeSharded(settings: ShardedSettings, restore: RestoreSource | undefined): Composition {
+export function composeSharded(
+  settings: ShardedSettings,
+  restoreOf: (warn: (text: string) => void) => RestoreSource | undefined,
+): Composition {
   const {
     maxValueBytes,
     quotaBytes,
@@ -99,6 +102,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
   const apps = new Map<string, ShardedKvsApp>();
   const warnings = new EarlyWarnings();
   const { warn } = warnings;
+  const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
   if (smallHeap !== undefined) warn(smallHeap);
