@@ -3,6 +3,9 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const core = mutantsOf('packages/raft-core/src');
 const kit = mutantsOf('packages/node-kit/src');
 const machine = mutantsOf('apps/lock/src/machine');
+const etcd = mutantsOf('apps/kvs/src/etcd');
+const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
+const PROTECTED = 'kvs: a protected store stays protected over an import';
 const TOKENS = 'lock: tokens grow, also over a restore';
 
 /** Faults of clusters that are founded from a backup, and of commands that a cluster is too old for. */
@@ -27,6 +30,55 @@ export const RESTORE: readonly Mutant[] = [
     'backup/restore-source',
     'restored?.(state, { token, indexGap }) ?? state',
     'restored?.(state, { token, indexGap }) === undefined ? state : state',
+  ),
+  etcd(
+    'an-import-forgets-the-revision-of-a-compaction',
+    IMPORTED,
+    'import/import-store',
+    'Math.max(1, keys.revision, compactRevision)',
+    'Math.max(1, keys.revision, 0 * compactRevision)',
+  ),
+  etcd(
+    'an-import-drops-large-keys-in-silence',
+    IMPORTED,
+    'import/import-keys',
+    'if (keys.length > 0) throw',
+    'if (keys.length < 0) throw',
+  ),
+  etcd(
+    'an-import-skips-the-checksum',
+    IMPORTED,
+    'bolt/bolt-file',
+    'if (file.hasChecksum) await',
+    'if (file.hasChecksum && source.size < 0) await',
+  ),
+  etcd(
+    'an-import-reads-the-older-meta-page',
+    IMPORTED,
+    'bolt/bolt-file',
+    'second.transaction > (first?.transaction ?? -1)',
+    'first === undefined',
+  ),
+  etcd(
+    'a-snapshot-of-kvs-is-imported-with-users-disabled',
+    PROTECTED,
+    'import/import-users',
+    'auth.isEnabled || seed.length > 0',
+    'auth.isEnabled',
+  ),
+  etcd(
+    'an-import-brings-back-passwords-that-etcd-has-changed',
+    PROTECTED,
+    'import/import-users',
+    'kvs.users?.revision === auth.revision',
+    'kvs.users !== undefined',
+  ),
+  etcd(
+    'an-imported-secret-can-be-guessed',
+    PROTECTED,
+    'import/import-users',
+    'hashes.length === 0 && seed.length === 0',
+    'hashes.length < 0',
   ),
   kit(
     'a-backup-is-not-read-before-it-gets-its-name',
