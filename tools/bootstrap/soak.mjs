@@ -131,8 +131,8 @@ function steps(scale) {
     },
     {
       name: 'kvs-fuzz',
-      what: "a million random inputs for each parser of kvs's HTTP/2 and gRPC server",
-      command: npm('apps/kvs', '--grep', 'parsers of network input', '--timeout', '7200000'),
+      what: "a million random inputs for each parser of kvs's HTTP/2 and gRPC server, and damaged files of etcd",
+      command: npm('apps/kvs', '--grep', 'parsers of network input|any damaged database', '--timeout', '7200000'),
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
       tells: /passing|failing/,
     },
