@@ -4,13 +4,15 @@ import type { ImportedBackup } from '@lolraft/node-kit';
 import { encodeState } from '../../snapshot/encode-state.js';
 import { BoltFile } from '../bolt/bolt-file.js';
 import { importStore } from './import-store.js';
+import { cannotImport } from './messages.js';
 
 /**
  * Reads a snapshot of etcd, or a copy of a member's database.
+ * @param hasShards whether the store that it becomes has shards.
  * @returns undefined if the file is neither.
  * @throws {LocalFileError | CorruptionError | InvalidArgumentError}
  */
-export async function importEtcdFile(name: string): Promise<ImportedBackup | undefined> {
+export async function importEtcdFile(name: string, hasShards = false): Promise<ImportedBackup | undefined> {
   const failed = (error: unknown): never => {
     throw new LocalFileError(`${name} cannot be read`, error);
   };
@@ -21,6 +23,11 @@ export async function importEtcdFile(name: string): Promise<ImportedBackup | und
     if (file === undefined) return undefined;
     const { store, warnings } = await importStore(file);
     const { size: keys, revision, bytes, leases, users } = store;
+    if (hasShards && users.areEnabled)
+      throw cannotImport(
+        "its users are enabled, and a store with shards does not serve etcd's API, so no client could log in. " +
+          'Start without --shards in an empty directory, or disable the users and save again',
+      );
     const counts = { keys, revision, bytes, leases: leases.size, users: users.users.size, roles: users.roles.size };
     return { format: 'etcd', counts, warnings, state: encodeState(store) };
   } finally {
