@@ -194,9 +194,9 @@ export const KVS: NodeApp<KvsSettings> = {
   async compose(settings) {
     if (settings.shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      return composeSharded({ ...settings, shards: settings.shards }, (warn) =>
-        restoreSource(settings, KVS_BACKUP, warn),
-      );
+      const { importEtcdFile } = await import('./etcd/import/import-file.js');
+      const backup: AppBackup = { ...KVS_BACKUP, import: (file) => importEtcdFile(file, true) };
+      return composeSharded({ ...settings, shards: settings.shards }, (warn) => restoreSource(settings, backup, warn));
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;
