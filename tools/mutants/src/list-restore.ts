@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const core = mutantsOf('packages/raft-core/src');
 const kit = mutantsOf('packages/node-kit/src');
 const machine = mutantsOf('apps/lock/src/machine');
+const kvs = mutantsOf('apps/kvs/src');
 const etcd = mutantsOf('apps/kvs/src/etcd');
 const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
 const PROTECTED = 'kvs: a protected store stays protected over an import';
@@ -80,6 +81,14 @@ export const RESTORE: readonly Mutant[] = [
     'hashes.length === 0 && seed.length === 0',
     'hashes.length < 0',
   ),
+  kvs(
+    'a-bcrypt-hash-is-written-in-an-older-state',
+    'rule 20',
+    'snapshot/users-items',
+    'isBcrypt(password)) return true;',
+    'isBcrypt(password)) return false;',
+  ),
+  kvs('bcrypt-runs-at-any-cost', PROTECTED, 'users/bcrypt', '<= MAX_BCRYPT_COST;', '<= MAX_BCRYPT_COST + 1;'),
   kit(
     'a-backup-is-not-read-before-it-gets-its-name',
     'a backup is whole, or is not there',

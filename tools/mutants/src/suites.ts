@@ -111,7 +111,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
-    { project: 'apps/kvs', only: /^etcd\/(import|bolt-file)\./, sources: /\/etcd\/(import|bolt)\/|\/bcrypt/ },
+    {
+      project: 'apps/kvs',
+      only: /^etcd\/(import|bolt-file)\./,
+      sources: /\/etcd\/(import|bolt)\/|\/bcrypt|\/users-items/,
+    },
     { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
     { project: 'apps/kvs', only: /^state\/lease-aliases/, sources: /\/(lease-aliases|machine|shown-leases)\.ts$/ },
     { project: 'apps/kvs', only: /^etcd\/lease-ids/, sources: /\/lease-ids/ },

@@ -130,7 +130,7 @@ describe('the import of a database of etcd', () => {
 
   it('bounds the cost of bcrypt', async () => {
     const costly = HASH.replace('$04$', '$31$');
-    await expectRefusal(ofEtcd({ authUsers: [root(costly)] }), '--bcrypt-cost');
+    await expectRefusal(ofEtcd({ authUsers: [root(HASH.replace('$04$', '$15$'))] }), '--bcrypt-cost');
     expect(await new Passwords().isRight('secret', costly)).to.equal(false);
   });
 
