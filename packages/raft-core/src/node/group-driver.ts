@@ -19,6 +19,7 @@ import type { GroupId, NodeId } from '../model/ids.js';
 import { isTransfer, PeerTopic, type PeerRequest, type ReceivedGroupMessage } from '../model/messages.js';
 import type { PeerBuild } from '../model/versions.js';
 import type { MaybePromise, RaftApp } from '../ports/app.js';
+import { prepareHandover } from './prepare-handover.js';
 import type { Clock } from '../ports/clock.js';
 import type { PeerIdentity } from '../ports/transport.js';
 import { SessionTable, type Applied } from '../sessions/session-table.js';
@@ -413,6 +414,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
    */
   async handOver(): Promise<void> {
     const { state } = this.consensus;
+    const prepared = this.prepareHandover();
+    if (prepared !== undefined) await prepared;
     const flushed = this.comparison.flush();
     if (flushed !== undefined) await flushed;
     if (this.#wouldLoseTime) await this.#storeTime();
@@ -428,6 +431,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         if (!(error instanceof RaftError)) throw error;
       }
     }
+  }
+
+  /** Undefined if there is nothing to wait for. */
+  prepareHandover(): Promise<void> | undefined {
+    const { role, options } = this.consensus.state;
+    if (this.app.prepareHandover === undefined || role !== 'leader' || this.#failure !== undefined) return undefined;
+    return prepareHandover(this.app, this.host.clock, options.electionTimeoutMin);
   }
 
   /** Whether this node leads without another voter, which would keep the log time since the last entry. */

@@ -178,7 +178,11 @@ export class RaftGroup {
   ): Promise<TransferredLeadership> {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const request = { type: 'transferLeadership', group: this.id, target } as const;
-    return this.#orPassOn(this.#driver.administration.transfer(target, options), origin, (to) =>
+    const transfer = (): Promise<TransferredLeadership> =>
+      this.#driver.failure === undefined
+        ? this.#driver.administration.transfer(target, options)
+        : Promise.reject(notApplied(this.#driver.failure));
+    return this.#orPassOn(this.#driver.prepareHandover()?.then(transfer) ?? transfer(), origin, (to) =>
       to(request, options).then(({ leader, term }) => ({ leader, term })),
     );
   }

@@ -161,6 +161,12 @@ export interface RaftApp {
   /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
   attachToHost?(host: AppHost): void;
 
+  /**
+   * Called at the leader before it hands leadership over, so that the app can write what only this node knows. The
+   * handover waits for at most `electionTimeoutMin`, and goes on after a `RaftError`.
+   */
+  prepareHandover?(): Promise<void>;
+
   /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
   describeCode?(): Uint8Array;
 

@@ -45,6 +45,7 @@ export class ShardApp implements RaftApp {
   readonly snapshot?: () => SnapshotSource;
   readonly prepareEntry?: (payload: Uint8Array) => Uint8Array;
   readonly attachToHost?: (host: AppHost) => void;
+  readonly prepareHandover?: () => Promise<void>;
   readonly describeCode?: () => Uint8Array;
   readonly comparison?: AppComparison;
 
@@ -67,6 +68,7 @@ export class ShardApp implements RaftApp {
       };
     if (snapshot !== undefined)
       this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#holdings.freeze() }, snapshot());
+    if (app.prepareHandover !== undefined) this.prepareHandover = app.prepareHandover.bind(app);
     const prepare = app.prepareEntry?.bind(app);
     if (prepare !== undefined)
       this.prepareEntry = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
