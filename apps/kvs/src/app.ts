@@ -65,6 +65,8 @@ export interface LeaseListener {
   ended(id: number): void;
   /** Another state has taken the place of the former one. */
   replaced(): void;
+  /** Records the time that leases have left, before the leadership is handed over. */
+  checkpoint?(): Promise<void>;
 }
 
 /** What the node does for its app. */
@@ -130,6 +132,15 @@ export class KvsApp implements RaftApp {
   protected changed(): void {
     this.#warnings.update({ quota: this.#quota.bytes, used: this.#usedBytes, history: this.#store.history.bytes });
     this.#onChange();
+  }
+
+  /** Whether this store decides about the lease, if there is one. A store without shards decides about all. */
+  isHomeOf(_id: number): boolean {
+    return true;
+  }
+
+  async prepareHandover(): Promise<void> {
+    await this.#node?.leases.checkpoint?.();
   }
 
   /** A command that this node writes by itself, as its leader. */
@@ -241,7 +252,8 @@ export class KvsApp implements RaftApp {
       command === undefined ? USERS_SINCE : sinceOf(command),
       voucher === undefined ? 1 : USERS_SINCE,
     );
-    if (since > clusterVersion && since <= RAISED_BY_USE && this.#node !== undefined) throw this.#node.refusal(since);
+    const raises = since <= RAISED_BY_USE && command?.type !== 'leaseCheckpoint';
+    if (since > clusterVersion && raises && this.#node !== undefined) throw this.#node.refusal(since);
     requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);
     checkOpen(this.#store, asked);
     if (command === undefined) return;

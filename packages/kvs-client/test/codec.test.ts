@@ -233,6 +233,10 @@ describe('the format', () => {
     [{ type: 'leaseGrant', id: 7, ttl: 300 }, '3205080710ac02'],
     [{ type: 'leaseRevoke', id: 7 }, '3a020807'],
     [{ type: 'leaseExpire', term: 3, leases: [{ id: 7, epoch: 300 }] }, '420908031205080710ac02'],
+    [
+      { type: 'leaseCheckpoint', term: 3, clock: 4, leases: [{ id: 7, epoch: 1, deadline: 9 }], cleared: [8] },
+      '4a0f080310041a06080710011809220108',
+    ],
   ];
   const queries: [Query, string][] = [
     [range, '0a0f0a036b657912016c180a20ac022801'],

@@ -55,7 +55,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   }
 
   /** Whether this shard decides about the lease, if there is one. */
-  isHomeOf(id: number): boolean {
+  override isHomeOf(id: number): boolean {
     const place = placeOfLease(id);
     return this.#serving.held.some((range) => holdsKey(range, place));
   }

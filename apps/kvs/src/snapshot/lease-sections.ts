@@ -1,4 +1,5 @@
 import type { Leases } from '../state/leases.js';
+import { CHECKPOINT_SECTION } from './checkpoint-section.js';
 import type { ItemReader } from './item-reader.js';
 import type { ItemWriter } from './item-writer.js';
 
@@ -14,5 +15,6 @@ export interface LeaseSection {
 /** In the order in which they are written. */
 export const LEASE_SECTIONS: readonly LeaseSection[] = [
   // 1. Checkpoints.
+  CHECKPOINT_SECTION,
   // 2. Aliases.
 ];

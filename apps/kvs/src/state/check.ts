@@ -41,6 +41,8 @@ export function findFault(request: Command | Query): string | undefined {
       return faultOfId(request.id);
     case 'leaseExpire':
       return request.leases.length > MAX_KEPT_LEASES ? `at most ${MAX_KEPT_LEASES} leases end at once` : undefined;
+    case 'leaseCheckpoint':
+      return faultOfCheckpoints(Math.max(request.leases.length, request.cleared.length));
     case 'setRetention':
     case 'compact':
     case 'stats':
@@ -62,6 +64,10 @@ function faultOfId(id: number): string | undefined {
 function faultOfTtl(ttl: number): string | undefined {
   if (ttl >= MIN_LEASE_TTL && ttl <= MAX_LEASE_TTL) return undefined;
   return `the time to live of a lease must be ${MIN_LEASE_TTL} to ${MAX_LEASE_TTL} milliseconds, not ${ttl}`;
+}
+
+function faultOfCheckpoints(count: number): string | undefined {
+  return count > MAX_KEPT_LEASES ? `at most ${MAX_KEPT_LEASES} checkpoints are set or cleared at once` : undefined;
 }
 
 function faultOfGuard({ name, token }: Guard): string | undefined {

@@ -17,16 +17,20 @@ const SINCE: Readonly<Record<Command['type'], number>> = {
   leaseGrant: 2,
   leaseRevoke: 2,
   leaseExpire: 2,
+  leaseCheckpoint: 5,
 };
 
 /** The cluster version since which there are changes of etcd's users and roles, and commands of these users. */
 export const USERS_SINCE = 3;
 
+/** The cluster version since which leaders write checkpoints of leases. They never raise the version for that. */
+export const CHECKPOINTS_SINCE = SINCE.leaseCheckpoint;
+
 /**
  * The first command that needs one of these versions has the cluster version raised to it, if every member knows it. For all later versions an
  * administrator decides: there is no way back from them.
  */
-export const RAISED_BY_USE = 3;
+export const RAISED_BY_USE = 5;
 
 /** What was added to commands that are older. */
 const LEASE_OF_A_KEY = 2;
@@ -38,6 +42,7 @@ const LONG_HISTORY = 2;
  * version is raised. Older builds cannot read that state, so the commands of its version exclude no further member.
  */
 export function versionOfState({ users, leases }: Store): number {
+  if (leases.checkpoints.size > 0) return CHECKPOINTS_SINCE;
   if (users.areEnabled) return USERS_SINCE;
   return leases.size > 0 ? SINCE.leaseGrant : 0;
 }

@@ -38,6 +38,8 @@ export function digest(store: Store): string {
     numbers(id, ttl, epoch);
     for (const key of store.leases.keysOf(id)) text(Buffer.from(key).toString('latin1'));
   }
+  const { checkpoints } = store.leases;
+  for (const [id, deadline] of checkpoints.entries()) numbers(id, deadline, checkpoints.clock);
   const { users } = store;
   if (users.revision > FIRST_REVISION) {
     hash.update(JSON.stringify([users.revision, users.secret, users.roles.toArray(), users.users.toArray()]));

@@ -2,6 +2,7 @@ import { newTree, type Tree } from '@lolraft/app-kit';
 import type { LeaseInfo } from '@lolraft/kvs-client';
 import { encodeDeletion } from './encode-version.js';
 import { type Bounds, keyBytes } from './keys.js';
+import { Checkpoints } from './lease-checkpoints.js';
 import { VersionTree } from './version-tree.js';
 
 /** What a lease takes, with what its leader keeps of it, about. All of that is for the garbage collector. */
@@ -25,6 +26,7 @@ export interface LeaseTerms {
 /** The leases, and which keys are attached to each. */
 export class Leases {
   readonly #terms: Tree<number, LeaseTerms>;
+  #checkpoints = Checkpoints.empty();
   /**
    * The attached keys, each behind the id of its lease: in pages of bytes, as the keys themselves, so that millions of
    * them cost the garbage collector nothing.
@@ -44,14 +46,22 @@ export class Leases {
 
   /** Takes the same short time for every size; neither of the two sees the other change. */
   clone(): Leases {
-    return new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
+    const copy = new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
+    copy.#checkpoints = this.#checkpoints.clone();
+    return copy;
   }
 
   /** The same leases in another log, whose indexes say nothing of their grants. */
   withoutEpochs(): Leases {
     const copy = this.clone();
+    // Their owners may have renewed them after the backup.
+    copy.#checkpoints = Checkpoints.empty();
     for (const [id, { ttl }] of this.#terms.entries()) copy.#terms.set(id, { ttl, epoch: 0 });
     return copy;
+  }
+
+  get checkpoints(): Checkpoints {
+    return this.#checkpoints;
   }
 
   get size(): number {
@@ -104,12 +114,14 @@ export class Leases {
   }
 
   grant(id: number, terms: LeaseTerms): void {
+    this.#checkpoints.delete(id);
     this.#terms.set(id, terms);
   }
 
   /** A lease ends to which no key is attached any more. */
   end(id: number): void {
     this.#terms.delete(id);
+    this.#checkpoints.delete(id);
   }
 
   /** A key has changed hands. 0: it had no lease, or has none from now on. */

@@ -11,6 +11,7 @@ import {
   type Result,
 } from '@lolraft/kvs-client';
 import { AnswerSize } from './answer-size.js';
+import { applyCheckpoints } from './apply-checkpoints.js';
 import { findFault, writes } from './check.js';
 import { boundsOf } from './keys.js';
 import { readKey, readRange } from './read-range.js';
@@ -112,6 +113,9 @@ function* perform(store: Store, command: Command, place: Place, effort: Effort):
       return { type: 'leaseRevoke', deleted: yield* store.endLease(command.id, effort) };
     case 'leaseExpire':
       return { type: 'leaseExpire', expired: yield* expire(store, command, place, effort) };
+    case 'leaseCheckpoint':
+      applyCheckpoints(store.leases, command, place.term);
+      return { type: 'leaseCheckpoint' };
   }
 }
 

@@ -35,6 +35,7 @@ export function* mayHave(store: Store, user: string, request: Command | Query, e
     case 'guarded':
     case 'setRetention':
     case 'leaseExpire':
+    case 'leaseCheckpoint':
       return user === NODE;
   }
 }

@@ -111,6 +111,41 @@ describe('the bytes of a state, version 2', () => {
   });
 });
 
+/** With checkpoints: one has passed, one is beyond 32 bits, one is cleared, and one lease has ended. */
+const CHECKPOINTED: readonly Command[] = [
+  ...LEASED,
+  { type: 'leaseGrant', id: 10, ttl: 1_000 },
+  { type: 'leaseGrant', id: 11, ttl: 1_000 },
+  {
+    type: 'leaseCheckpoint',
+    term: 1,
+    clock: 100,
+    leases: [2 ** 40 + 7, 11, 10, 9].map((id) => ({ id, epoch: 1, deadline: id === 9 ? 2 ** 42 : 900 })),
+    cleared: [],
+  },
+  { type: 'leaseCheckpoint', term: 1, clock: 1_000, leases: [], cleared: [10] },
+  { type: 'leaseRevoke', id: 11 },
+];
+
+describe('the bytes of a state, version 7', () => {
+  const bytes = golden(7);
+
+  it('are written as they always were', () => {
+    expect(stateBytes(storeAfter(CHECKPOINTED)).toString('hex')).to.equal(bytes.toString('hex'));
+  });
+
+  it('are read as they always were', async () => {
+    const store = await stateOf(bytes);
+    expect(digest(store)).to.equal(digest(storeAfter(CHECKPOINTED)));
+    const { checkpoints } = store.leases;
+    expect(checkpoints.clock).to.equal(1_000);
+    expect([...checkpoints.entries()]).to.deep.equal([
+      [9, 2 ** 42],
+      [2 ** 40 + 7, 900],
+    ]);
+  });
+});
+
 /** A shard: `a` and `b` have gone, `a` has come back with `m`, and the revisions have jumped. */
 function movedStore(): Store {
   const store = storeAfter(COMMANDS);

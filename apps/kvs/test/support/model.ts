@@ -119,6 +119,7 @@ export class Model {
         if (this.#leases.get(id)?.epoch === epoch) this.#end(id);
       return { type: 'leaseExpire', expired: before - this.#leases.size };
     }
+    if (command.type === 'leaseCheckpoint') return { type: 'leaseCheckpoint' };
     if (command.type === 'compact') {
       if (command.revision <= this.#compactRevision) return failure('COMPACTED');
       if (command.revision > this.revision) return failure('FUTURE_REVISION');

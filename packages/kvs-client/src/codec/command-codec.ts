@@ -1,6 +1,6 @@
 import { decodeWith, encodeWith, lendEncoded, scalars } from '@lolraft/proto-kit';
 import { ProtocolError } from '@lolraft/raft-core';
-import type { Command, GuardedRequest, LeaseExpireRequest } from '../model/requests.js';
+import type { Command, GuardedRequest, LeaseCheckpointRequest, LeaseExpireRequest } from '../model/requests.js';
 import { proto } from './generated.js';
 import { deleteRangeFromProto, putFromProto, txnFromProto, txnToProto } from './operation-codec.js';
 import { decodePut } from './put-codec.js';
@@ -36,6 +36,8 @@ function toProto(command: Command): proto.Command.$Properties {
       return { leaseRevoke: command };
     case 'leaseExpire':
       return { leaseExpire: { term: command.term, leases: [...command.leases] } };
+    case 'leaseCheckpoint':
+      return { leaseCheckpoint: { ...command, leases: [...command.leases], cleared: [...command.cleared] } };
   }
 }
 
@@ -73,6 +75,7 @@ function fromProto(command: proto.Command.$Properties): Command {
     return { type: 'setRetention', revisions, bytes };
   }
   if (guarded) return guardedFromProto(guarded);
+  if (command.leaseCheckpoint) return checkpointFromProto(command.leaseCheckpoint);
   return leaseFromProto(command);
 }
 
@@ -92,6 +95,15 @@ function expiryFromProto(message: proto.LeaseExpire.$Properties): LeaseExpireReq
     return { id, epoch };
   });
   return { type: 'leaseExpire', term: scalars(message).term, leases };
+}
+
+function checkpointFromProto(message: proto.LeaseCheckpoint.$Properties): LeaseCheckpointRequest {
+  const { term, clock } = scalars(message);
+  const leases = (message.leases ?? []).map((one) => {
+    const { id, epoch, deadline } = scalars(one);
+    return { id, epoch, deadline };
+  });
+  return { type: 'leaseCheckpoint', term, clock, leases, cleared: message.cleared ?? [] };
 }
 
 function guardedFromProto(message: proto.Guarded.$Properties): GuardedRequest {

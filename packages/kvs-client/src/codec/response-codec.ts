@@ -66,6 +66,8 @@ function toProto(result: Result | Failure): proto.Response.$Properties {
       return { leaseRevoke: { deleted: result.deleted } };
     case 'leaseExpire':
       return { leaseExpire: { expired: result.expired } };
+    case 'leaseCheckpoint':
+      return { leaseCheckpoint: {} };
     case 'lease': {
       const { lease, keys, more } = result;
       return { lease: { ...(lease && { lease }), keys: [...keys], more } };
@@ -134,6 +136,7 @@ function leaseFromProto(message: proto.Response.$Properties): Result | undefined
   if (leaseGrant) return { type: 'leaseGrant' };
   if (leaseRevoke) return { type: 'leaseRevoke', deleted: scalars(leaseRevoke).deleted };
   if (leaseExpire) return { type: 'leaseExpire', expired: scalars(leaseExpire).expired };
+  if (message.leaseCheckpoint) return { type: 'leaseCheckpoint' };
   if (lease) {
     const keys = (lease.keys ?? []).map(ownBytes);
     return { type: 'lease', lease: lease.lease ? leaseInfo(lease.lease) : undefined, keys, more: scalars(lease).more };

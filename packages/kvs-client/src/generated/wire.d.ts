@@ -56,11 +56,14 @@ export namespace lol {
                 /** Command leaseExpire. */
                 leaseExpire?: (lol.kvs.v1.LeaseExpire.$Properties|null);
 
+                /** Command leaseCheckpoint. */
+                leaseCheckpoint?: (lol.kvs.v1.LeaseCheckpoint.$Properties|null);
+
                 /** Command guarded. */
                 guarded?: (lol.kvs.v1.Guarded.$Properties|null);
 
                 /** Command body. */
-                body?: ("put"|"deleteRange"|"txn"|"compact"|"setRetention"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"guarded");
+                body?: ("put"|"deleteRange"|"txn"|"compact"|"setRetention"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"leaseCheckpoint"|"guarded");
 
                 /**
                  * Encodes the specified Command message. Does not implicitly {@link lol.kvs.v1.Command.verify|verify} messages.
@@ -110,11 +113,14 @@ export namespace lol {
                     /** Command leaseExpire */
                     leaseExpire?: (lol.kvs.v1.LeaseExpire.$Properties|null);
 
+                    /** Command leaseCheckpoint */
+                    leaseCheckpoint?: (lol.kvs.v1.LeaseCheckpoint.$Properties|null);
+
                     /** Command guarded */
                     guarded?: (lol.kvs.v1.Guarded.$Properties|null);
 
                     /** Command body */
-                    body?: ("put"|"deleteRange"|"txn"|"compact"|"setRetention"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"guarded");
+                    body?: ("put"|"deleteRange"|"txn"|"compact"|"setRetention"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"leaseCheckpoint"|"guarded");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -130,10 +136,11 @@ export namespace lol {
                   leaseGrant?: lol.kvs.v1.LeaseGrant.$Shape|null;
                   leaseRevoke?: lol.kvs.v1.LeaseRevoke.$Shape|null;
                   leaseExpire?: lol.kvs.v1.LeaseExpire.$Shape|null;
+                  leaseCheckpoint?: lol.kvs.v1.LeaseCheckpoint.$Shape|null;
                   guarded?: lol.kvs.v1.Guarded.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "put"; put: lol.kvs.v1.Put.$Shape; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "deleteRange"; put?: null; deleteRange: lol.kvs.v1.DeleteRange.$Shape; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "txn"; put?: null; deleteRange?: null; txn: lol.kvs.v1.Txn.$Shape; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "compact"; put?: null; deleteRange?: null; txn?: null; compact: lol.kvs.v1.Compact.$Shape; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "setRetention"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention: lol.kvs.v1.SetRetention.$Shape; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "leaseGrant"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant: lol.kvs.v1.LeaseGrant.$Shape; leaseRevoke?: null; leaseExpire?: null; guarded?: null }|{ body?: "leaseRevoke"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke: lol.kvs.v1.LeaseRevoke.$Shape; leaseExpire?: null; guarded?: null }|{ body?: "leaseExpire"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire: lol.kvs.v1.LeaseExpire.$Shape; guarded?: null }|{ body?: "guarded"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; guarded: lol.kvs.v1.Guarded.$Shape })
+                  ({ body?: undefined; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "put"; put: lol.kvs.v1.Put.$Shape; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "deleteRange"; put?: null; deleteRange: lol.kvs.v1.DeleteRange.$Shape; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "txn"; put?: null; deleteRange?: null; txn: lol.kvs.v1.Txn.$Shape; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "compact"; put?: null; deleteRange?: null; txn?: null; compact: lol.kvs.v1.Compact.$Shape; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "setRetention"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention: lol.kvs.v1.SetRetention.$Shape; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "leaseGrant"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant: lol.kvs.v1.LeaseGrant.$Shape; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "leaseRevoke"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke: lol.kvs.v1.LeaseRevoke.$Shape; leaseExpire?: null; leaseCheckpoint?: null; guarded?: null }|{ body?: "leaseExpire"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire: lol.kvs.v1.LeaseExpire.$Shape; leaseCheckpoint?: null; guarded?: null }|{ body?: "leaseCheckpoint"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint: lol.kvs.v1.LeaseCheckpoint.$Shape; guarded?: null }|{ body?: "guarded"; put?: null; deleteRange?: null; txn?: null; compact?: null; setRetention?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; leaseCheckpoint?: null; guarded: lol.kvs.v1.Guarded.$Shape })
                 );
             }
 
@@ -297,8 +304,11 @@ export namespace lol {
                 /** Response leases. */
                 leases?: (lol.kvs.v1.LeasesResult.$Properties|null);
 
+                /** Response leaseCheckpoint. */
+                leaseCheckpoint?: (lol.kvs.v1.LeaseCheckpointResult.$Properties|null);
+
                 /** Response body. */
-                body?: ("failure"|"put"|"deleteRange"|"range"|"txn"|"compact"|"setRetention"|"stats"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"lease"|"leases");
+                body?: ("failure"|"put"|"deleteRange"|"range"|"txn"|"compact"|"setRetention"|"stats"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"lease"|"leases"|"leaseCheckpoint");
 
                 /**
                  * Encodes the specified Response message. Does not implicitly {@link lol.kvs.v1.Response.verify|verify} messages.
@@ -369,8 +379,11 @@ export namespace lol {
                     /** Response leases */
                     leases?: (lol.kvs.v1.LeasesResult.$Properties|null);
 
+                    /** Response leaseCheckpoint */
+                    leaseCheckpoint?: (lol.kvs.v1.LeaseCheckpointResult.$Properties|null);
+
                     /** Response body */
-                    body?: ("failure"|"put"|"deleteRange"|"range"|"txn"|"compact"|"setRetention"|"stats"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"lease"|"leases");
+                    body?: ("failure"|"put"|"deleteRange"|"range"|"txn"|"compact"|"setRetention"|"stats"|"leaseGrant"|"leaseRevoke"|"leaseExpire"|"lease"|"leases"|"leaseCheckpoint");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -392,9 +405,10 @@ export namespace lol {
                   leaseExpire?: lol.kvs.v1.LeaseExpireResult.$Shape|null;
                   lease?: lol.kvs.v1.LeaseResult.$Shape|null;
                   leases?: lol.kvs.v1.LeasesResult.$Shape|null;
+                  leaseCheckpoint?: lol.kvs.v1.LeaseCheckpointResult.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "failure"; failure: lol.kvs.v1.Failure.$Shape; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "put"; failure?: null; put: lol.kvs.v1.PutResult.$Shape; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "deleteRange"; failure?: null; put?: null; deleteRange: lol.kvs.v1.DeleteRangeResult.$Shape; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "range"; failure?: null; put?: null; deleteRange?: null; range: lol.kvs.v1.RangeResult.$Shape; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "txn"; failure?: null; put?: null; deleteRange?: null; range?: null; txn: lol.kvs.v1.TxnResult.$Shape; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "compact"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact: lol.kvs.v1.CompactResult.$Shape; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "setRetention"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention: lol.kvs.v1.SetRetentionResult.$Shape; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "stats"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats: lol.kvs.v1.StatsResult.$Shape; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "leaseGrant"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant: lol.kvs.v1.LeaseGrantResult.$Shape; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "leaseRevoke"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke: lol.kvs.v1.LeaseRevokeResult.$Shape; leaseExpire?: null; lease?: null; leases?: null }|{ body?: "leaseExpire"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire: lol.kvs.v1.LeaseExpireResult.$Shape; lease?: null; leases?: null }|{ body?: "lease"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease: lol.kvs.v1.LeaseResult.$Shape; leases?: null }|{ body?: "leases"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases: lol.kvs.v1.LeasesResult.$Shape })
+                  ({ body?: undefined; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "failure"; failure: lol.kvs.v1.Failure.$Shape; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "put"; failure?: null; put: lol.kvs.v1.PutResult.$Shape; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "deleteRange"; failure?: null; put?: null; deleteRange: lol.kvs.v1.DeleteRangeResult.$Shape; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "range"; failure?: null; put?: null; deleteRange?: null; range: lol.kvs.v1.RangeResult.$Shape; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "txn"; failure?: null; put?: null; deleteRange?: null; range?: null; txn: lol.kvs.v1.TxnResult.$Shape; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "compact"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact: lol.kvs.v1.CompactResult.$Shape; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "setRetention"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention: lol.kvs.v1.SetRetentionResult.$Shape; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "stats"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats: lol.kvs.v1.StatsResult.$Shape; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "leaseGrant"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant: lol.kvs.v1.LeaseGrantResult.$Shape; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "leaseRevoke"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke: lol.kvs.v1.LeaseRevokeResult.$Shape; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "leaseExpire"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire: lol.kvs.v1.LeaseExpireResult.$Shape; lease?: null; leases?: null; leaseCheckpoint?: null }|{ body?: "lease"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease: lol.kvs.v1.LeaseResult.$Shape; leases?: null; leaseCheckpoint?: null }|{ body?: "leases"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases: lol.kvs.v1.LeasesResult.$Shape; leaseCheckpoint?: null }|{ body?: "leaseCheckpoint"; failure?: null; put?: null; deleteRange?: null; range?: null; txn?: null; compact?: null; setRetention?: null; stats?: null; leaseGrant?: null; leaseRevoke?: null; leaseExpire?: null; lease?: null; leases?: null; leaseCheckpoint: lol.kvs.v1.LeaseCheckpointResult.$Shape })
                 );
             }
 
@@ -2121,6 +2135,204 @@ export namespace lol {
 
                 /** Shape of a LeaseExpireResult. */
                 type $Shape = lol.kvs.v1.LeaseExpireResult.$Properties;
+            }
+
+            /**
+             * Properties of a LeaseCheckpoint.
+             * @deprecated Use lol.kvs.v1.LeaseCheckpoint.$Properties instead.
+             */
+            interface ILeaseCheckpoint extends lol.kvs.v1.LeaseCheckpoint.$Properties {
+            }
+
+            /**
+             * The leader records when idle leases end, so that the next leader does not give them their full time. Needs cluster
+             * version 5.
+             */
+            class LeaseCheckpoint {
+
+                /**
+                 * Constructs a new LeaseCheckpoint.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.kvs.v1.LeaseCheckpoint.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** The leader's. In the log of another leader's term, the command does nothing. */
+                term: number;
+
+                /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
+                clock: number;
+
+                /** LeaseCheckpoint leases. */
+                leases: lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties[];
+
+                /** Ids of leases that lose their checkpoints, because they are renewed. */
+                cleared: number[];
+
+                /**
+                 * Encodes the specified LeaseCheckpoint message. Does not implicitly {@link lol.kvs.v1.LeaseCheckpoint.verify|verify} messages.
+                 * @param message LeaseCheckpoint message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.kvs.v1.LeaseCheckpoint.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaseCheckpoint message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.kvs.v1.LeaseCheckpoint & lol.kvs.v1.LeaseCheckpoint.$Shape} LeaseCheckpoint
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.kvs.v1.LeaseCheckpoint & lol.kvs.v1.LeaseCheckpoint.$Shape;
+            }
+
+            namespace LeaseCheckpoint {
+
+                /** Properties of a LeaseCheckpoint. */
+                interface $Properties {
+
+                    /** The leader's. In the log of another leader's term, the command does nothing. */
+                    term?: (number|null);
+
+                    /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
+                    clock?: (number|null);
+
+                    /** LeaseCheckpoint leases */
+                    leases?: (lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties[]|null);
+
+                    /** Ids of leases that lose their checkpoints, because they are renewed. */
+                    cleared?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaseCheckpoint. */
+                type $Shape = lol.kvs.v1.LeaseCheckpoint.$Properties;
+
+                /**
+                 * Properties of a Deadline.
+                 * @deprecated Use lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties instead.
+                 */
+                interface IDeadline extends lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties {
+                }
+
+                /** Represents a Deadline. */
+                class Deadline {
+
+                    /**
+                     * Constructs a new Deadline.
+                     * @param [properties] Properties to set
+                     */
+                    constructor(properties?: lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+
+                    /** Deadline id. */
+                    id: number;
+
+                    /** Of the lease that is meant: another one may have got its id meanwhile. */
+                    epoch: number;
+
+                    /** On the lease clock. */
+                    deadline: number;
+
+                    /**
+                     * Encodes the specified Deadline message. Does not implicitly {@link lol.kvs.v1.LeaseCheckpoint.Deadline.verify|verify} messages.
+                     * @param message Deadline message or plain object to encode
+                     * @param [writer] Writer to encode to
+                     * @returns Writer
+                     */
+                    static encode(message: lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                    /**
+                     * Decodes a Deadline message from the specified reader or buffer.
+                     * @param reader Reader or buffer to decode from
+                     * @param [length] Message length if known beforehand
+                     * @returns {lol.kvs.v1.LeaseCheckpoint.Deadline & lol.kvs.v1.LeaseCheckpoint.Deadline.$Shape} Deadline
+                     * @throws {Error} If the payload is not a reader or valid buffer
+                     * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                     */
+                    static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.kvs.v1.LeaseCheckpoint.Deadline & lol.kvs.v1.LeaseCheckpoint.Deadline.$Shape;
+                }
+
+                namespace Deadline {
+
+                    /** Properties of a Deadline. */
+                    interface $Properties {
+
+                        /** Deadline id */
+                        id?: (number|null);
+
+                        /** Of the lease that is meant: another one may have got its id meanwhile. */
+                        epoch?: (number|null);
+
+                        /** On the lease clock. */
+                        deadline?: (number|null);
+
+                        /** Unknown fields preserved while decoding when enabled */
+                        $unknowns?: Uint8Array[];
+                    }
+
+                    /** Shape of a Deadline. */
+                    type $Shape = lol.kvs.v1.LeaseCheckpoint.Deadline.$Properties;
+                }
+            }
+
+            /**
+             * Properties of a LeaseCheckpointResult.
+             * @deprecated Use lol.kvs.v1.LeaseCheckpointResult.$Properties instead.
+             */
+            interface ILeaseCheckpointResult extends lol.kvs.v1.LeaseCheckpointResult.$Properties {
+            }
+
+            /** Represents a LeaseCheckpointResult. */
+            class LeaseCheckpointResult {
+
+                /**
+                 * Constructs a new LeaseCheckpointResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.kvs.v1.LeaseCheckpointResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Encodes the specified LeaseCheckpointResult message. Does not implicitly {@link lol.kvs.v1.LeaseCheckpointResult.verify|verify} messages.
+                 * @param message LeaseCheckpointResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.kvs.v1.LeaseCheckpointResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaseCheckpointResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.kvs.v1.LeaseCheckpointResult & lol.kvs.v1.LeaseCheckpointResult.$Shape} LeaseCheckpointResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.kvs.v1.LeaseCheckpointResult & lol.kvs.v1.LeaseCheckpointResult.$Shape;
+            }
+
+            namespace LeaseCheckpointResult {
+
+                /** Properties of a LeaseCheckpointResult. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaseCheckpointResult. */
+                type $Shape = lol.kvs.v1.LeaseCheckpointResult.$Properties;
             }
 
             /**

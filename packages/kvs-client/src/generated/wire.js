@@ -40,10 +40,11 @@ class lol_kvs_v1_Command {
     this.leaseGrant = null;
     this.leaseRevoke = null;
     this.leaseExpire = null;
+    this.leaseCheckpoint = null;
     this.guarded = null;
     this.body = undefined;
     if (properties) $assign(this, properties);
-    if (properties) for (const name of ["put","deleteRange","txn","compact","setRetention","leaseGrant","leaseRevoke","leaseExpire","guarded"]) if (this[name] !== null) this.body = name;
+    if (properties) for (const name of ["put","deleteRange","txn","compact","setRetention","leaseGrant","leaseRevoke","leaseExpire","leaseCheckpoint","guarded"]) if (this[name] !== null) this.body = name;
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
@@ -56,6 +57,7 @@ class lol_kvs_v1_Command {
     if ((v = m.leaseGrant) != null) lol_kvs_v1_LeaseGrant.encode(v, w.uint32(50).fork(), depth + 1).ldelim();
     if ((v = m.leaseRevoke) != null) lol_kvs_v1_LeaseRevoke.encode(v, w.uint32(58).fork(), depth + 1).ldelim();
     if ((v = m.leaseExpire) != null) lol_kvs_v1_LeaseExpire.encode(v, w.uint32(66).fork(), depth + 1).ldelim();
+    if ((v = m.leaseCheckpoint) != null) lol_kvs_v1_LeaseCheckpoint.encode(v, w.uint32(74).fork(), depth + 1).ldelim();
     if ((v = m.guarded) != null) lol_kvs_v1_Guarded.encode(v, w.uint32(130).fork(), depth + 1).ldelim();
     return w;
   }
@@ -73,6 +75,7 @@ class lol_kvs_v1_Command {
         case 50: { const v = lol_kvs_v1_LeaseGrant.decode(r, r.size(), depth + 1, m.leaseGrant); if (m.body !== undefined) m[m.body] = null; m.body = "leaseGrant"; m.leaseGrant = v; break; }
         case 58: { const v = lol_kvs_v1_LeaseRevoke.decode(r, r.size(), depth + 1, m.leaseRevoke); if (m.body !== undefined) m[m.body] = null; m.body = "leaseRevoke"; m.leaseRevoke = v; break; }
         case 66: { const v = lol_kvs_v1_LeaseExpire.decode(r, r.size(), depth + 1, m.leaseExpire); if (m.body !== undefined) m[m.body] = null; m.body = "leaseExpire"; m.leaseExpire = v; break; }
+        case 74: { const v = lol_kvs_v1_LeaseCheckpoint.decode(r, r.size(), depth + 1, m.leaseCheckpoint); if (m.body !== undefined) m[m.body] = null; m.body = "leaseCheckpoint"; m.leaseCheckpoint = v; break; }
         case 130: { const v = lol_kvs_v1_Guarded.decode(r, r.size(), depth + 1, m.guarded); if (m.body !== undefined) m[m.body] = null; m.body = "guarded"; m.guarded = v; break; }
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
@@ -138,9 +141,10 @@ class lol_kvs_v1_Response {
     this.leaseExpire = null;
     this.lease = null;
     this.leases = null;
+    this.leaseCheckpoint = null;
     this.body = undefined;
     if (properties) $assign(this, properties);
-    if (properties) for (const name of ["failure","put","deleteRange","range","txn","compact","setRetention","stats","leaseGrant","leaseRevoke","leaseExpire","lease","leases"]) if (this[name] !== null) this.body = name;
+    if (properties) for (const name of ["failure","put","deleteRange","range","txn","compact","setRetention","stats","leaseGrant","leaseRevoke","leaseExpire","lease","leases","leaseCheckpoint"]) if (this[name] !== null) this.body = name;
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
@@ -159,6 +163,7 @@ class lol_kvs_v1_Response {
     if ((v = m.leaseExpire) != null) lol_kvs_v1_LeaseExpireResult.encode(v, w.uint32(98).fork(), depth + 1).ldelim();
     if ((v = m.lease) != null) lol_kvs_v1_LeaseResult.encode(v, w.uint32(106).fork(), depth + 1).ldelim();
     if ((v = m.leases) != null) lol_kvs_v1_LeasesResult.encode(v, w.uint32(114).fork(), depth + 1).ldelim();
+    if ((v = m.leaseCheckpoint) != null) lol_kvs_v1_LeaseCheckpointResult.encode(v, w.uint32(122).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -181,6 +186,7 @@ class lol_kvs_v1_Response {
         case 98: { const v = lol_kvs_v1_LeaseExpireResult.decode(r, r.size(), depth + 1, m.leaseExpire); if (m.body !== undefined) m[m.body] = null; m.body = "leaseExpire"; m.leaseExpire = v; break; }
         case 106: { const v = lol_kvs_v1_LeaseResult.decode(r, r.size(), depth + 1, m.lease); if (m.body !== undefined) m[m.body] = null; m.body = "lease"; m.lease = v; break; }
         case 114: { const v = lol_kvs_v1_LeasesResult.decode(r, r.size(), depth + 1, m.leases); if (m.body !== undefined) m[m.body] = null; m.body = "leases"; m.leases = v; break; }
+        case 122: { const v = lol_kvs_v1_LeaseCheckpointResult.decode(r, r.size(), depth + 1, m.leaseCheckpoint); if (m.body !== undefined) m[m.body] = null; m.body = "leaseCheckpoint"; m.leaseCheckpoint = v; break; }
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -945,6 +951,98 @@ class lol_kvs_v1_LeaseExpireResult {
       const tag = r.tag();
       switch (tag) {
         case 8: m.expired = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_kvs_v1_LeaseCheckpoint_Deadline {
+  constructor(properties) {
+    this.id = 0;
+    this.epoch = 0;
+    this.deadline = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.id) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.epoch) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.deadline) != null && v !== 0) w.uint32(24).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_kvs_v1_LeaseCheckpoint_Deadline();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.id = r.uint64(); break;
+        case 16: m.epoch = r.uint64(); break;
+        case 24: m.deadline = r.uint64(); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_kvs_v1_LeaseCheckpoint {
+  constructor(properties) {
+    this.term = 0;
+    this.clock = 0;
+    this.leases = [];
+    this.cleared = [];
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.clock) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.leases) != null && v.length) for (let i = 0; i < v.length; i++) lol_kvs_v1_LeaseCheckpoint_Deadline.encode(v[i], w.uint32(26).fork(), depth + 1).ldelim();
+    if ((v = m.cleared) != null && v.length) w.uint32(34).uint64s(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_kvs_v1_LeaseCheckpoint();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.term = r.uint64(); break;
+        case 16: m.clock = r.uint64(); break;
+        case 26: m.leases.push(lol_kvs_v1_LeaseCheckpoint_Deadline.decode(r, r.size(), depth + 1)); break;
+        case 32: m.cleared.push(r.uint64()); break;
+        case 34: r.uint64s(m.cleared); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+lol_kvs_v1_LeaseCheckpoint.Deadline = lol_kvs_v1_LeaseCheckpoint_Deadline;
+
+class lol_kvs_v1_LeaseCheckpointResult {
+  constructor(properties) {
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_kvs_v1_LeaseCheckpointResult();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1724,6 +1822,8 @@ const lol_kvs_v1 = {
   LeaseRevokeResult: lol_kvs_v1_LeaseRevokeResult,
   LeaseExpire: lol_kvs_v1_LeaseExpire,
   LeaseExpireResult: lol_kvs_v1_LeaseExpireResult,
+  LeaseCheckpoint: lol_kvs_v1_LeaseCheckpoint,
+  LeaseCheckpointResult: lol_kvs_v1_LeaseCheckpointResult,
   Part: lol_kvs_v1_Part,
   Lease: lol_kvs_v1_Lease,
   LeaseResult: lol_kvs_v1_LeaseResult,

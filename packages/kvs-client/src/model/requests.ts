@@ -8,7 +8,8 @@ export type Command =
   | GuardedRequest
   | LeaseGrantRequest
   | LeaseRevokeRequest
-  | LeaseExpireRequest;
+  | LeaseExpireRequest
+  | LeaseCheckpointRequest;
 
 /** Answered without a change; travels as the payload of a read. A transaction must be without puts and deletes. */
 export type Query = RangeRequest | TxnRequest | StatsRequest | LeaseRequest | LeasesRequest;
@@ -149,6 +150,19 @@ export interface LeaseExpireRequest {
   readonly term: number;
   /** `epoch` says which lease is meant: another one may have got its id meanwhile. */
   readonly leases: readonly { readonly id: number; readonly epoch: number }[];
+}
+
+/** By which the leader records when idle leases end, so that the next leader does not give them their full time. */
+export interface LeaseCheckpointRequest {
+  readonly type: 'leaseCheckpoint';
+  /** The leader's. In the log of another leader's term, the command does nothing. */
+  readonly term: number;
+  /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
+  readonly clock: number;
+  /** Deadlines on the lease clock. */
+  readonly leases: readonly { readonly id: number; readonly epoch: number; readonly deadline: number }[];
+  /** Ids of leases that lose their checkpoints, because they are renewed. */
+  readonly cleared: readonly number[];
 }
 
 /** What only a part of a store is asked that has shards: the client does so, and puts the answers together. */

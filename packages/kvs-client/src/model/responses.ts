@@ -15,6 +15,7 @@ export type Result =
   | LeaseGrantResult
   | LeaseRevokeResult
   | LeaseExpireResult
+  | LeaseCheckpointResult
   | LeaseResult
   | LeasesResult;
 export type OperationResult = PutResult | DeleteRangeResult | RangeResult | TxnResult;
@@ -129,6 +130,10 @@ export interface LeaseExpireResult {
   readonly type: 'leaseExpire';
   /** Leases that have ended. */
   readonly expired: number;
+}
+
+export interface LeaseCheckpointResult {
+  readonly type: 'leaseCheckpoint';
 }
 
 /** A lease as the store has it. How long it still lives is known to the leader alone. */

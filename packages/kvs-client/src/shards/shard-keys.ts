@@ -53,6 +53,8 @@ export function keysOf(request: Command | Query): readonly ShardKeys[] {
       return request.part === undefined ? [ALL_KEYS] : shardKeys(request.part);
     case 'stats':
       return request.part === undefined ? [] : shardKeys(request.part);
+    // Checkpoints stay in their shard, so leases that are moving need not delay them.
+    case 'leaseCheckpoint':
     case 'compact':
     case 'setRetention':
       return [];

@@ -1,0 +1,50 @@
+import { encodeCommand, type LeaseCheckpointRequest } from '@lolraft/kvs-client';
+import { ChangeInProgressError, ClusterVersionError } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { KvsApp } from '../../src/app.js';
+import { execute } from '../../src/state/machine.js';
+import { stateBytes, storeAfter } from '../support/states.js';
+
+const GRANT = { type: 'leaseGrant', id: 7, ttl: 30_000 } as const;
+const CHECKPOINT: LeaseCheckpointRequest = {
+  type: 'leaseCheckpoint',
+  term: 1,
+  clock: 100,
+  leases: [{ id: 7, epoch: 1, deadline: 900 }],
+  cleared: [],
+};
+const CLEAR = { ...CHECKPOINT, leases: [], cleared: [7] };
+
+describe('the checkpoint of a lease', () => {
+  it('has no effect in another term, or on another lease of its id', () => {
+    const store = storeAfter([GRANT]);
+    execute(store, CHECKPOINT, { index: 2, term: 2 });
+    execute(store, { ...CHECKPOINT, leases: [{ id: 7, epoch: 2, deadline: 900 }] });
+    expect(store.leases.checkpoints.size).to.equal(0);
+  });
+
+  it('leaves nothing in the state once it is cleared, and does not change a copy', () => {
+    const store = storeAfter([GRANT, CHECKPOINT]);
+    const copy = store.clone();
+    execute(store, CLEAR);
+    expect(stateBytes(store)).to.deep.equal(stateBytes(storeAfter([GRANT])));
+    expect([store.leases.checkpoints.clock, copy.leases.checkpoints.get(7)]).to.deep.equal([0, 900]);
+  });
+
+  it('is dropped if the lease is restored, or comes from another shard', () => {
+    const store = storeAfter([GRANT, CHECKPOINT]);
+    expect(store.leases.withoutEpochs().checkpoints.size).to.equal(0);
+    store.replace({ from: '', to: undefined }, [], 0, [GRANT], 9);
+    expect([store.leases.size, store.leases.checkpoints.size]).to.deep.equal([1, 0]);
+  });
+
+  it('needs cluster version 5, and does not raise it', () => {
+    const app = new KvsApp();
+    const ignore = (): void => undefined;
+    const leases = { granted: ignore, ended: ignore, replaced: ignore };
+    app.attach({ leases, refusal: () => new ChangeInProgressError('the version is being raised') });
+    expect(() => app.validate(encodeCommand(CHECKPOINT), { clusterVersion: 4 })).to.throw(ClusterVersionError);
+    app.validate(encodeCommand(CHECKPOINT), { clusterVersion: 5 });
+  });
+});
