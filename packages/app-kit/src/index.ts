@@ -3,6 +3,7 @@ export { itemPieces, PIECE_BYTES } from './item-pieces.js';
 export { ItemSplitter, LENGTH_BYTES } from './item-splitter.js';
 export type { AttentionOptions } from './leases/attentive-time.js';
 export { type Dated, Deadlines } from './leases/deadlines.js';
+export type { CheckpointSite, LeaseCheckpoints } from './leases/checkpointer.js';
 export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './leases/keeper-options.js';
 export { Leadership, type LedGroup } from './leases/leadership.js';
 export { type Expiry, type KeeperSite, LeaseKeeper, type LeaseTerms } from './leases/lease-keeper.js';

@@ -79,6 +79,16 @@ export const KVS_LEASES: readonly Mutant[] = [
     'this.#queue.length >= MAX_QUEUED_RENEWALS',
     'this.#queue.length < 0',
   ),
+  kvs('a-checkpoint-of-another-term-counts', EARLY, 'state/apply-checkpoints', 'command.term !== term', 'term < 0'),
+  kvs(
+    'a-checkpoint-hits-the-next-lease-of-its-id',
+    EARLY,
+    'state/apply-checkpoints',
+    'leases.get(id)?.epoch === epoch',
+    'leases.has(id) && epoch >= 0',
+  ),
+  kvs('a-restored-lease-keeps-its-checkpoint', EARLY, 'state/leases', 'copy.#checkpoints = Checkpoints.empty();', ''),
+  kvs('a-checkpoint-raises-the-cluster-version', WAY_BACK, 'app', " && command?.type !== 'leaseCheckpoint'", ''),
   kvs(
     'a-used-store-gets-the-version-of-a-new-one',
     WAY_BACK,

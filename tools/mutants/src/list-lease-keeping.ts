@@ -3,6 +3,8 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const keeping = mutantsOf('packages/app-kit/src/leases');
 const client = mutantsOf('packages/raft-client/src/leases');
 const EARLY = 'lock: no session ends before the time that its client was told';
+const KVS_EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
+const ENDS = 'kvs: an idle lease gets one grace period, however often the leader changes';
 
 /** Faults of what a leader keeps in its memory: which leases still live. */
 export const LEASE_KEEPING: readonly Mutant[] = [
@@ -76,15 +78,49 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'reign.time.now() + terms.ttl',
     'reign.time.now() + terms.ttl / 2',
   ),
+  keeping('a-new-leader-grants-no-new-time', EARLY, 'lease-keeper', '?? now + terms.ttl', '?? now'),
   keeping(
-    'a-new-leader-grants-no-new-time',
-    EARLY,
+    'a-renewal-leaves-its-checkpoint',
+    KVS_EARLY,
     'lease-keeper',
-    'this.#prolong(reign, next.value);\n    }',
-    `this.#prolong(reign, next.value);
-      const kept = reign.leases.get(next.value);
-      if (kept !== undefined) reign.deadlines.put(kept, reign.time.now());
-    }`,
+    'if (recorded.length === 0) return ttls;',
+    'if (recorded.length >= 0) return ttls;',
+  ),
+  keeping('a-checkpoint-in-flight-is-not-cleared', KVS_EARLY, 'checkpointer', 'this.#undecided.has(id) || ', ''),
+  keeping(
+    'a-failed-checkpoint-counts-as-decided',
+    KVS_EARLY,
+    'checkpointer',
+    'this.#writing = undefined;',
+    'this.#writing = undefined;\nthis.#undecided.clear();',
+  ),
+  keeping(
+    'a-lease-of-another-shard-gets-a-checkpoint',
+    KVS_EARLY,
+    'checkpointer',
+    ' && this.#site.isRenewedHere(id, epoch)',
+    ' && epoch >= 0',
+  ),
+  keeping(
+    'a-checkpoint-is-made-while-deadlines-are-reset',
+    KVS_EARLY,
+    'checkpointer',
+    ' || this.#term.isResetting()',
+    '',
+  ),
+  keeping(
+    'a-new-leader-gives-no-grace-period',
+    ENDS,
+    'checkpointer',
+    'Math.min(now, deadline) + grace',
+    'deadline - grace',
+  ),
+  keeping(
+    'each-leader-gives-another-grace-period',
+    ENDS,
+    'checkpointer',
+    'Math.min(now, deadline) + grace',
+    'now + grace',
   ),
   keeping(
     'a-deadline-counts-from-the-last-beat',
@@ -126,9 +162,11 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'lock: who was not heard because we stood still has that much more time',
     'lease-keeper',
     `this.#site.clock.defer(() => {
-        if (this.#reign === reign) this.#expireDue(reign);
+        if (this.#reign !== reign) return;
+        this.#expireDue(reign);
+        reign.checkpointer?.beat();
       });`,
-    'this.#expireDue(reign);',
+    'this.#expireDue(reign);\nreign.checkpointer?.beat();',
   ),
   keeping(
     'the-end-of-a-lease-comes-back-to-the-next-of-its-id',

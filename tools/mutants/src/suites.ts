@@ -105,6 +105,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
   ],
   'packages/app-kit': [
+    { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/ },
     { project: 'apps/kvs', only: /^service\b/ },
   ],

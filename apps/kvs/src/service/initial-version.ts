@@ -1,25 +1,30 @@
 import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
-import { RAISED_BY_USE } from '../state/commands-since.js';
+import { CHECKPOINTS_SINCE, USERS_SINCE } from '../state/commands-since.js';
 import type { StoreSite } from './site.js';
 
 /** Between two checks of whether all members are connected. */
 const INTERVAL_MS = 100;
 
 /**
- * Raises the cluster version of a new or restored store to what leases and users need, as soon as all members are known
- * to support it. Their first use then needs only a majority. All other stores keep their way back to an older build
- * until that first use: see `NeededVersion`.
+ * Raises the cluster version of a new or restored store as soon as all members are connected: to that of checkpoints
+ * if all support it, and else to that of users. The first use of leases and users then needs only a majority. All other
+ * stores keep their way back to an older build until that first use: see `NeededVersion`.
  */
 export class InitialVersion {
   readonly #site: StoreSite;
   /** The index at which the log began; undefined if the store is older than this process, or has an older member. */
   #baseIndex: number | undefined;
+  readonly #wantsCheckpoints: () => boolean;
   #term: number | undefined;
   #timer: Timer | undefined;
 
-  /** @param isRestored whether the log may begin with a backup. */
-  constructor(site: StoreSite, isRestored: boolean) {
+  /**
+   * @param isRestored whether the log may begin with a backup.
+   * @param wantsCheckpoints false if the group may later need a member whose build has no checkpoints.
+   */
+  constructor(site: StoreSite, isRestored: boolean, wantsCheckpoints = (): boolean => true) {
     this.#site = site;
+    this.#wantsCheckpoints = wantsCheckpoints;
     const { baseIndex, lastIndex } = site.group.consensusState.log;
     if (lastIndex === baseIndex && (baseIndex === 0 || isRestored)) this.#baseIndex = baseIndex;
   }
@@ -51,15 +56,17 @@ export class InitialVersion {
   async #raise(term: number): Promise<void> {
     const { group, leadership } = this.#site;
     const state = group.consensusState;
-    if (leadership.term !== term || state.configuration.clusterVersion >= RAISED_BY_USE) return;
+    if (leadership.term !== term || state.configuration.clusterVersion >= USERS_SINCE) return;
     const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];
-    if (builds.some((build) => build !== undefined && !supports(build, RAISED_BY_USE))) {
+    const versions = this.#wantsCheckpoints() ? [CHECKPOINTS_SINCE, USERS_SINCE] : [USERS_SINCE];
+    const version = versions.find((each) => builds.every((build) => build === undefined || supports(build, each)));
+    if (version === undefined) {
       // If that member is upgraded later, its operator may still want to go back.
       this.#baseIndex = undefined;
       return;
     }
     try {
-      if (!builds.includes(undefined)) await group.raiseClusterVersion(RAISED_BY_USE);
+      if (!builds.includes(undefined)) await group.raiseClusterVersion(version);
     } catch (error) {
       // A member has left, or another change is in progress. The next attempt follows, and first use reports a refusal.
       if (!(error instanceof RaftError)) throw error;

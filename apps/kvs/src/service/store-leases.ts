@@ -1,7 +1,14 @@
-import { type Expiry, type KeeperOptions, LeaseKeeper, NOT_PASSED_ON } from '@lolraft/app-kit';
-import { type LeaseTime, MAX_KEPT_LEASES, resultOf } from '@lolraft/kvs-client';
+import { type KeeperOptions, LeaseKeeper, NOT_PASSED_ON } from '@lolraft/app-kit';
+import {
+  type LeaseCheckpointRequest,
+  type LeaseExpireRequest,
+  type LeaseTime,
+  MAX_KEPT_LEASES,
+  resultOf,
+} from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { LeaseListener } from '../app.js';
+import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
 import type { StoreSite } from './site.js';
 
 /** Keeps the leases of one store while this node leads: see `LeaseKeeper` for what it promises, and why that holds. */
@@ -10,7 +17,7 @@ export class StoreLeases implements LeaseListener {
   readonly #keeper: LeaseKeeper<number>;
 
   constructor(site: StoreSite, options: Partial<KeeperOptions> = {}) {
-    const { app, clock, leadership } = site;
+    const { app, clock, group, leadership } = site;
     this.#site = site;
     this.#keeper = new LeaseKeeper(
       {
@@ -20,16 +27,30 @@ export class StoreLeases implements LeaseListener {
         term: () => leadership.term,
         confirm: () => leadership.confirm(),
         notLeader: () => leadership.notLeader(),
-        expire: (expiry) => this.#expire(expiry),
+        expire: (expiry) => this.#write({ type: 'leaseExpire', ...expiry }),
+        checkpoints: {
+          isEnabled: () => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
+          // A lease that is moving here is still renewed in its former shard.
+          isRenewedHere: (id, epoch) => app.store.leases.get(id)?.epoch === epoch && app.isHomeOf(id),
+          isEmpty: () => app.store.leases.checkpoints.size === 0,
+          clock: () => app.store.leases.checkpoints.clock,
+          deadline: (id) => app.store.leases.checkpoints.get(id),
+          write: (checkpoints) => this.#write({ type: 'leaseCheckpoint', ...checkpoints }),
+        },
       },
       options,
     );
   }
 
-  async #expire({ term, leases }: Expiry<number>): Promise<void> {
-    const command = this.#site.app.ownCommand({ type: 'leaseExpire', term, leases });
+  async #write(request: LeaseExpireRequest | LeaseCheckpointRequest): Promise<void> {
+    const command = this.#site.app.ownCommand(request);
     const { value } = await this.#site.group.write(command, { acknowledge: 'apply' }, NOT_PASSED_ON);
-    resultOf('leaseExpire', value ?? new Uint8Array());
+    resultOf(request.type, value ?? new Uint8Array());
+  }
+
+  /** See `LeaseKeeper.checkpoint`. */
+  checkpoint(): Promise<void> {
+    return this.#keeper.checkpoint();
   }
 
   /** Told of each change of role, term or leader. */

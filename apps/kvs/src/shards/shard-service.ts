@@ -19,11 +19,13 @@ import { NeededVersion } from '../service/needed-version.js';
 import type { ServedGroup } from '../service/site.js';
 import { StoreHistory } from '../service/store-history.js';
 import { StoreLeases } from '../service/store-leases.js';
+import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
 import { LeaseSweeper } from './lease-sweeper.js';
 import { toldRetention } from './retention.js';
 import type { ShardedKvsApp } from './sharded-app.js';
 
 interface Kept {
+  readonly group: ServedGroup;
   readonly app: ShardedKvsApp;
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
@@ -118,7 +120,8 @@ export class ShardService {
     const leases = new StoreLeases(site);
     const history = new StoreHistory(site, { historyTime });
     const needed = new NeededVersion(group, clock);
-    const version = new InitialVersion(site, isRestored && group.id === DEFAULT_GROUP);
+    const isFirst = group.id === DEFAULT_GROUP;
+    const version = new InitialVersion(site, isRestored && isFirst, () => isFirst || this.#hasCheckpointVersion);
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
@@ -126,13 +129,20 @@ export class ShardService {
       client,
       clock,
     });
-    this.#shards.set(group.id, { app, leases, history, version, sweeper });
+    this.#shards.set(group.id, { group, app, leases, history, version, sweeper });
     app.attach({
       leases,
       refusal: (version) => needed.refusal(version),
       makeRoom: (missing) => this.#makeRoom(missing),
     });
     this.stateChanged(group.id);
+  }
+
+  /** Until a shard has that version, hosts may go back to an older build. A split must not take that away. */
+  get #hasCheckpointVersion(): boolean {
+    return [...this.#shards.values()].some(
+      ({ group }) => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
+    );
   }
 
   #makeRoom(missing: number): boolean {

@@ -1,5 +1,6 @@
 import { type Clock, RaftError, type Timer } from '@lolraft/raft-core';
 import { AttentiveTime } from './attentive-time.js';
+import { Checkpointer, type CheckpointSite } from './checkpointer.js';
 import { Deadlines } from './deadlines.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
 
@@ -31,6 +32,8 @@ export interface KeeperSite<Id> {
   notLeader(): RaftError;
   /** Through the log, here and not at another leader. Resolves when it is applied here. */
   expire(expiry: Expiry<Id>): Promise<void>;
+  /** Without checkpoints, each new leader gives every lease its full time. With them, only `keepAlive` may renew. */
+  readonly checkpoints?: CheckpointSite<Id>;
 }
 
 interface Kept<Id> {
@@ -39,19 +42,23 @@ interface Kept<Id> {
   epoch: number;
   at: number;
   slot: number;
+  checkpointAt: number;
 }
 
 /** What is known under one leadership: nothing of it outlives that. */
 class Reign<Id> {
   readonly term: number;
-  /** Whether every lease is here, each with its full time. */
+  /** Whether the leadership is confirmed, and the leases are taken over. */
   hasBegun = false;
+  checkpointer: Checkpointer<Id> | undefined;
   readonly leases = new Map<Id, Kept<Id>>();
   readonly deadlines = new Deadlines<Kept<Id>>();
   /** What the log decides about just now; resolves when that is known, or when this reign is over. */
   readonly expiring = new Map<Id, Promise<void>>();
   readonly time: AttentiveTime;
   batches = 0;
+  /** Calls of `replaced` that have not reached every lease yet. */
+  resets = 0;
   timer: Timer | undefined;
   readonly onBeat: (() => void)[] = [];
 
@@ -62,8 +69,8 @@ class Reign<Id> {
 }
 
 /**
- * Knows, while this node leads, which leases still live, and expires the others. Signs of life are kept in its memory; only an expiry is an entry of
- * the log.
+ * Knows, while this node leads, which leases still live, and expires the others. Signs of life are kept in its
+ * memory; only expiries and checkpoints are entries of the log.
  *
  * **Promise.** A client that was answered a time to live counts it from the moment before it *sent* that request. Its lease does not end before
  * that time is over, unless somebody closes it. Whatever takes longer than it should makes an expiry later, never earlier:
@@ -75,6 +82,7 @@ class Reign<Id> {
  *   an entry of its own term: by then the lease is gone there too, and the answer says so. Otherwise the entry is overwritten and never applied.
  * - *A successor* gives every lease its full time from when it has confirmed its leadership, or later. What its predecessors have answered, they
  *   have confirmed as leaders first; the votes that made the successor leader came after that, and its confirmation after those.
+ *   A lease with a checkpoint gets less: see `Checkpointer` for why that is enough.
  * - *Elected again in a later term*, the node has forgotten everything that it knew as a leader before, and is its own successor. An expiry that was
  *   decided in the former term and appended only now names that term, and the machine refuses it.
  * - *A command of the lease's owner* that is in the log before the expiry has changed the lease's epoch, and the machine refuses the expiry.
@@ -152,19 +160,41 @@ export class LeaseKeeper<Id> {
   #begin(reign: Reign<Id>): void {
     if (reign.hasBegun) return;
     reign.hasBegun = true;
-    this.#keepAll(reign, this.#site.ids()[Symbol.iterator]());
+    const { checkpoints } = this.#site;
+    const { term, leases, time } = reign;
+    const view = { term, leases, now: () => time.now(), isResetting: () => reign.resets > 0 };
+    reign.checkpointer = checkpoints && new Checkpointer(checkpoints, view);
+    this.#keepAll(reign, this.#site.ids()[Symbol.iterator](), (id) => this.#takeOver(reign, id));
   }
 
   /** In slices, so that a million of them do not hold the loop; those that come or go meanwhile are told of. */
-  #keepAll(reign: Reign<Id>, ids: Iterator<Id>): void {
+  #keepAll(reign: Reign<Id>, ids: Iterator<Id>, keep: (id: Id) => void): void {
     for (let left = this.#options.slice; left > 0; left--) {
       const next = ids.next();
       if (next.done === true) return;
-      this.#prolong(reign, next.value);
+      keep(next.value);
     }
     this.#site.clock.defer(() => {
-      if (this.#reign === reign) this.#keepAll(reign, ids);
+      if (this.#reign === reign) this.#keepAll(reign, ids, keep);
     });
+  }
+
+  /** Gives a lease of a former term its deadline, unless it has one. */
+  #takeOver(reign: Reign<Id>, id: Id): void {
+    const terms = this.#site.terms(id);
+    if (terms === undefined || reign.leases.has(id)) return;
+    const now = reign.time.now();
+    const kept = { id, epoch: terms.epoch, at: 0, slot: -1, checkpointAt: now };
+    reign.leases.set(id, kept);
+    reign.deadlines.put(kept, reign.checkpointer?.inheritedDeadline(id, terms.ttl) ?? now + terms.ttl);
+  }
+
+  /**
+   * Records the time that leases have left. Call it before the leadership is handed over.
+   * @throws {RaftError} if a write fails. The next leader then gives leases more time.
+   */
+  async checkpoint(): Promise<void> {
+    await this.#reign?.checkpointer?.flush();
   }
 
   /** The state has another lease. */
@@ -182,7 +212,13 @@ export class LeaseKeeper<Id> {
     const reign = this.#reign;
     if (reign?.hasBegun !== true) return;
     for (const id of [...reign.leases.keys()]) if (this.#site.terms(id) === undefined) forget(reign, id);
-    this.#keepAll(reign, this.#site.ids()[Symbol.iterator]());
+    reign.resets++;
+    this.#keepAll(reign, this.#idsToReset(reign), (id) => this.#prolong(reign, id));
+  }
+
+  *#idsToReset(reign: Reign<Id>): Generator<Id, void, undefined> {
+    yield* this.#site.ids();
+    reign.resets--;
   }
 
   /** A sign of life: a request of the lease's owner is worked on. */
@@ -202,12 +238,20 @@ export class LeaseKeeper<Id> {
    * Signs of life that are answered.
    * @returns of each lease how long it lives at least from before the request was sent (milliseconds); 0: it is gone.
    * @throws {NotLeaderError} also where leadership was lost meanwhile.
+   * @throws {RaftError} if a checkpoint cannot be cleared.
    */
   async keepAlive(ids: readonly Id[]): Promise<number[]> {
     // Already now: whether the client is well does not depend on whether we lead.
     for (const id of ids) this.heard(id);
     const reign = await this.#decided(ids);
-    return ids.map((id) => this.#prolong(reign, id));
+    for (;;) {
+      // In one turn with the check: a checkpoint that is made later has the new deadline.
+      const ttls = ids.map((id) => this.#prolong(reign, id));
+      const recorded = ids.filter((id) => reign.checkpointer?.mustClear(id));
+      if (recorded.length === 0) return ttls;
+      await reign.checkpointer?.clear(recorded);
+      await this.#expiriesDecided(reign, ids);
+    }
   }
 
   /**
@@ -218,7 +262,7 @@ export class LeaseKeeper<Id> {
     const reign = await this.#decided(ids);
     return ids.map((id) => {
       const terms = this.#site.terms(id);
-      // One that is not taken over yet has all of its time before it.
+      this.#takeOver(reign, id);
       const left = terms && (reign.leases.get(id)?.at ?? Infinity) - reign.time.now();
       return terms && left && Math.min(terms.ttl, Math.max(0, left));
     });
@@ -230,13 +274,18 @@ export class LeaseKeeper<Id> {
     const reign = this.#reign;
     if (reign?.term !== term) throw this.#site.notLeader();
     this.#begin(reign);
+    await this.#expiriesDecided(reign, ids);
+    return reign;
+  }
+
+  /** @throws {NotLeaderError} if this leadership is over. */
+  async #expiriesDecided(reign: Reign<Id>, ids: readonly Id[]): Promise<void> {
     for (;;) {
+      if (this.#reign !== reign) throw this.#site.notLeader();
       const pending = ids.flatMap((id) => reign.expiring.get(id) ?? []);
       if (pending.length === 0) break;
       await Promise.all(pending);
-      if (this.#reign !== reign) throw this.#site.notLeader();
     }
-    return reign;
   }
 
   /** @returns the lease's time to live; 0 where it is gone. */
@@ -245,10 +294,11 @@ export class LeaseKeeper<Id> {
     if (terms === undefined) return 0;
     let kept = reign.leases.get(id);
     if (kept === undefined) {
-      kept = { id, epoch: 0, at: 0, slot: -1 };
+      kept = { id, epoch: 0, at: 0, slot: -1, checkpointAt: 0 };
       reign.leases.set(id, kept);
     }
     kept.epoch = terms.epoch;
+    kept.checkpointAt = reign.checkpointer?.idleAt(terms.ttl) ?? Infinity;
     if (!reign.expiring.has(id)) reign.deadlines.put(kept, reign.time.now() + terms.ttl);
     return terms.ttl;
   }
@@ -266,7 +316,9 @@ export class LeaseKeeper<Id> {
       if (!mayAct || !reign.hasBegun) return;
       // What has come in by now is heard first.
       this.#site.clock.defer(() => {
-        if (this.#reign === reign) this.#expireDue(reign);
+        if (this.#reign !== reign) return;
+        this.#expireDue(reign);
+        reign.checkpointer?.beat();
       });
     });
   }

@@ -1,0 +1,204 @@
+/** A lease gets a checkpoint after this part of its time to live without a renewal. Clients renew after a third. */
+const IDLE_PART = 0.6;
+/** Milliseconds that a new leader gives the owner of a lease to find it, if the time to live is not shorter. */
+const GRACE_MS = 5_000;
+/** The longest time between two commands while there are checkpoints. A leader that is killed loses so much. */
+const CLOCK_INTERVAL_MS = 5_000;
+/** Checkpoints that one command sets at most, and that it clears at most. */
+const BATCH = 1_024;
+/** Leases that are checked in one turn of the event loop. */
+const SCAN_SLICE = 16_384;
+/** Commands that `flush` writes at most. */
+const MAX_FLUSH_COMMANDS = 64;
+
+/** What the log records. Under another term than `term` it must have no effect. */
+export interface LeaseCheckpoints<Id> {
+  readonly term: number;
+  /** The new value of the lease clock, in milliseconds. */
+  readonly clock: number;
+  /** Deadlines on the lease clock. Each must have no effect on a lease of another epoch. */
+  readonly leases: readonly { readonly id: Id; readonly epoch: number; readonly deadline: number }[];
+  /** Leases that lose their checkpoints. */
+  readonly cleared: readonly Id[];
+}
+
+/** The checkpoints in the replicated state, as of the last command that was applied here. */
+export interface CheckpointSite<Id> {
+  /** Whether new checkpoints may be written. */
+  isEnabled(): boolean;
+  /** Whether the state has this lease, and its renewals come to this group. */
+  isRenewedHere(id: Id, epoch: number): boolean;
+  isEmpty(): boolean;
+  clock(): number;
+  /** Undefined if the lease has no checkpoint. */
+  deadline(id: Id): number | undefined;
+  /** Through the log, here and not at another leader. Resolves when it is applied here. */
+  write(checkpoints: LeaseCheckpoints<Id>): Promise<void>;
+}
+
+/** A lease in the leader's memory. Times are those of `CheckpointTerm.now`. */
+export interface TimedLease<Id> {
+  readonly id: Id;
+  readonly epoch: number;
+  /** Its deadline. */
+  readonly at: number;
+  /** From then on it needs a checkpoint. */
+  checkpointAt: number;
+}
+
+/** One term of this node as the leader. */
+export interface CheckpointTerm<Id> {
+  readonly term: number;
+  readonly leases: ReadonlyMap<Id, TimedLease<Id>>;
+  now(): number;
+  /** Whether deadlines are being reset, so that some of them may be too early. */
+  isResetting(): boolean;
+}
+
+/**
+ * Records deadlines in the log during one term, so that the next leader does not give idle leases their full time.
+ *
+ * The state has a **lease clock**, which counts the time in which a leader could take renewals. A **checkpoint** is a
+ * deadline on that clock. So an idle lease is written once, and one small command counts down all of them. A lease gets
+ * a checkpoint if it is idle for long, or if it was not renewed since the leader changed: terms may be too short for
+ * the former. One command is in flight at a time. Only renewals and `flush` cause more than one for each beat.
+ *
+ * This keeps the promise of `LeaseKeeper`:
+ *
+ * - A checkpoint minus the clock is at least the time that was left when the last command was made. The next leader
+ *   counts that time from a later moment.
+ * - A renewal is acknowledged only while `mustClear` is false. So every checkpoint that the log has or will have was
+ *   made after the last acknowledged renewal, from a deadline that includes it.
+ * - A checkpoint in flight, or of unknown outcome, counts as written until a later command is applied.
+ * - A checkpoint of a former term is applied before this leader is confirmed, or has no effect.
+ */
+export class Checkpointer<Id> {
+  readonly #site: CheckpointSite<Id>;
+  readonly #term: CheckpointTerm<Id>;
+  readonly #begunAt: number;
+  /** The lease clock minus `now`. */
+  readonly #offset: number;
+  /** Leases with a checkpoint that may still be applied. */
+  readonly #undecided = new Set<Id>();
+  readonly #toClear = new Set<Id>();
+  #scan: Iterator<TimedLease<Id>> | undefined;
+  #writing: Promise<void> | undefined;
+  #clockWrittenAt: number;
+
+  /** The leadership must be confirmed: the state has all commands of former terms. */
+  constructor(site: CheckpointSite<Id>, term: CheckpointTerm<Id>) {
+    this.#site = site;
+    this.#term = term;
+    this.#begunAt = term.now();
+    this.#clockWrittenAt = this.#begunAt;
+    this.#offset = site.clock() - this.#begunAt;
+  }
+
+  /**
+   * The deadline of a lease from a former term. Its owner gets a grace period to find this leader. All grace periods
+   * together extend a checkpoint by one of them at most, so that frequent elections do not keep a lease.
+   */
+  inheritedDeadline(id: Id, ttl: number): number {
+    const now = this.#term.now();
+    const recorded = this.#site.deadline(id);
+    if (recorded === undefined) return now + ttl;
+    const deadline = recorded - this.#offset;
+    const grace = Math.min(ttl, GRACE_MS);
+    return Math.max(deadline, Math.min(now, deadline) + grace);
+  }
+
+  /** When a lease that is renewed now needs a checkpoint. Within the grace period, one would gain nothing. */
+  idleAt(ttl: number): number {
+    return ttl <= GRACE_MS ? Infinity : this.#term.now() + ttl * IDLE_PART;
+  }
+
+  /** Whether a renewal of the lease has to wait for `clear`. */
+  mustClear(id: Id): boolean {
+    return this.#undecided.has(id) || this.#site.deadline(id) !== undefined;
+  }
+
+  /**
+   * Resolves after the next command, which may not have had room for these leases: check `mustClear` again.
+   * @throws {RaftError} if that command fails.
+   */
+  clear(ids: readonly Id[]): Promise<void> {
+    for (const id of ids) this.#toClear.add(id);
+    return this.#writing ?? this.#write([]);
+  }
+
+  /** Called at each beat. */
+  beat(): void {
+    if (this.#writing !== undefined) return;
+    const now = this.#term.now();
+    const due = this.#nextDue(now);
+    // The interval doubles from the start of the term, so that a short term counts too.
+    const interval = Math.min(CLOCK_INTERVAL_MS, this.#clockWrittenAt - this.#begunAt);
+    const isClockDue = !this.#site.isEmpty() && now - this.#clockWrittenAt >= interval;
+    // After a failure the same leases are still due, and a later beat writes them.
+    if (due.length > 0 || isClockDue) this.#write(due).catch(() => undefined);
+  }
+
+  /**
+   * Writes the clock, and checkpoints for the leases that have none, before the leadership is handed over.
+   * @throws {RaftError} if a command fails.
+   */
+  async flush(): Promise<void> {
+    this.#scan = undefined;
+    for (let left = MAX_FLUSH_COMMANDS; left > 0; left--) if (await this.#flushSlice()) return;
+  }
+
+  /** @returns whether the scan is complete. */
+  async #flushSlice(): Promise<boolean> {
+    while (this.#writing !== undefined) await this.#writing;
+    const due = this.#nextDue(Infinity);
+    const isComplete = this.#scan === undefined;
+    if (due.length > 0 || !this.#site.isEmpty()) await this.#write(due);
+    return isComplete;
+  }
+
+  /** Continues the scan of all leases for one slice, or until a command is full. */
+  #nextDue(now: number): TimedLease<Id>[] {
+    if (!this.#site.isEnabled() || this.#term.isResetting()) return [];
+    const scan = (this.#scan ??= this.#term.leases.values());
+    const due: TimedLease<Id>[] = [];
+    for (let left = SCAN_SLICE; left > 0 && due.length < BATCH; left--) {
+      const next = scan.next();
+      if (next.done === true) {
+        this.#scan = undefined;
+        break;
+      }
+      const lease = next.value;
+      if (lease.checkpointAt > now) continue;
+      const { id, epoch } = lease;
+      if (this.#site.deadline(id) === undefined && this.#site.isRenewedHere(id, epoch)) due.push(lease);
+      else lease.checkpointAt = Infinity;
+    }
+    return due;
+  }
+
+  /** No other command may be in flight. */
+  #write(due: readonly TimedLease<Id>[]): Promise<void> {
+    const now = this.#term.now();
+    const cleared: Id[] = [];
+    for (const id of this.#toClear) {
+      if (cleared.length === BATCH) break;
+      this.#toClear.delete(id);
+      if (this.mustClear(id)) cleared.push(id);
+    }
+    // Both are rounded in favour of the lease.
+    const clock = Math.max(0, Math.floor(now + this.#offset));
+    const leases = due.map(({ id, epoch, at }) => ({ id, epoch, deadline: Math.max(0, Math.ceil(at + this.#offset)) }));
+    for (const { id } of due) this.#undecided.add(id);
+    this.#writing = this.#site
+      .write({ term: this.#term.term, clock, leases, cleared })
+      .then(() => {
+        // The log is in order, so all former commands are decided too.
+        this.#undecided.clear();
+        this.#clockWrittenAt = now;
+      })
+      .finally(() => {
+        this.#writing = undefined;
+      });
+    return this.#writing;
+  }
+}
