@@ -47,12 +47,17 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Founds a cluster of these nodes; there is room for so many nodes in all. */
-  static async found(ids: readonly string[], room = 8, flags: readonly string[] = []): Promise<Fleet> {
+  static async found(
+    ids: readonly string[],
+    room = 8,
+    flags: readonly string[] = [],
+    program?: string,
+  ): Promise<Fleet> {
     const fleet = new Fleet(await findFreePorts(room), room, flags);
     try {
       const founders = ids.map((id) => ({ id, port: fleet.#port() }));
       const members = founders.map(({ id, port }) => `${id}=ws://127.0.0.1:${port}`).join();
-      for (const { id, port } of founders) fleet.#add(id, port, ['--members', members]);
+      for (const { id, port } of founders) fleet.#add(id, port, ['--members', members]).program = program;
       await Promise.all(ids.map((id) => fleet.start(id)));
       return fleet;
     } catch (error) {
