@@ -81,13 +81,13 @@ describe('the comparison of replicas', function () {
   });
 
   it('raises no alarm while members without it come and go, under load', async () => {
-    await using fleet = await Fleet.found(IDS, 3);
+    // A released build cannot run in a store that this build has founded.
+    await using fleet = await Fleet.found(IDS, 3, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const writes = new NumberedWrites(fleet.client(...IDS));
     const administrator = fleet.client(...IDS);
     const checkEvery = (id: string, milliseconds: number): Promise<unknown> =>
       administrator.tune(new Map([['consensus.checkInterval', milliseconds]]), { node: fleet.node(id).address });
-    for (const id of IDS) await checkEvery(id, 20);
     const change = async (id: string, compares: boolean): Promise<void> => {
       await fleet.terminate(id);
       fleet.node(id).program = compares ? undefined : RELEASED;
@@ -102,6 +102,7 @@ describe('the comparison of replicas', function () {
       }, `${id} leads`);
       await load.more(8);
     };
+    for (const id of IDS) await (RELEASED === undefined ? checkEvery(id, 20) : change(id, true));
     for (const compares of [false, true]) for (const id of IDS) await change(id, compares);
     await load.check();
     for (const id of IDS) {
