@@ -1,5 +1,6 @@
 import type { Leases } from '../state/leases.js';
 import { ALIAS_SECTION } from './alias-section.js';
+import { CHECKPOINT_SECTION } from './checkpoint-section.js';
 import type { ItemReader } from './item-reader.js';
 import type { ItemWriter } from './item-writer.js';
 
@@ -13,8 +14,4 @@ export interface LeaseSection {
 }
 
 /** In the order in which they are written. */
-export const LEASE_SECTIONS: readonly LeaseSection[] = [
-  // 1. Checkpoints.
-  // 2. Aliases.
-  ALIAS_SECTION,
-];
+export const LEASE_SECTIONS: readonly LeaseSection[] = [CHECKPOINT_SECTION, ALIAS_SECTION];

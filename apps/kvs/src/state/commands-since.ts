@@ -17,10 +17,14 @@ const SINCE: Readonly<Record<Command['type'], number>> = {
   leaseGrant: 2,
   leaseRevoke: 2,
   leaseExpire: 2,
+  leaseCheckpoint: 5,
 };
 
 /** The cluster version since which there are changes of etcd's users and roles, and commands of these users. */
 export const USERS_SINCE = 3;
+
+/** The cluster version since which leaders write checkpoints of leases. They never raise the version for that. */
+export const CHECKPOINTS_SINCE = SINCE.leaseCheckpoint;
 
 /**
  * The first command that needs one of these versions has the cluster version raised to it, if every member knows it. For all later versions an
@@ -40,6 +44,7 @@ const LEASE_ALIAS = 5;
  */
 export function versionOfState({ users, leases }: Store): number {
   if (leases.aliases.size > 0) return LEASE_ALIAS;
+  if (leases.checkpoints.size > 0) return CHECKPOINTS_SINCE;
   if (users.areEnabled) return USERS_SINCE;
   return leases.size > 0 ? SINCE.leaseGrant : 0;
 }

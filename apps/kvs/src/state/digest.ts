@@ -40,6 +40,8 @@ export function digest(store: Store): string {
   }
   for (const [, { alias, wasUsed, endedAt }] of store.leases.aliases.entries())
     hash.update(`${alias},${wasUsed},${endedAt};`);
+  const { checkpoints } = store.leases;
+  for (const [id, deadline] of checkpoints.entries()) numbers(id, deadline, checkpoints.clock);
   const { users } = store;
   if (users.revision > FIRST_REVISION) {
     hash.update(JSON.stringify([users.revision, users.secret, users.roles.toArray(), users.users.toArray()]));

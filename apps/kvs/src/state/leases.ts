@@ -3,6 +3,7 @@ import type { LeaseInfo } from '@lolraft/kvs-client';
 import { encodeDeletion } from './encode-version.js';
 import { type Bounds, keyBytes } from './keys.js';
 import { LeaseAliases } from './lease-aliases.js';
+import { Checkpoints } from './lease-checkpoints.js';
 import { VersionTree } from './version-tree.js';
 
 /** What a lease takes, with what its leader keeps of it, about. All of that is for the garbage collector. */
@@ -26,6 +27,7 @@ export interface LeaseTerms {
 /** The leases, and which keys are attached to each. */
 export class Leases {
   readonly #terms: Tree<number, LeaseTerms>;
+  #checkpoints = Checkpoints.empty();
   /**
    * The attached keys, each behind the id of its lease: in pages of bytes, as the keys themselves, so that millions of
    * them cost the garbage collector nothing.
@@ -48,15 +50,26 @@ export class Leases {
   clone(): Leases {
     const copy = new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
     copy.#aliases = this.#aliases.clone();
+    copy.#checkpoints = this.#checkpoints.clone();
     return copy;
   }
 
   /** The same leases in another log, whose indexes say nothing of their grants. */
   withoutEpochs(): Leases {
     const copy = this.clone();
+    copy.dropCheckpoints();
     for (const [id, { ttl }] of this.#terms.entries()) copy.#terms.set(id, { ttl, epoch: 0 });
     copy.#aliases.dropEnded();
     return copy;
+  }
+
+  /** After entries were lost, since the owners may have renewed their leases in them. */
+  dropCheckpoints(): void {
+    this.#checkpoints = Checkpoints.empty();
+  }
+
+  get checkpoints(): Checkpoints {
+    return this.#checkpoints;
   }
 
   get size(): number {
@@ -120,6 +133,7 @@ export class Leases {
   }
 
   grant(id: number, terms: LeaseTerms): void {
+    this.#checkpoints.delete(id);
     this.#terms.set(id, terms);
     this.#aliases.granted(id);
   }
@@ -128,6 +142,7 @@ export class Leases {
   end(id: number, revision: number): void {
     this.#aliases.ended(id, revision);
     this.#terms.delete(id);
+    this.#checkpoints.delete(id);
   }
 
   /** A key has changed hands. 0: it had no lease, or has none from now on. */

@@ -367,9 +367,10 @@ export class Store {
     this.#isTidy = false;
   }
 
-  /** Goes on at a later revision, without history. Reads and watches of earlier revisions fail as compacted. */
+  /** Goes on after lost entries, at a later revision. Reads and watches of earlier revisions fail as compacted. */
   *advanceTo(revision: number, effort: Effort): Stepwise<void> {
     yield* this.tidy(effort);
+    this.#leases.dropCheckpoints();
     this.#revision = revision;
     yield* this.compact(revision, effort);
   }

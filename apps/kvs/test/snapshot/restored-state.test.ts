@@ -60,6 +60,14 @@ describe('a cluster that is founded from a backup', () => {
     expect(other.revision).to.equal(one.revision + 1e6);
   });
 
+  it('gives leases their full time after a recovery: a renewal may be lost', () => {
+    const app = new KvsApp();
+    app.store.grantLease(7, 60_000, 1);
+    app.store.leases.checkpoints.set(7, 1_000);
+    app.apply([{ index: 2, term: 2, time: 0, payload: app.commandAfterRestore().payload }]);
+    expect([app.store.leases.has(7), app.store.leases.checkpoints.size]).to.deep.equal([true, 0]);
+  });
+
   it('does not let a client advance the revision', () => {
     const { payload, clusterVersion } = newRevisionsCommand(NOW);
     expect(() => new KvsApp().validate(payload, { clusterVersion })).to.throw(RaftError);
