@@ -1,5 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { UsageError } from '@lolraft/tool-process-kit';
+import { FULL_SIZE } from './expensive/round.js';
+import { runExpensive } from './expensive/run.js';
 import { HistoryViolation } from './load/epochs.js';
 import { parseOptions, USAGE } from './options.js';
 import { run, type RunResult } from './run.js';
@@ -27,7 +29,15 @@ async function main(): Promise<number> {
     return 0;
   }
   try {
-    const result = await run(options, (line) => process.stderr.write(`${line}\n`));
+    const log = (line: string): void => void process.stderr.write(`${line}\n`);
+    if (options.expensive !== undefined) {
+      const rounds = JSON.stringify(
+        await runExpensive({ ...options, scheme: options.expensive, size: FULL_SIZE }, log),
+      );
+      process.stdout.write(options.json ? `${rounds}\n` : `seed ${options.seed}, rounds ${rounds}: everything held\n`);
+      return 0;
+    }
+    const result = await run(options, log);
     process.stdout.write(`${options.json ? JSON.stringify(result) : summary(result)}\n`);
     return 0;
   } catch (error) {

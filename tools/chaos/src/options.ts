@@ -22,6 +22,9 @@ The nodes must have compared their replicas, and none may have reported a diverg
   --node-versions LIST
                      major versions of Node.js, such as 20,26; a node takes the next one at each start
   --released COMMIT  some nodes run this released commit, and some change their build at each start
+  --expensive ws|grpc
+                     another load: the most expensive legal requests of each API, under a small heap; with this
+                     transport for the native API. It takes --seconds, --seed, --nodes and --serve
   --json             the result as one line of JSON
   --help
 
@@ -39,12 +42,14 @@ const OPTIONS = {
   serve: { type: 'string' },
   'node-versions': { type: 'string' },
   released: { type: 'string' },
+  expensive: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
 export interface CliOptions extends RunOptions {
   readonly json: boolean;
+  readonly expensive?: 'ws' | 'grpc';
 }
 
 /** @throws {UsageError} */
@@ -61,6 +66,11 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
     return text === undefined ? standard : numberIn(`--${name}`, text, { min, max, whole: true });
   };
   const shards = whole('shards', 0, 1, 1_000);
+  const { expensive } = values;
+  if (expensive !== undefined && expensive !== 'ws' && expensive !== 'grpc')
+    throw new UsageError(`--expensive takes ws or grpc, not ${expensive}`);
+  if (expensive !== undefined && (shards > 0 || (values.released ?? values['node-versions']) !== undefined))
+    throw new UsageError('--expensive does not go with --shards, --released or --node-versions');
   const standard = shards === 0 ? DEFAULTS : SHARDED_DEFAULTS;
   const reads = values.reads === undefined ? standard.reads : values.reads.split(',').map(readKind);
   if (shards > 0 && reads.includes('local'))
@@ -77,6 +87,7 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
     serve: [...DEFAULTS.serve, ...(values.serve?.split(/\s+/).filter((part) => part !== '') ?? [])],
     nodeVersions: values['node-versions']?.split(',').map(nodeVersion) ?? [],
     ...(values.released !== undefined && { released: values.released }),
+    ...(expensive !== undefined && { expensive }),
     json: values.json ?? false,
   };
 }

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { DEFAULT_GROUP, groupId, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { type ClientTransport, DEFAULT_GROUP, groupId, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
+import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { Links } from '../links/links.js';
 import { NodeProxy } from '../links/node-proxy.js';
@@ -17,7 +18,7 @@ interface ChaosNode {
   readonly args: readonly string[];
   readonly log: string;
   readonly address: string;
-  readonly proxy: NodeProxy;
+  readonly proxy: NodeProxy | undefined;
   server: ServerProcess | undefined;
   paused: boolean;
   starts: number;
@@ -29,12 +30,19 @@ export interface ChaosClusterOptions {
   readonly serve: readonly string[];
   /** Default: this build, on the Node.js of this process. */
   readonly runtimes?: Runtimes;
+  /** More arguments for one node, by its position from 0. */
+  readonly serveAt?: (position: number) => readonly string[];
+  /** Default: `ws`. The proxies know only that, so links of gRPC are never cut. */
+  readonly scheme?: 'ws' | 'grpc';
+  /** The size of each node's heap. Default: that of Node.js. */
+  readonly heapMib?: number;
 }
 
 /** Real processes of `kvs serve`, with a proxy on every link. */
 export class ChaosCluster implements AsyncDisposable {
   readonly links = new Links();
-  readonly transport = new WsClientTransport();
+  readonly transport: ClientTransport;
+  readonly #engineArgs: readonly string[];
   readonly #nodes = new Map<string, ChaosNode>();
   readonly #folder = makeDataFolder(undefined, 'chaos');
   /** The reports of the comparison that were seen in any log, by group and mark. */
@@ -47,29 +55,33 @@ export class ChaosCluster implements AsyncDisposable {
   /** Whose leaders faults are about, those that matter most first. */
   groups: readonly string[] = [DEFAULT_GROUP];
 
-  private constructor(runtimes: Runtimes) {
+  private constructor({ runtimes = OWN_RUNTIME, scheme, heapMib }: ChaosClusterOptions) {
+    this.transport = scheme === 'grpc' ? new GrpcClientTransport() : new WsClientTransport();
+    this.#engineArgs = heapMib === undefined ? [] : [`--max-old-space-size=${String(heapMib)}`];
     this.#runtimes = runtimes;
   }
 
-  static async start({ nodes, serve, runtimes = OWN_RUNTIME }: ChaosClusterOptions): Promise<ChaosCluster> {
-    const cluster = new ChaosCluster(runtimes);
+  static async start(options: ChaosClusterOptions): Promise<ChaosCluster> {
+    const { nodes, serve, serveAt, scheme = 'ws' } = options;
+    const hasProxies = scheme === 'ws';
+    const cluster = new ChaosCluster(options);
     try {
       const ports = await freePorts(2 * nodes);
       const ids = Array.from({ length: nodes }, (_, i) => `n${String(i + 1)}`);
       const places = ids.map((id, i) => ({ id, public: ports[2 * i] ?? 0, private: ports[2 * i + 1] ?? 0 }));
-      const members = places.map((place) => `${place.id}=ws://127.0.0.1:${String(place.public)}`).join(',');
-      for (const place of places) {
+      const members = places.map((place) => `${place.id}=${scheme}://127.0.0.1:${String(place.public)}`).join(',');
+      for (const [position, place] of places.entries()) {
         const { id } = place;
-        const listen = `127.0.0.1:${String(place.private)}`;
+        const listen = `127.0.0.1:${String(hasProxies ? place.private : place.public)}`;
         cluster.#nodes.set(id, {
           id,
           args: [
             ...['serve', '--id', id, '--members', members, '--listen', listen],
-            ...['--data-dir', cluster.directoryOf(id), ...serve],
+            ...['--data-dir', cluster.directoryOf(id), ...serve, ...(serveAt?.(position) ?? [])],
           ],
           log: path.join(cluster.#folder.path, `${id}.log`),
-          address: `ws://127.0.0.1:${String(place.public)}`,
-          proxy: await NodeProxy.start(id, place.public, place.private, cluster.links),
+          address: `${scheme}://127.0.0.1:${String(place.public)}`,
+          proxy: hasProxies ? await NodeProxy.start(id, place.public, place.private, cluster.links) : undefined,
           server: undefined,
           paused: false,
           starts: 0,
@@ -140,7 +152,12 @@ export class ChaosCluster implements AsyncDisposable {
     const build = this.#isUpgraded && start.position > 0 ? this.#runtimes.current : buildFor(this.#runtimes, start);
     this.#ran.add(engine.name).add(build.name);
     const name = `${id} (${build.name}, ${engine.name})`;
-    node.server = await ServerProcess.start(name, engine.file, [build.file, ...node.args], node.log);
+    node.server = await ServerProcess.start(
+      name,
+      engine.file,
+      [...this.#engineArgs, build.file, ...node.args],
+      node.log,
+    );
   }
 
   /** Kills all nodes, and starts them again. Only the first one may still run the released build. */
@@ -164,11 +181,18 @@ export class ChaosCluster implements AsyncDisposable {
   }
 
   async kill(id: string): Promise<void> {
-    await this.#node(id).server?.stop('SIGKILL');
+    await this.#stop(id, 'SIGKILL');
   }
 
   async terminate(id: string): Promise<void> {
-    await this.#node(id).server?.stop('SIGTERM');
+    await this.#stop(id, 'SIGTERM');
+  }
+
+  /** A node that has ended by itself must not pass for one that a fault has ended. */
+  async #stop(id: string, signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
+    const { server } = this.#node(id);
+    server?.check();
+    await server?.stop(signal);
   }
 
   pause(id: string): void {
@@ -232,7 +256,7 @@ export class ChaosCluster implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     try {
       await Promise.all([...this.#nodes.values()].map(async ({ server }) => server?.stop()));
-      await Promise.all([...this.#nodes.values()].map(({ proxy }) => proxy.close()));
+      await Promise.all([...this.#nodes.values()].map(async ({ proxy }) => proxy?.close()));
     } finally {
       this.#folder.remove();
     }
