@@ -89,6 +89,12 @@ function steps(scale) {
       command: ['node', 'tools/chaos/chaos.mjs', '--shards', '64', '--seconds', count(3_600)],
       tells: /everything held|FAILED/,
     },
+    ...['ws', 'grpc'].map((scheme) => ({
+      name: `chaos-expensive-${scheme}`,
+      what: `the most expensive legal requests of each API, under faults and a small heap; native ones over ${scheme}`,
+      command: ['node', 'tools/chaos/chaos.mjs', '--expensive', scheme, '--seconds', count(900)],
+      tells: /everything held|FAILED/,
+    })),
     {
       name: 'chaos-nodes',
       what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',
