@@ -58,23 +58,23 @@ export class EventsResponse implements proto.WatchResponse.$Properties {
   readonly header: proto.ResponseHeader.$Properties;
   readonly watch_id: number;
   readonly fragment: boolean;
-  readonly #encoded: readonly Uint8Array[];
+  readonly encoded: readonly Uint8Array[];
 
   /** @param encoded comes from `EventEncoding`. */
   constructor(header: proto.ResponseHeader.$Properties, id: number, encoded: readonly Uint8Array[], fragment: boolean) {
     this.header = header;
     this.watch_id = id;
     this.fragment = fragment;
-    this.#encoded = encoded;
+    this.encoded = encoded;
   }
 
   /** For JSON. Each call decodes them. */
   get events(): proto.Event.$Properties[] {
-    return decodeMessage('WatchResponse', proto.WatchResponse, Buffer.concat(this.#encoded)).events;
+    return decodeMessage('WatchResponse', proto.WatchResponse, Buffer.concat(this.encoded)).events;
   }
 
   encode(): Uint8Array {
     const { header, watch_id, fragment } = this;
-    return Buffer.concat([encodeMessage(proto.WatchResponse, { header, watch_id, fragment }), ...this.#encoded]);
+    return Buffer.concat([encodeMessage(proto.WatchResponse, { header, watch_id, fragment }), ...this.encoded]);
   }
 }
