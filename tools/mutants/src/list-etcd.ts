@@ -91,6 +91,7 @@ export const ETCD: readonly Mutant[] = [
     'if (this.#window < 0)',
     'if (this.#window < -Infinity)',
   ),
+  kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
   kvs('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
   kvs(
     'decompressed-bytes-are-not-counted',
@@ -99,5 +100,11 @@ export const ETCD: readonly Mutant[] = [
     'this.#keptBytes += bytes.length;',
     'this.#keptBytes += 0;',
   ),
-  kvs('a-cut-response-ends-cleanly', COMPLETE, 'http2/http-call', '!output.writableEnded', 'output.writableEnded'),
+  kvs(
+    'a-cut-response-ends-cleanly',
+    COMPLETE,
+    'http2/http-call',
+    '!output.writableFinished',
+    'output.writableFinished',
+  ),
 ];

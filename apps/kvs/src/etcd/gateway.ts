@@ -1,15 +1,17 @@
-import { STATUS_CODES } from 'node:http';
-import { PassThrough } from 'node:stream';
-import { GrpcStatus } from '../grpc/status.js';
+import type { Writable } from 'node:stream';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { ResponseBody } from '../http2/http-call.js';
 import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
+import { httpStatusOf } from './http-status.js';
 import { fromJson, toJson } from './json.js';
+import { JsonStream } from './json-stream.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
 import { writePagedJson } from './paged-encoding.js';
 import { viewOf } from './pages.js';
+import { responseBound } from './response-bound.js';
 import type { EtcdService } from './service.js';
 
 const CALL_MS = 30_000;
@@ -19,26 +21,13 @@ const WAITING_MS = 0x7fff_ffff;
 /** What a stream is begun with (bytes). */
 const MAX_STREAM_REQUEST = 256 * 1024;
 
-/** As grpc-gateway tells them. */
-const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
-  [GrpcStatus.INVALID_ARGUMENT]: 400,
-  [GrpcStatus.FAILED_PRECONDITION]: 400,
-  [GrpcStatus.OUT_OF_RANGE]: 400,
-  [GrpcStatus.UNAUTHENTICATED]: 401,
-  [GrpcStatus.PERMISSION_DENIED]: 403,
-  [GrpcStatus.NOT_FOUND]: 404,
-  [GrpcStatus.ALREADY_EXISTS]: 409,
-  [GrpcStatus.ABORTED]: 409,
-  [GrpcStatus.RESOURCE_EXHAUSTED]: 429,
-  [GrpcStatus.UNAVAILABLE]: 503,
-  [GrpcStatus.DEADLINE_EXCEEDED]: 504,
-};
-
 /** etcd's API as JSON over HTTP. */
-export function gatewayRoutes(service: EtcdService, maxBodyBytes: number): Route[] {
+export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Route[] {
+  // Bytes take a third more in base64.
+  const maxBodyBytes = 2 * maxRequestBytes;
   const routes = service.methods.flatMap((method) =>
     pathsOf(method).map((path): Route => {
-      const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request);
+      const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request, maxRequestBytes);
       return { method: 'POST', path, maxBodyBytes, timeout: WAITING.has(method.name) ? WAITING_MS : CALL_MS, handle };
     }),
   );
@@ -57,10 +46,18 @@ function pathsOf({ path }: MethodDescription): readonly string[] {
   return [...new Set([path, former])].flatMap((each) => [each, each.replace('/v3/', '/v3beta/')]);
 }
 
-async function answer(service: EtcdService, method: EtcdMethod, request: HttpRequest): Promise<HttpAnswer> {
+async function answer(
+  service: EtcdService,
+  method: EtcdMethod,
+  request: HttpRequest,
+  maxRequestBytes: number,
+): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
-    const answered = await service.answer(method, readRequest(method, request.body), caller);
+    const message = readRequest(method, request.body);
+    const bytes = Math.ceil((responseBound(method.name, message, maxRequestBytes) * 4) / 3);
+    if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw refusal('tooManyRequests');
+    const answered = await service.answer(method, message, caller);
     const view = viewOf(answered);
     if (view === undefined) return jsonAnswer(toJson(method.responseName, answered));
     return {
@@ -77,57 +74,27 @@ async function converse(service: EtcdService, stream: EtcdStream, request: HttpR
   try {
     const caller = callerOf(request);
     const requests = parseJsonValues(request.body).map((json) => messageOf(stream, json));
-    const { lines, firstError } = openStream(service, stream, caller, requests);
+    if (caller.gone.aborted) throw refusal('stopped');
+    const call = new JsonStream(service, stream, caller);
+    call.receive(() => requests);
+    call.heardAll();
     // The status tells `curl -f` that a refusal is no backup. Other streams may be silent for long, so they begin now.
-    const refused = stream.name === 'Snapshot' ? await firstError : undefined;
+    const refused = stream.name === 'Snapshot' ? await call.firstError : undefined;
     if (refused !== undefined) return failure(refused);
-    return { status: 200, type: 'application/json', body: '', stream: (to) => void lines.pipe(to) };
+    return { status: 200, type: 'application/json', body: '', stream: (to) => writeLines(call, to) };
   } catch (error) {
     return failure(service.failureOf(error));
   }
 }
 
-/** The stream ends when its caller has gone. `firstError` resolves at its first line, or its end. */
-function openStream(
-  service: EtcdService,
-  stream: EtcdStream,
-  caller: Caller,
-  requests: readonly object[],
-): { readonly lines: PassThrough; readonly firstError: Promise<EtcdError | undefined> } {
-  const lines = new PassThrough();
-  const firstError = new Promise<EtcdError | undefined>((begin) => {
-    const write = (line: object): boolean => lines.writableEnded || lines.write(`${JSON.stringify(line)}\n`);
-    const end = (): void => {
-      begin(undefined);
-      lines.end();
-    };
-    const fail = (error: unknown): void => {
-      const told = service.failureOf(error);
-      const { code, message } = told;
-      const http = HTTP_STATUS[code] ?? 500;
-      begin(told);
-      write({ error: { grpc_code: code, http_code: http, message, http_status: STATUS_CODES[http] } });
-      end();
-    };
-    const send = (response: object): boolean => {
-      begin(undefined);
-      return write({ result: toJson(stream.responseName, response) });
-    };
-    try {
-      caller.gone.throwIfAborted();
-      const conversation = service.open(stream, caller, { send, end, fail });
-      lines.on('drain', () => conversation.drained());
-      caller.gone.addEventListener('abort', () => {
-        conversation.end();
-        end();
-      });
-      for (const each of requests) conversation.receive(each);
-      conversation.heardAll?.();
-    } catch (error) {
-      fail(error === caller.gone.reason ? refusal('stopped') : error);
-    }
+/** Each message is a line. */
+function writeLines(call: JsonStream, to: Writable): void {
+  to.on('drain', () => call.drained());
+  call.attach({
+    write: (text, endsMessage) => to.write(endsMessage ? `${text}\n` : text),
+    pauseIfFull: () => to instanceof ResponseBody && to.pauseIfFull(),
+    end: () => to.end(),
   });
-  return { lines, firstError };
 }
 
 /** @throws {EtcdError} if a page of another site has a browser ask, whose answer it cannot read. */
@@ -157,5 +124,5 @@ function bearer(authorization: string | undefined): string | undefined {
 }
 
 function failure({ code, message }: EtcdError): HttpAnswer {
-  return jsonAnswer({ error: message, code, message }, HTTP_STATUS[code] ?? 500);
+  return jsonAnswer({ error: message, code, message }, httpStatusOf(code));
 }

@@ -101,8 +101,7 @@ export class EtcdServer implements AsyncDisposable {
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group, quotaUse);
-    // Bytes take a third more in base64.
-    const routes = [...gatewayRoutes(service, 2 * maxRequestBytes), ...healthRoutes(group, isStoreFull), metrics.route];
+    const routes = [...gatewayRoutes(service, maxRequestBytes), ...healthRoutes(group, isStoreFull), metrics.route];
     const maxBodyBytes = Math.max(...routes.map((route) => route.maxBodyBytes ?? 0));
     const http: HttpServer = await HttpServer.start({
       listen: address,

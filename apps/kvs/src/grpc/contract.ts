@@ -47,7 +47,12 @@ export interface LongMessage {
 
 /** Asked once, and answers once. */
 export interface GrpcMethod {
-  readonly answer: (message: Uint8Array, caller: GrpcCaller) => Promise<Uint8Array | LongMessage>;
+  /** @param reserve Resolves when the connection can hold a response of so many bytes. Rejects if the caller has gone. */
+  readonly answer: (
+    message: Uint8Array,
+    caller: GrpcCaller,
+    reserve: (bytes: number) => Promise<void>,
+  ) => Promise<Uint8Array | LongMessage>;
   /** Whether a request that was answered changes nothing, so that it may run again. Default: no. */
   readonly isRepeatable?: (message: Uint8Array) => boolean;
 }

@@ -69,16 +69,22 @@ export class UnaryCall implements StreamHandler {
 
   #run(request: Uint8Array): void {
     this.#isRunning = true;
-    this.#method.answer(request, this.#caller).then(
-      (response) => {
-        if (!(response instanceof Uint8Array)) void this.#sendLong(response);
-        else if (!this.#repeatsLater(request, response.length)) {
-          this.#answer.send(response);
-          this.#answer.succeed();
-        }
-      },
-      (error: unknown) => this.#refuse(error),
-    );
+    this.#method
+      .answer(request, this.#caller, (bytes) => this.#reserve(bytes))
+      .then(
+        (response) => {
+          if (!(response instanceof Uint8Array)) void this.#sendLong(response);
+          else if (!this.#repeatsLater(request, response.length)) {
+            this.#answer.send(response);
+            this.#answer.succeed();
+          }
+        },
+        (error: unknown) => this.#refuse(error),
+      );
+  }
+
+  async #reserve(bytes: number): Promise<void> {
+    if (!(await this.#stream.reserve(bytes))) throw new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone');
   }
 
   /** A burst of reads can have more responses than a connection may hold. Those are dropped, and read again later. */

@@ -20,6 +20,17 @@ export class CapacityQueue {
     this.#waiting.set(id, waiter);
   }
 
+  /** Wakes the stream at once if none waits before it and there is capacity. Otherwise it waits. */
+  reserve(id: number, waiter: Waiter, freeBytes: number): void {
+    const isFirst = this.isEmpty;
+    this.add(id, waiter);
+    if (isFirst) this.wake(() => freeBytes);
+  }
+
+  hasReserved(id: number): boolean {
+    return (this.#reserved.get(id) ?? 0) > 0;
+  }
+
   remove(id: number): void {
     this.#waiting.delete(id);
     this.#reservedBytes -= this.#reserved.get(id) ?? 0;

@@ -89,6 +89,7 @@ export class Http2Connection implements StreamCarrier {
   /** Streams whose input waits for the connection: for the next turn, or for the end of the backpressure. */
   readonly #deferred = new Set<Open>();
   readonly #awaitingCapacity = new CapacityQueue();
+  readonly #memory: MemoryBudget;
   readonly #requestMemory: MemoryAccount;
   readonly #responseMemory: MemoryAccount;
   /** With more bytes of responses waiting, the connection takes no input. */
@@ -119,6 +120,7 @@ export class Http2Connection implements StreamCarrier {
   #hasClosed = false;
 
   constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
+    this.#memory = memory;
     this.#requestMemory = new MemoryAccount(memory);
     this.#responseMemory = new MemoryAccount(memory);
     this.#backpressureBytes = memory.share / 2;
@@ -196,8 +198,14 @@ export class Http2Connection implements StreamCarrier {
     this.#waiting.add(stream);
   }
 
-  mayQueue(bytes: number): boolean {
-    return this.#responseMemory.allows(bytes);
+  mayQueue(stream: Http2Stream, bytes: number): boolean {
+    if (this.#responseMemory.allows(bytes)) return true;
+    // Reads may have filled the share since the reservation. The reservations bound what is beyond it.
+    return this.#awaitingCapacity.hasReserved(stream.id) && this.#memory.free > 0;
+  }
+
+  reserve(stream: Http2Stream, bytes: number, wake: () => void): void {
+    this.#awaitingCapacity.reserve(stream.id, { bytes, wake }, this.#backpressureBytes - this.#responseMemory.bytes);
   }
 
   get isFull(): boolean {

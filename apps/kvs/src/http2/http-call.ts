@@ -61,6 +61,7 @@ export class HttpCall implements StreamHandler {
         socket,
         bodyBytes: this.#bodyBytes,
         readBody: () => Promise.resolve(Buffer.concat(parts)),
+        reserve: (bytes) => this.#stream.reserve(bytes),
         ended: this.#ended,
       })
       .then((response) => this.#send(response))
@@ -83,7 +84,7 @@ export class HttpCall implements StreamHandler {
     this.#output = output;
     output.on('close', () => {
       // A clean end would make a part of a backup look like all of it.
-      if (!output.writableEnded) stream.abort();
+      if (!output.writableFinished) stream.abort();
       this.#end();
     });
     // As with HTTP/1, a write after the end is dropped. The output closes then.
@@ -112,25 +113,53 @@ export class HttpCall implements StreamHandler {
   }
 }
 
-/** Has no buffer of its own: what the client has not read waits in the stream, which counts it. */
-class ResponseBody extends Writable {
+/**
+ * What the client has not read waits in the stream, which counts it. A chunk waits here only while other streams fill
+ * the connection, and its writer gets backpressure.
+ */
+export class ResponseBody extends Writable {
   readonly #stream: Http2Stream;
+  /** Writes the chunk that waits. */
+  #retry: (() => void) | undefined;
 
   constructor(stream: Http2Stream) {
     super({ highWaterMark: Number.MAX_SAFE_INTEGER });
     this.#stream = stream;
   }
 
-  override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
+  override _write(chunk: Buffer, encoding: BufferEncoding, done: () => void): void {
+    if (chunk.length > 0 && this.#stream.mustDefer(chunk.length)) {
+      this.#retry = () => this._write(chunk, encoding, done);
+      this.#stream.defer(0, this.#wake);
+      return;
+    }
     if (chunk.length > 0) this.#stream.write(chunk);
     done();
+  }
+
+  /** Whether to make no more output until `drain`, because other streams fill the connection. */
+  pauseIfFull(): boolean {
+    const isFull = this.#stream.mustDefer(0);
+    if (isFull) this.#stream.defer(0, this.#wake);
+    return isFull;
+  }
+
+  readonly #wake = (): void => {
+    const retry = this.#retry;
+    this.#retry = undefined;
+    retry?.();
+    if (this.#isReady) this.emit('drain');
+  };
+
+  get #isReady(): boolean {
+    return this.#retry === undefined && !this.#stream.isWaiting && !this.#stream.isOver;
   }
 
   /** @returns false if the client has to read first, or is gone. */
   override write(chunk: unknown, encoding?: BufferEncoding | WriteCallback, done?: WriteCallback): boolean {
     if (typeof encoding === 'string') super.write(chunk, encoding, done);
     else super.write(chunk, encoding ?? done);
-    return !this.#stream.isWaiting && !this.#stream.isOver;
+    return this.#isReady;
   }
 }
 

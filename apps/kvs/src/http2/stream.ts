@@ -42,7 +42,9 @@ export interface StreamCarrier {
   /** Has `resume` called when there may be room again. */
   waits(stream: Http2Stream): void;
   /** Whether the connection may hold so many more bytes of responses. */
-  mayQueue(bytes: number): boolean;
+  mayQueue(stream: Http2Stream, bytes: number): boolean;
+  /** See `Http2Stream.reserve`. */
+  reserve(stream: Http2Stream, bytes: number, wake: () => void): void;
   /** Whether the connection holds its share of responses. */
   readonly isFull: boolean;
   /** See `Http2Stream.defer`. */
@@ -71,6 +73,8 @@ export class Http2Stream {
   /** Checks in a row that found the client not reading. */
   #stalledChecks = 0;
   #trailers: Uint8Array | undefined;
+  /** Ends the wait of `reserve`. */
+  #settleReservation: ((isReserved: boolean) => void) | undefined;
   #hasHeardAll = false;
   #isGone = false;
 
@@ -94,7 +98,7 @@ export class Http2Stream {
     if (this.#queue.length === 1) this.resume(Infinity);
     if (this.#queue.length === 0) return true;
     const cost = bytes.length + BUFFER_OVERHEAD_BYTES;
-    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.mayQueue(cost)) {
+    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.mayQueue(this, cost)) {
       // Not "resource exhausted": the request may have been applied, and etcd's clients resume a watch after this code.
       this.#carrier.reset(this, ErrorCode.Internal);
       return false;
@@ -117,6 +121,18 @@ export class Http2Stream {
   /** After `mustDefer`: calls `wake` once the client has read enough of earlier responses. */
   defer(bytes: number, wake: () => void): void {
     this.#carrier.defer(this, bytes, wake);
+  }
+
+  /**
+   * Waits until the connection can hold a response of so many bytes, and reserves them until the stream ends.
+   * @returns false if the stream has ended first.
+   */
+  reserve(bytes: number): Promise<boolean> {
+    if (this.#isGone) return Promise.resolve(false);
+    return new Promise((resolve) => {
+      this.#settleReservation = resolve;
+      this.#carrier.reserve(this, bytes, () => resolve(true));
+    });
   }
 
   /** Ends the stream so that its client knows that the response is incomplete. */
@@ -184,6 +200,7 @@ export class Http2Stream {
     // It need not send the rest of a request that has its answer.
     if (!this.#hasHeardAll) this.#carrier.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
     this.#isGone = true;
+    this.#settleReservation?.(false);
     this.#carrier.ended(this);
   }
 
@@ -219,6 +236,7 @@ export class Http2Stream {
   /** The other side listens no more. */
   gone(): void {
     this.#isGone = true;
+    this.#settleReservation?.(false);
     this.#queue = [];
     this.#count(-this.#queuedBytes);
     if (this.#trailers !== undefined) this.#carrier.ended(this);

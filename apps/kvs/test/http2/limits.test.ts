@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Writable } from 'node:stream';
 import { SocketCaller, Peer } from '../../src/grpc/caller.js';
-import type { GrpcStreamMethod } from '../../src/grpc/contract.js';
+import type { GrpcMethod, GrpcStreamMethod } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
 import { GrpcServer } from '../../src/grpc/server.js';
 import { GrpcStatus } from '../../src/grpc/status.js';
@@ -180,6 +180,43 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([1, 3, 5].map(resets)).to.deep.equal([[], [ErrorCode.Internal], []]);
     expect(seen).to.deep.equal({ messages: 3, ends: 1 });
     expect(memory.free).to.be.above(BUDGET / 2);
+  });
+
+  it('run no more requests than their reserved responses allow, and none whose client has gone', async () => {
+    const client = new RawClient();
+    let runs = 0;
+    const answer: GrpcMethod['answer'] = async (_message, _caller, reserve) => {
+      await reserve(300_000);
+      runs++;
+      return Buffer.alloc(300_000);
+    };
+    const memory = new MemoryBudget(BUDGET);
+    const onFault = (error: unknown): void => expect.fail(String(error));
+    const server = new GrpcServer({
+      ...DEPS,
+      methods: new Map([['/', { answer }]]),
+      maxRequestBytes: 9,
+      memory,
+      onFault,
+    });
+    server.take(client.socket);
+    client.write(PREFACE);
+    const headers = headerBlock([
+      [':path', '/'],
+      ['content-type', 'application/grpc'],
+    ]);
+    const ids = Array.from({ length: 10 }, (_, i) => 2 * i + 1);
+    for (const id of ids) {
+      client.send(FrameType.Headers, Flag.EndHeaders, id, headers);
+      client.send(FrameType.Data, Flag.EndStream, id, request(0));
+    }
+    await nextTurn();
+    expect(runs).to.equal(2);
+    client.send(FrameType.Reset, 0, 19, numberPayload(ErrorCode.Cancel));
+    for (const id of [0, ...ids]) client.send(FrameType.WindowUpdate, 0, id, numberPayload(BUDGET));
+    await until(() => runs >= 9 && memory.free === BUDGET, 'all calls have ended');
+    expect([runs, ids.flatMap((id) => client.numbers(FrameType.Reset, id))]).to.deep.equal([9, []]);
+    server.destroy();
   });
 
   it('end a stream that is not read after the timeout, but not a slow one', async () => {

@@ -16,6 +16,7 @@ export interface RawHttpRequest {
   readonly bodyBytes: number | undefined;
   /** Is called only if `bodyBytes` is within the route's limit. */
   readonly readBody: (maxBytes: number) => Promise<Uint8Array>;
+  readonly reserve?: HttpRequest['reserve'];
   /** The connection aborts it if the client leaves. The server aborts it on a timeout, and when it closes. */
   readonly ended: AbortController;
 }
@@ -93,6 +94,7 @@ export class Responder {
       signal: ended.signal,
       remote: socket.remoteAddress ?? '',
       certificate: certificateOf(socket),
+      ...(raw.reserve && { reserve: raw.reserve }),
     };
     const maxBytes = route.maxBodyBytes ?? 0;
     const bytes = announcedBytes(raw.bodyBytes, maxBytes);

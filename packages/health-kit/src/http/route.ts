@@ -21,6 +21,11 @@ export interface HttpRequest {
   readonly remote: string;
   /** That the caller has shown, and an authority of ours has signed; undefined without TLS, or where none was asked for. */
   readonly certificate: PeerCertificate | undefined;
+  /**
+   * Only if requests share a connection, as over HTTP/2: waits until that can hold a response of so many bytes.
+   * Resolves to false if the request has ended first.
+   */
+  readonly reserve?: ((bytes: number) => Promise<boolean>) | undefined;
 }
 
 export interface HttpAnswer {

@@ -1,0 +1,20 @@
+import { GrpcStatus } from '../grpc/status.js';
+
+/** As in grpc-gateway. */
+const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
+  [GrpcStatus.INVALID_ARGUMENT]: 400,
+  [GrpcStatus.FAILED_PRECONDITION]: 400,
+  [GrpcStatus.OUT_OF_RANGE]: 400,
+  [GrpcStatus.UNAUTHENTICATED]: 401,
+  [GrpcStatus.PERMISSION_DENIED]: 403,
+  [GrpcStatus.NOT_FOUND]: 404,
+  [GrpcStatus.ALREADY_EXISTS]: 409,
+  [GrpcStatus.ABORTED]: 409,
+  [GrpcStatus.RESOURCE_EXHAUSTED]: 429,
+  [GrpcStatus.UNAVAILABLE]: 503,
+  [GrpcStatus.DEADLINE_EXCEEDED]: 504,
+};
+
+export function httpStatusOf(code: GrpcStatus): number {
+  return HTTP_STATUS[code] ?? 500;
+}
