@@ -10,6 +10,7 @@ import { refusal } from './errors.js';
 import { pagedMessage } from './paged-encoding.js';
 import { viewOf } from './pages.js';
 import { isReadOnly } from './requests.js';
+import { responseBound } from './response-bound.js';
 import type { EtcdService } from './service.js';
 import { standardServices } from './standard-services.js';
 import { EventsResponse } from './watch-events.js';
@@ -20,7 +21,8 @@ import { EventsResponse } from './watch-events.js';
  */
 export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault: (error: unknown) => void): GrpcServer {
   const methods = new Map<string, GrpcMethod | GrpcStreamMethod>(standardServices());
-  for (const method of service.methods) methods.set(`/${method.service}/${method.name}`, unary(service, method));
+  for (const method of service.methods)
+    methods.set(`/${method.service}/${method.name}`, unary(service, method, maxRequestBytes));
   for (const stream of service.streams) methods.set(`/${stream.service}/${stream.name}`, streaming(service, stream));
   return new GrpcServer({
     methods,
@@ -41,11 +43,14 @@ function decodeRequest(name: string, type: MessageType<object, object>, bytes: U
   return decodeWith(name, bytes, REQUEST_LIMITS, (reader) => type.decode(reader));
 }
 
-function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
+function unary(service: EtcdService, method: EtcdMethod, maxRequestBytes: number): GrpcMethod {
   const { request, response, requestName, responseName } = method;
   return {
-    answer: async (message, caller) => {
+    answer: async (message, caller, reserve) => {
       const asked = decodeRequest(requestName, request, message);
+      // A read needs no reservation: it is repeated if its response does not fit.
+      const bytes = method.name === 'Range' ? 0 : responseBound(method.name, asked, maxRequestBytes);
+      if (bytes > 0 && !(method.name === 'Txn' && isReadOnly(asked))) await reserve(bytes);
       const answered = await service.answer(method, asked, new ServedCaller(caller));
       const view = viewOf(answered);
       return view === undefined ? encodeMessage(response, answered) : pagedMessage(responseName, answered, view);

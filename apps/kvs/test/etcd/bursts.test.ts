@@ -3,6 +3,7 @@ import { loadSync } from '@grpc/proto-loader';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
+import { connect } from 'node:http2';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { type Served, serveKvs, skipWithout } from './support.js';
@@ -38,6 +39,38 @@ describe('more responses at once than a connection may hold', () => {
     await call('Put', { key, value: Buffer.alloc(SIZE) });
     const get = async (): Promise<number> => (await call('Range', { key })).kvs[0].value.length;
     expect(new Set(await Promise.all(Array.from({ length: CALLS }, get)))).to.deep.equal(new Set([SIZE]));
+  });
+
+  it('all reach a client that reads them, if they are those of writes', async () => {
+    const key = Buffer.from('returned');
+    await call('Put', { key, value: Buffer.alloc(SIZE) });
+    const success = [{ request_range: { key } }, { request_put: { key: Buffer.from('written') } }];
+    const write = async (): Promise<number> =>
+      (await call('Txn', { success })).responses[0].response_range.kvs[0].value.length;
+    expect(new Set(await Promise.all(Array.from({ length: CALLS }, write)))).to.deep.equal(new Set([SIZE]));
+  });
+
+  it('all reach a client that reads them, if they are JSON', async () => {
+    const key = Buffer.from('json').toString('base64');
+    const { header } = await call('Put', { key, value: Buffer.alloc(SIZE) });
+    const session = connect(`http://${kvs.endpoints[0] ?? ''}`);
+    const lineLength = async (path: string, body: object): Promise<number> => {
+      let length = 0;
+      for await (const chunk of session.request({ ':method': 'POST', ':path': path }).end(JSON.stringify(body))) {
+        length += chunk.length;
+        if (length > SIZE && chunk.at(-1) === 0x0a) break;
+      }
+      return length;
+    };
+    const requests = [
+      ['/v3/kv/txn', { success: [{ request_range: { key } }, { request_put: { key: 'AA==' } }] }],
+      ['/v3/watch', { create_request: { key, start_revision: String(header.revision) } }],
+    ] as const;
+    for (const [path, body] of requests) {
+      const lengths = await Promise.all(Array.from({ length: (CALLS * 3) / 4 }, () => lineLength(path, body)));
+      expect(Math.min(...lengths), path).to.be.above((SIZE * 4) / 3);
+    }
+    session.destroy();
   });
 
   it('all reach a client that reads them, if they are events', async () => {
