@@ -116,10 +116,15 @@ async function authorize<R extends AppRequest, A>(
 ): Promise<void> {
   // A browser sends what a page asks for also to servers that the page has no business with, such as one for development on the
   // same machine, and says so. The page cannot read the answer, but a change would be made. It has no token to show.
-  const { 'sec-fetch-site': site, authorization } = request.headers;
-  if (role !== 'read' && site === 'cross-site' && authorization === undefined)
+  if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === undefined)
     throw new PermissionDeniedError('pages of other sites may change nothing here');
   await options.authorize?.(role, request);
+}
+
+/** Another port of localhost is the same site, and another origin. Old browsers send only `Origin`. */
+function isCrossOrigin({ headers: { 'sec-fetch-site': site, origin, host } }: AppRequest): boolean {
+  if (site !== undefined) return site === 'cross-site' || site === 'same-site';
+  return typeof origin === 'string' && origin.replace(/^https?:\/\//, '') !== host;
 }
 
 /**

@@ -38,6 +38,9 @@ describe('a call of an app over HTTP', () => {
     const call = async (role: 'read' | 'write', headers: AppRequest['headers']): Promise<number> =>
       (await answerAppCall({ ...REQUEST, headers }, role, {}, () => Promise.resolve(json(200, {})))).status;
     expect(await call('write', { 'sec-fetch-site': 'cross-site' })).to.equal(403);
+    expect(await call('write', { 'sec-fetch-site': 'same-site' })).to.equal(403);
+    expect(await call('write', { origin: 'http://localhost:3000', host: 'localhost:8001' })).to.equal(403);
+    expect(await call('write', { origin: 'http://localhost:8001', host: 'localhost:8001' })).to.equal(200);
     expect(await call('write', { 'sec-fetch-site': 'same-origin' })).to.equal(200);
     expect(await call('write', { 'sec-fetch-site': 'cross-site', authorization: 'Bearer x' })).to.equal(200);
     expect(await call('read', { 'sec-fetch-site': 'cross-site' })).to.equal(200);
