@@ -1,11 +1,11 @@
 import type { Writable } from 'node:stream';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
-import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { type HttpAnswer, type HttpError, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
 import { ResponseBody } from '../http2/http-call.js';
 import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
-import { httpStatusOf } from './http-status.js';
+import { grpcStatusOf, httpStatusOf } from './http-status.js';
 import { fromJson, toJson } from './json.js';
 import { JsonStream } from './json-stream.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
@@ -18,8 +18,8 @@ const CALL_MS = 30_000;
 /** These wait for their turn as long as it takes. This is the longest time that a timer takes, about 25 days. */
 const WAITING: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
 const WAITING_MS = 0x7fff_ffff;
-/** What a stream is begun with (bytes). */
-const MAX_STREAM_REQUEST = 256 * 1024;
+/** The requests of a stream in one body, or in one message of a WebSocket (bytes). */
+export const MAX_STREAM_REQUEST = 256 * 1024;
 
 /** etcd's API as JSON over HTTP. */
 export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Route[] {
@@ -40,7 +40,7 @@ export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Ro
 }
 
 /** Clients of older releases ask elsewhere: below `/v3beta`, and for some methods of leases below `kv`. */
-function pathsOf({ path }: MethodDescription): readonly string[] {
+export function pathsOf({ path }: MethodDescription): readonly string[] {
   if (path === undefined) return [];
   const former = path.replace(/^\/v3\/(lease\/(?:revoke|timetolive|leases))$/, '/v3/kv/$1');
   return [...new Set([path, former])].flatMap((each) => [each, each.replace('/v3/', '/v3beta/')]);
@@ -73,7 +73,7 @@ async function answer(
 async function converse(service: EtcdService, stream: EtcdStream, request: HttpRequest): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
-    const requests = parseJsonValues(request.body).map((json) => messageOf(stream, json));
+    const requests = streamRequests(stream, request.body);
     if (caller.gone.aborted) throw refusal('stopped');
     const call = new JsonStream(service, stream, caller);
     call.receive(() => requests);
@@ -97,10 +97,7 @@ function writeLines(call: JsonStream, to: Writable): void {
   });
 }
 
-/** @throws {EtcdError} if a page of another site has a browser ask, whose answer it cannot read. */
 function callerOf({ headers, certificate, signal }: HttpRequest): Caller {
-  if (headers['sec-fetch-site'] === 'cross-site' && headers.authorization === undefined)
-    throw refusal('permissionDenied');
   const authorization = bearer(headers.authorization);
   return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal };
 }
@@ -112,6 +109,11 @@ function readRequest(method: EtcdMethod, body: Uint8Array): object {
   return messageOf(method, json);
 }
 
+/** @throws {RaftError} on what are no such messages. */
+export function streamRequests(stream: EtcdStream, bytes: Uint8Array): object[] {
+  return parseJsonValues(bytes).map((json) => messageOf(stream, json));
+}
+
 /** @throws {RaftError} on what is no such message. */
 function messageOf({ request, requestName }: MethodDescription, json: unknown): object {
   // Written and read, it has the defaults of all fields that were left out.
@@ -119,8 +121,13 @@ function messageOf({ request, requestName }: MethodDescription, json: unknown): 
 }
 
 /** The gateway takes a token as it is. */
-function bearer(authorization: string | undefined): string | undefined {
+export function bearer(authorization: string | undefined): string | undefined {
   return authorization === undefined || /\s/.test(authorization) ? authorization : `Bearer ${authorization}`;
+}
+
+/** What the HTTP server refuses by itself has the form of all other errors. */
+export function httpFailure({ status, message }: HttpError): HttpAnswer {
+  return jsonAnswer({ error: message, code: grpcStatusOf(status), message }, status);
 }
 
 function failure({ code, message }: EtcdError): HttpAnswer {

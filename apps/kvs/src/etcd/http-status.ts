@@ -18,3 +18,19 @@ const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
 export function httpStatusOf(code: GrpcStatus): number {
   return HTTP_STATUS[code] ?? 500;
 }
+
+/** For what the HTTP server refuses by itself. */
+const GRPC_STATUS: Readonly<Record<number, GrpcStatus>> = {
+  400: GrpcStatus.INVALID_ARGUMENT,
+  403: GrpcStatus.PERMISSION_DENIED,
+  404: GrpcStatus.NOT_FOUND,
+  405: GrpcStatus.UNIMPLEMENTED,
+  408: GrpcStatus.DEADLINE_EXCEEDED,
+  413: GrpcStatus.RESOURCE_EXHAUSTED,
+  431: GrpcStatus.RESOURCE_EXHAUSTED,
+  503: GrpcStatus.UNAVAILABLE,
+};
+
+export function grpcStatusOf(status: number): GrpcStatus {
+  return GRPC_STATUS[status] ?? GrpcStatus.INTERNAL;
+}

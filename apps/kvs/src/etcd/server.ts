@@ -8,7 +8,8 @@ import { isFull, type QuotaUse } from '../quota-use.js';
 import type { Store } from '../state/store.js';
 import type { WatchService } from '../watch/watch-service.js';
 import { Callers } from './callers.js';
-import { gatewayRoutes } from './gateway.js';
+import { checkOrigin } from './cors.js';
+import { gatewayRoutes, httpFailure } from './gateway.js';
 import type { GrpcServer } from '../grpc/server.js';
 import { etcdGrpc } from './grpc.js';
 import { healthRoutes } from './health.js';
@@ -16,6 +17,7 @@ import { ClientUrls } from './members.js';
 import { nameAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
 import { EtcdService } from './service.js';
+import { EtcdWebSockets } from './websocket.js';
 
 /** Milliseconds that calls under way have when the server closes. */
 const CLOSE_MS = 1_000;
@@ -34,10 +36,20 @@ export interface EtcdServerOptions {
   /** Where clients reach the members, if that is known. */
   readonly members: ReadonlyMap<string, string>;
   readonly maxValueBytes: number;
+  /** The origins of web pages that may use the port, or `*`. Default: none. */
+  readonly cors?: readonly string[] | undefined;
+}
+
+interface EtcdServerParts {
+  readonly http: HttpServer;
+  readonly grpc: GrpcServer;
+  readonly webSockets: EtcdWebSockets;
+  readonly metrics: EtcdMetrics;
+  readonly ended: AbortController;
 }
 
 /**
- * etcd's API v3 for the default group of a node: gRPC, and JSON over HTTP/1 and HTTP/2, on one port.
+ * etcd's API v3 for the default group of a node: gRPC, and JSON over HTTP/1, HTTP/2 and WebSocket, on one port.
  *
  *     connection ──▶ HttpServer ──HTTP/2──▶ GrpcServer ──▶ EtcdService ──▶ methods ──▶ RaftGroup
  *                        │                     ▼ not gRPC       ▲
@@ -46,12 +58,14 @@ export interface EtcdServerOptions {
 export class EtcdServer implements AsyncDisposable {
   readonly #http: HttpServer;
   readonly #grpc: GrpcServer;
+  readonly #webSockets: EtcdWebSockets;
   readonly #metrics: EtcdMetrics;
   readonly #ended: AbortController;
 
-  private constructor(http: HttpServer, grpc: GrpcServer, metrics: EtcdMetrics, ended: AbortController) {
+  private constructor({ http, grpc, webSockets, metrics, ended }: EtcdServerParts) {
     this.#http = http;
     this.#grpc = grpc;
+    this.#webSockets = webSockets;
     this.#metrics = metrics;
     this.#ended = ended;
   }
@@ -67,6 +81,7 @@ export class EtcdServer implements AsyncDisposable {
     listen,
     members,
     maxValueBytes,
+    cors = [],
   }: EtcdServerOptions): Promise<EtcdServer> {
     const group = host.groups.get(DEFAULT_GROUP);
     if (group === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
@@ -98,6 +113,7 @@ export class EtcdServer implements AsyncDisposable {
     });
     const maxRequestBytes = maxValueBytes + REQUEST_OVERHEAD_BYTES;
     const grpc = etcdGrpc(service, maxRequestBytes, onFault);
+    const webSockets = new EtcdWebSockets(service, grpc.memory);
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group, quotaUse);
@@ -109,13 +125,16 @@ export class EtcdServer implements AsyncDisposable {
       maxConnections: connectionLimits().app,
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
       onHttp2: (socket) => grpc.take(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
+      onWebSocket: (request, head) => webSockets.accept(request, head),
+      cors: (request) => checkOrigin(cors, request),
+      errorAnswer: httpFailure,
       onError: onFault,
     });
     security.onTls((renewed) => {
       currentTls = renewed;
       http.renewTls(httpTls(renewed));
     });
-    return new EtcdServer(http, grpc, metrics, ended);
+    return new EtcdServer({ http, grpc, webSockets, metrics, ended });
   }
 
   /** Where this machine reaches it. */
@@ -126,6 +145,7 @@ export class EtcdServer implements AsyncDisposable {
   /** Lets calls end for a moment. */
   async close(): Promise<void> {
     this.#grpc.close(CLOSE_MS);
+    this.#webSockets.close();
     await this.#http.close();
     this.#ended.abort();
     this.#grpc.destroy();

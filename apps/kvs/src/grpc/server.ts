@@ -1,9 +1,10 @@
 import type { Socket } from 'node:net';
-import { CHECK_INTERVAL_MS, Http2Connection } from '../http2/connection.js';
+import { Http2Connection } from '../http2/connection.js';
 import { headerBlock } from '../http2/headers.js';
 import { HttpCall, type HttpRoutes } from '../http2/http-call.js';
 import { MemoryBudget } from '../http2/memory.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
+import { CHECK_INTERVAL_MS } from '../http2/timeouts.js';
 import { Peer, SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, GrpcStreamMethod } from './contract.js';
 import { GzipCall, SerialQueue } from './gzip-call.js';
@@ -55,6 +56,11 @@ export class GrpcServer {
     this.#options = options;
     this.#memory = options.memory ?? new MemoryBudget();
     this.#budget = { maxBytes: options.maxRequestBytes };
+  }
+
+  /** Other protocols of the same port share it. */
+  get memory(): MemoryBudget {
+    return this.#memory;
   }
 
   /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */

@@ -19,6 +19,7 @@ import { STREAM_WINDOW, StreamInput } from './input.js';
 import { MemoryAccount, MemoryBudget } from './memory.js';
 import { FrameOutput } from './output.js';
 import { Http2Stream, type StreamCarrier, type StreamHandler } from './stream.js';
+import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
 /** Requests at a time; those count too whose answers nobody wants any more. */
 const MAX_STREAMS = 65_536;
@@ -36,17 +37,10 @@ const STREAM_BYTES = 1024;
 const FIELD_BYTES = 64;
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;
-/** Timeouts count the calls of `checkTimeouts`, so a blocked event loop is not held against clients. */
-export const CHECK_INTERVAL_MS = 5_000;
-export const REQUEST_TIMEOUT_CHECKS = 60_000 / CHECK_INTERVAL_MS;
-/** Long, since a slow reader shows its progress only after it has read a good part of its window. */
-export const RESPONSE_TIMEOUT_CHECKS = 300_000 / CHECK_INTERVAL_MS;
 /** Answers to what the other side asks of the connection itself, while it does not read them. */
 const MAX_UNREAD_REPLIES = 10_000;
 /** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
 const SLICE_BYTES = 64 * 1024;
-/** Whether the other side is still there is asked after this silence (milliseconds). */
-const KEEP_ALIVE_MS = 60_000;
 /**
  * For how long the answer to a ping may wait for something else to be sent (milliseconds). gRPC's clients for Go send a ping for
  * nearly every answer, to measure the way, and each write costs both sides as much as a small answer does.

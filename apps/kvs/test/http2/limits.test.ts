@@ -9,10 +9,11 @@ import { GrpcServer } from '../../src/grpc/server.js';
 import { GrpcStatus } from '../../src/grpc/status.js';
 import { StreamCall } from '../../src/grpc/stream-call.js';
 import { UnaryCall } from '../../src/grpc/unary-call.js';
-import { Http2Connection, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/connection.js';
+import { Http2Connection } from '../../src/http2/connection.js';
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
 import { headerBlock } from '../../src/http2/headers.js';
 import { MemoryBudget } from '../../src/http2/memory.js';
+import { REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 
 const MIB = 1024 * 1024;

@@ -31,26 +31,39 @@ export interface RawHttpResponse {
   readonly isLast: boolean;
 }
 
+export interface ResponderOptions {
+  /** A route failed in a way that it does not tell its caller. */
+  readonly onError?: (error: unknown) => void;
+  /** The response to what the server refuses by itself, and to an `HttpError`. Default: the message as plain text. */
+  readonly errorAnswer?: (error: HttpError) => HttpAnswer;
+  /**
+   * Sees each request first, and returns more headers for its response. With it, `OPTIONS` gets 200 at any path.
+   * @throws {HttpError} to refuse the request.
+   */
+  readonly cors?: (request: Pick<RawHttpRequest, 'method' | 'headers'>) => Readonly<Record<string, string>>;
+}
+
 const DEFAULT_ROUTE_MS = 10_000;
 /** Larger bodies are read only if their route admits them. */
 const SMALL_BODY_BYTES = 64 * 1024;
 /** Of larger bodies that are being read or answered; one is taken whatever its size. */
 const MAX_BODIES_BYTES = 64 * 1024 * 1024;
 const NO_BODY = new Uint8Array(0);
+const PREFLIGHT: HttpAnswer = { status: 200, body: NO_BODY };
 
 /** Runs the route of each request within its limits and its timeout, whatever protocol carries the request. */
 export class Responder {
   readonly #router: Router;
-  readonly #onError: (error: unknown) => void;
+  readonly #options: ResponderOptions;
   /** The abort controllers of the requests that routes work on. */
   readonly #running = new Set<AbortController>();
   #isClosing = false;
   /** Of large bodies, see `MAX_BODIES_BYTES`. */
   #bodyBytes = 0;
 
-  constructor(routes: readonly Route[], onError: (error: unknown) => void) {
+  constructor(routes: readonly Route[], options: ResponderOptions) {
     this.#router = new Router(routes);
-    this.#onError = onError;
+    this.#options = options;
   }
 
   mount(routes: readonly Route[]): void {
@@ -65,19 +78,25 @@ export class Responder {
 
   /** Never rejects: a failure is a response too. */
   async respond(raw: RawHttpRequest): Promise<RawHttpResponse> {
+    let cors: Readonly<Record<string, string>> | undefined;
+    let response: RawHttpResponse;
     try {
-      return responseOf(await this.#answer(raw), raw.method, this.#isClosing);
+      cors = this.#options.cors?.(raw);
+      const answer = cors !== undefined && raw.method === 'OPTIONS' ? PREFLIGHT : await this.#answer(raw);
+      response = responseOf(answer, raw.method, this.#isClosing);
     } catch (error) {
-      return this.failure(error, raw.method);
+      response = this.failure(error, raw.method);
     }
+    return cors === undefined ? response : { ...response, headers: { ...response.headers, ...cors } };
   }
 
   /** The response to an error. One that is no `HttpError` is reported, and the client gets no details. */
   failure(error: unknown, method: string): RawHttpResponse {
     const told = error instanceof HttpError ? error : new HttpError(500, 'internal error');
-    if (told !== error) this.#onError(error);
+    if (told !== error) this.#options.onError?.(error);
+    const answer = this.#options.errorAnswer?.(told) ?? { status: told.status, body: `${told.message}\n` };
     // The rest of the request was not read, so nothing can follow it on a connection of HTTP/1.
-    return responseOf({ status: told.status, headers: told.headers, body: `${told.message}\n` }, method, true);
+    return responseOf({ ...answer, headers: { ...told.headers, ...answer.headers } }, method, true);
   }
 
   async #answer(raw: RawHttpRequest): Promise<HttpAnswer> {

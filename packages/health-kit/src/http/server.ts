@@ -2,25 +2,31 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { listenAddress, localUrl } from './address.js';
 import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
-import { type RawHttpRequest, type RawHttpResponse, Responder } from './responder.js';
+import { type RawHttpRequest, type RawHttpResponse, Responder, type ResponderOptions } from './responder.js';
 import type { Route } from './route.js';
+import { endWith, LINGER_MS, parserFailure, WebSocketOnlyMessage } from './sockets.js';
 import { type HttpTls, secureOptions } from './tls.js';
 
-export interface HttpServerOptions {
+export interface HttpServerOptions extends ResponderOptions {
   /** `host:port`, or a port alone: then only this machine can connect. */
   readonly listen: string;
   readonly routes: readonly Route[];
   readonly tls?: HttpTls;
   /** Connections at a time; one more is closed at once. Default: 256. */
   readonly maxConnections?: number;
-  /** A route failed in a way that it does not tell its caller. */
-  readonly onError?: (error: unknown) => void;
   /** Takes the connections that speak HTTP/2, of which this server knows nothing. They count among its connections. */
   readonly onHttp2?: (socket: Socket) => void;
+  /**
+   * Takes the connections that ask for WebSocket, and has to end them before this server closes.
+   * @param head What was read behind the request.
+   * @throws {HttpError} to refuse one.
+   */
+  readonly onWebSocket?: (request: IncomingMessage, head: Buffer) => void;
 }
 
 const DEFAULT_MAX_CONNECTIONS = 256;
@@ -39,29 +45,31 @@ const LIMITS = {
 /** No permission for the port, and names that are none: waiting does not help. */
 const LASTING = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
-/** For callers that still send what is not read. */
-const LINGER_MS = 500;
 
 /** A small HTTP server for routes that answer with a whole text: health, metrics, and what an app adds to them. */
 export class HttpServer implements AsyncDisposable {
   readonly #server: Server | TlsServer;
   readonly #responder: Responder;
   readonly #isTls: boolean;
+  /** The responses in flight on each connection. */
+  readonly #responding = new WeakMap<Duplex, Set<ServerResponse>>();
   #url = '';
   #closed: Promise<void> | undefined;
 
-  private constructor({ routes, tls, maxConnections, onError, onHttp2 }: HttpServerOptions) {
-    this.#responder = new Responder(routes, onError ?? (() => undefined));
+  private constructor(options: HttpServerOptions) {
+    const { routes, tls, maxConnections, onHttp2, onWebSocket, errorAnswer, cors } = options;
+    const common = { ...LIMITS, ...(onWebSocket && { IncomingMessage: WebSocketOnlyMessage }) };
+    this.#responder = new Responder(routes, options);
     this.#isTls = tls !== undefined;
     const listener = (message: IncomingMessage, response: ServerResponse): void => {
       void this.#serve(message, response);
     };
     this.#server =
       tls === undefined
-        ? createServer(LIMITS, listener)
+        ? createServer(common, listener)
         : createTlsServer(
             {
-              ...LIMITS,
+              ...common,
               ...secureOptions(tls),
               handshakeTimeout: LIMITS.headersTimeout,
               requestCert: tls.requireCertificate === true || tls.requestCertificate === true,
@@ -71,6 +79,17 @@ export class HttpServer implements AsyncDisposable {
             listener,
           );
     if (onHttp2 !== undefined) divertHttp2(this.#server, onHttp2);
+    if (onWebSocket !== undefined)
+      this.#server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
+        try {
+          cors?.({ method: 'GET', headers: message.headers });
+          onWebSocket(message, head);
+        } catch (error) {
+          endWith(socket, this.#responder.failure(error, 'GET'));
+        }
+      });
+    // Also for failed TLS handshakes, which get no response.
+    if (errorAnswer !== undefined) this.#server.on('clientError', (error, socket) => this.#refuse(error, socket));
     this.#server.maxConnections = maxConnections ?? DEFAULT_MAX_CONNECTIONS;
     // None is left out in silence: `maxHeaderSize` bounds them all.
     this.#server.maxHeadersCount = 0;
@@ -140,12 +159,25 @@ export class HttpServer implements AsyncDisposable {
     return this.#responder.respond(request);
   }
 
+  /** Responds to a request that Node's parser has refused. */
+  #refuse(error: NodeJS.ErrnoException, socket: Duplex): void {
+    // More of the same request.
+    if (socket.writableEnded) return;
+    const hasBegun = [...(this.#responding.get(socket) ?? [])].some(({ headersSent }) => headersSent);
+    const isHttp = /^(HPE_|ERR_HTTP_)/.test(error.code ?? '');
+    if (hasBegun || !isHttp || !socket.writable) socket.destroy();
+    else endWith(socket, this.#responder.failure(parserFailure(error, LIMITS.maxHeaderSize), 'GET'));
+  }
+
   async #serve(message: IncomingMessage, response: ServerResponse): Promise<void> {
     // That a caller has gone is no failure of ours.
     response.on('error', () => undefined);
     const { method = '', url: target = '', headers, socket } = message;
     const ended = new AbortController();
+    const responses = this.#responding.get(socket) ?? new Set();
+    this.#responding.set(socket, responses.add(response));
     response.once('close', () => {
+      responses.delete(response);
       ended.abort();
     });
     const raw = await this.respond({
