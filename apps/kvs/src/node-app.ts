@@ -44,6 +44,8 @@ export interface KvsSettings {
   readonly etcdListen?: string | undefined;
   /** Where members serve it. */
   readonly etcdMembers?: ReadonlyMap<string, string>;
+  /** Origins of web pages that may use etcd's API, or `*`. Default: none. */
+  readonly cors?: readonly string[] | undefined;
   /** With how many shards the store is founded; undefined: it is one group. */
   readonly shards?: number | undefined;
   /** File with the token that nodes show each other to move keys; undefined: they need none. */
@@ -108,6 +110,17 @@ function etcdListenOf(given: Given): string | undefined {
   return host;
 }
 
+function corsOf(given: Given): readonly string[] | undefined {
+  const origins = text(given, 'cors')?.split(',');
+  if (origins !== undefined && given['etcdListen'] === undefined)
+    throw new InvalidArgumentError('cors needs etcdListen: it is only for that port');
+  return origins?.map((each) => {
+    const origin = each.trim().replace(/\/$/, '');
+    if (origin === '*' || (URL.canParse(origin) && new URL(origin).origin === origin)) return origin;
+    throw new InvalidArgumentError(`cors takes * or origins like https://app.example, not ${JSON.stringify(each)}`);
+  });
+}
+
 function historyTimeOf(given: Given): number | undefined {
   const value = text(given, 'historyTime');
   return value === undefined ? undefined : milliseconds(value, 'historyTime');
@@ -153,6 +166,11 @@ export const KVS: NodeApp<KvsSettings> = {
       description: "where clients of etcd's API reach the members, like n1=http://one.example:2379,n2=...",
     },
     {
+      key: 'cors',
+      flag: '--cors <origins>',
+      description: "web pages that may use etcd's API, like https://app.example,... or * for all (default: none)",
+    },
+    {
       key: 'shards',
       flag: '--shards <n>',
       description:
@@ -182,6 +200,7 @@ export const KVS: NodeApp<KvsSettings> = {
     httpMembers: httpMembersOf(given),
     etcdListen: etcdListenOf(given),
     etcdMembers: memberUrlsOf(given, 'etcdMembers'),
+    cors: corsOf(given),
     shards: shardsOf(given),
     shardTokenFile: text(given, 'shardTokenFile'),
   }),
@@ -255,6 +274,7 @@ export const KVS: NodeApp<KvsSettings> = {
             security,
             watches,
             lessor,
+            cors: settings.cors,
             quotaUse: () => useOf(app.store, quota),
           };
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });

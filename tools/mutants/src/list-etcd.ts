@@ -92,6 +92,20 @@ export const ETCD: readonly Mutant[] = [
     'if (this.#window < -Infinity)',
   ),
   kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
+  kvs(
+    'a-websocket-has-no-backpressure',
+    BOUNDED,
+    'etcd/websocket',
+    'output.bytes > BACKPRESSURE_BYTES',
+    'output.bytes < -BACKPRESSURE_BYTES',
+  ),
+  kvs(
+    'a-rebound-name-is-an-own-origin',
+    "etcd's API: pages of other origins cannot use it",
+    'etcd/cors',
+    'url.host === host &&',
+    'url.host === host ||',
+  ),
   kvs('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
   kvs(
     'decompressed-bytes-are-not-counted',
