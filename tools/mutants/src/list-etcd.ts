@@ -73,7 +73,7 @@ export const ETCD: readonly Mutant[] = [
   kvs(
     'a-connection-has-no-backpressure',
     BOUNDED,
-    'http2/connection',
+    'http2/backpressure',
     'this.#waiting.size > 1 &&',
     'this.#waiting.size < 0 &&',
   ),

@@ -10,7 +10,7 @@ const BEGINNING = [
 ] as const;
 const HEADERS = headerBlock(BEGINNING);
 const SUCCESS = headerBlock([['grpc-status', String(GrpcStatus.OK)]]);
-/** Of a text about a failure, as it is sent: a frame has room for it. */
+/** Of a text about a failure, as it is sent: it fits into a frame. */
 const MAX_TEXT = 8_192;
 const PERCENT = 0x25;
 /** Milliseconds of the units in which callers say how long they wait. */
@@ -43,7 +43,7 @@ export class GrpcAnswer {
     this.#hasBegun = true;
   }
 
-  /** @returns false if there is no room for more. */
+  /** @returns false for backpressure. */
   send(message: Uint8Array): boolean {
     if (this.#hasEnded) return true;
     this.begin();

@@ -13,7 +13,7 @@ export interface GrpcCaller {
 
 /** Who reads the answers of a stream. */
 export interface GrpcReader {
-  /** @returns false if there is no room for more, until `drained` is called. */
+  /** @returns false for backpressure, until `drained` is called. */
   send(message: Uint8Array): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
   pauseIfFull?(): boolean;

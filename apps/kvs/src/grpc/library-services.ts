@@ -40,11 +40,11 @@ export class LibraryServices {
 
 function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcConversation {
   const waiting: Uint8Array[] = [];
-  let hasRoom = true;
+  let hasCapacity = true;
   let hasHeardAll = false;
   const call: LibraryCall = Object.assign(new EventEmitter(), {
     request: undefined,
-    write: (answer: object) => (hasRoom = reader.send(method.responseSerialize(answer))),
+    write: (answer: object) => (hasCapacity = reader.send(method.responseSerialize(answer))),
     end: () => reader.end(),
   });
   const take = (message: Uint8Array): void => {
@@ -63,11 +63,11 @@ function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcCon
       }
     });
   };
-  const mayTake = (): boolean => hasRoom && waiting.length > 0;
+  const mayTake = (): boolean => hasCapacity && waiting.length > 0;
   if (method.requestStream) handler(call, () => undefined);
   return {
     receive(message) {
-      if (hasRoom) take(message);
+      if (hasCapacity) take(message);
       else if (waiting.length < MAX_WAITING) waiting.push(Uint8Array.from(message));
       else throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, 'too many requests: read the answers first');
     },
@@ -76,7 +76,7 @@ function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcCon
       if (waiting.length === 0) call.emit('end');
     },
     drained() {
-      hasRoom = true;
+      hasCapacity = true;
       if (waiting.length === 0) return;
       while (mayTake()) take(waiting.shift() as Uint8Array);
       if (hasHeardAll && waiting.length === 0) call.emit('end');

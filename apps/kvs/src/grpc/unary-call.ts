@@ -18,7 +18,7 @@ export class UnaryCall implements StreamHandler {
   readonly #answer: GrpcAnswer;
   #request: Uint8Array | undefined;
   #isRunning = false;
-  /** Continues a long response that waits for room. */
+  /** Continues a long response that waits because of backpressure. */
   #resume: (() => void) | undefined;
 
   constructor(
@@ -103,14 +103,15 @@ export class UnaryCall implements StreamHandler {
     try {
       if (length > MAX_MESSAGE_BYTES)
         throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, `a response of ${length} bytes is too large: set a limit`);
-      if (!this.#answer.sendLength(length)) await this.#room();
+      this.#stream.limitStall(STALL_MS);
+      if (!this.#answer.sendLength(length)) await this.#drain();
       for await (const chunk of chunks()) {
         while (!this.#caller.gone.aborted && this.#stream.mustDefer(0)) {
           this.#stream.defer(0, () => this.#resume?.());
-          await this.#room();
+          await this.#drain();
         }
         if (this.#caller.gone.aborted) throw new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone');
-        if (!this.#answer.sendChunk(chunk)) await this.#room();
+        if (!this.#answer.sendChunk(chunk)) await this.#drain();
       }
       this.#answer.succeed();
     } catch (error) {
@@ -120,17 +121,9 @@ export class UnaryCall implements StreamHandler {
     }
   }
 
-  /** Resolves if there is room again, or the caller has gone. */
-  #room(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const stalled = (): void =>
-        reject(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, `the caller has read nothing for ${STALL_MS} ms`));
-      const timer = setTimeout(stalled, STALL_MS).unref();
-      this.#resume = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
+  /** Resolves when the backpressure has ended, or the caller has gone. */
+  #drain(): Promise<void> {
+    return new Promise((resolve) => (this.#resume = resolve));
   }
 
   drained(): void {

@@ -89,7 +89,7 @@ export class HeaderTable {
     this.#shrink();
   }
 
-  /** Forgets what has no room any more. */
+  /** Evicts the oldest entries that no longer fit. */
   resize(maxBytes: number): void {
     this.#maxBytes = maxBytes;
     this.#shrink();

@@ -1,5 +1,8 @@
+import type { Backpressure } from './backpressure.js';
+import type { FrameWriter } from './frame-writer.js';
 import { ErrorCode, Flag, FrameType, numberPayload } from './frames.js';
 import { BUFFER_OVERHEAD_BYTES } from './memory.js';
+import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
 /** A stream may always queue this much, so that the short response to a write is never dropped. */
 const SMALL_OUTPUT_BYTES = 16 * 1024;
@@ -32,25 +35,8 @@ export interface StreamHandler {
 
 /** What a stream needs of its connection. */
 export interface StreamCarrier {
-  /** How much data it takes now (bytes). */
-  readonly room: number;
-  /** What each stream may send before it hears more (bytes). */
-  readonly streamWindow: number;
-  readonly maxFrameBytes: number;
-  /** Sends a frame; the payload may not change any more. */
-  send(type: number, flags: number, stream: number, payload: Uint8Array): void;
-  /** Has `resume` called when there may be room again. */
-  waits(stream: Http2Stream): void;
-  /** Whether the connection may hold so many more bytes of responses. */
-  mayQueue(stream: Http2Stream, bytes: number): boolean;
-  /** See `Http2Stream.reserve`. */
-  reserve(stream: Http2Stream, bytes: number, wake: () => void): void;
-  /** Whether the connection holds its share of responses. */
-  readonly isFull: boolean;
-  /** See `Http2Stream.defer`. */
-  defer(stream: Http2Stream, bytes: number, wake: () => void): void;
-  /** Counts bytes of responses that wait; negative if they wait no more. */
-  queued(bytes: number): void;
+  readonly writer: FrameWriter;
+  readonly backpressure: Backpressure;
   /** Ends the stream at once. Its handler is told later. */
   reset(stream: Http2Stream, code: ErrorCode): void;
   /** Delivers the input that waits for this stream. */
@@ -59,7 +45,7 @@ export interface StreamCarrier {
   ended(stream: Http2Stream): void;
 }
 
-/** One request and its answer. What the other side has no room for waits here. */
+/** One request and its answer. What is beyond the client's window waits here. */
 export class Http2Stream {
   readonly id: number;
   readonly #carrier: StreamCarrier;
@@ -72,6 +58,9 @@ export class Http2Stream {
   #queuedBytes = 0;
   /** Checks in a row that found the client not reading. */
   #stalledChecks = 0;
+  /** Set by `limitStall`. */
+  #maxStalledChecks: number | undefined;
+  #isDeferred = false;
   #trailers: Uint8Array | undefined;
   /** Ends the wait of `reserve`. */
   #settleReservation: ((isReserved: boolean) => void) | undefined;
@@ -85,7 +74,7 @@ export class Http2Stream {
 
   /** How the answer begins. */
   respond(headers: Uint8Array): void {
-    if (!this.#isGone) this.#carrier.send(FrameType.Headers, Flag.EndHeaders, this.id, headers);
+    if (!this.#isGone) this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders, this.id, headers);
   }
 
   /**
@@ -98,13 +87,13 @@ export class Http2Stream {
     if (this.#queue.length === 1) this.resume(Infinity);
     if (this.#queue.length === 0) return true;
     const cost = bytes.length + BUFFER_OVERHEAD_BYTES;
-    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.mayQueue(this, cost)) {
+    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.backpressure.mayQueue(this, cost)) {
       // Not "resource exhausted": the request may have been applied, and etcd's clients resume a watch after this code.
       this.#carrier.reset(this, ErrorCode.Internal);
       return false;
     }
     this.#count(cost);
-    this.#carrier.waits(this);
+    this.#carrier.backpressure.waits(this);
     return false;
   }
 
@@ -115,12 +104,24 @@ export class Http2Stream {
    */
   mustDefer(bytes: number): boolean {
     const isSmall = bytes > 0 && bytes + BUFFER_OVERHEAD_BYTES <= SMALL_OUTPUT_BYTES;
-    return !isSmall && !this.#isGone && this.#carrier.isFull;
+    return !isSmall && !this.#isGone && this.#carrier.backpressure.isFull;
   }
 
   /** After `mustDefer`: calls `wake` once the client has read enough of earlier responses. */
   defer(bytes: number, wake: () => void): void {
-    this.#carrier.defer(this, bytes, wake);
+    this.#isDeferred = true;
+    this.#carrier.backpressure.defer(this, bytes, () => {
+      this.#isDeferred = false;
+      wake();
+    });
+  }
+
+  /**
+   * For a response whose source holds memory: the stream is reset if its client reads nothing for so many
+   * milliseconds, also while it is deferred.
+   */
+  limitStall(timeout: number): void {
+    this.#maxStalledChecks = timeout / CHECK_INTERVAL_MS;
   }
 
   /**
@@ -131,7 +132,7 @@ export class Http2Stream {
     if (this.#isGone) return Promise.resolve(false);
     return new Promise((resolve) => {
       this.#settleReservation = resolve;
-      this.#carrier.reserve(this, bytes, () => resolve(true));
+      this.#carrier.backpressure.reserve(this, bytes, () => resolve(true));
     });
   }
 
@@ -147,18 +148,19 @@ export class Http2Stream {
 
   #count(bytes: number): void {
     this.#queuedBytes += bytes;
-    this.#carrier.queued(bytes);
+    this.#carrier.backpressure.queued(bytes);
   }
 
   /**
    * Counts a periodic check.
    * @param hasConnectionSent Whether the connection has sent data since the last check.
-   * @returns for how many checks in a row the client has read nothing of the output that waits.
+   * @returns whether the client has read nothing of the output that waits for too long.
    */
-  check(hasConnectionSent: boolean): number {
+  checkStall(hasConnectionSent: boolean): boolean {
     // With a window of its own on a connection that moves, the stream only waits for its turn.
     if (this.isWaiting && (this.window <= 0 || !hasConnectionSent)) this.#stalledChecks++;
-    return this.#stalledChecks;
+    else if (this.#isDeferred && this.#maxStalledChecks !== undefined && !hasConnectionSent) this.#stalledChecks++;
+    return this.#stalledChecks > (this.#maxStalledChecks ?? RESPONSE_TIMEOUT_CHECKS);
   }
 
   /** Behind everything that was written. These are the headers too if there have been none. */
@@ -169,17 +171,17 @@ export class Http2Stream {
   }
 
   /**
-   * Sends what there is room for, up to so many bytes.
+   * Sends what the windows allow, up to so many bytes.
    * @returns whether it has sent anything.
    */
   resume(most: number): boolean {
     let left = most;
     for (let first = this.#queue[0]; first !== undefined; first = this.#queue[0]) {
-      const { room, maxFrameBytes } = this.#carrier;
-      const size = Math.min(first.length - this.#sent, maxFrameBytes, room, this.window, left);
+      const { capacity, maxFrameBytes } = this.#carrier.writer;
+      const size = Math.min(first.length - this.#sent, maxFrameBytes, capacity, this.window, left);
       if (size <= 0) return left < most;
       const end = this.#sent + size;
-      this.#carrier.send(FrameType.Data, 0, this.id, first.subarray(this.#sent, end));
+      this.#carrier.writer.send(FrameType.Data, 0, this.id, first.subarray(this.#sent, end));
       this.#credit -= size;
       left -= size;
       this.#sent = end;
@@ -195,10 +197,10 @@ export class Http2Stream {
   }
 
   #finish(trailers: Uint8Array): void {
-    if (trailers === NO_TRAILERS) this.#carrier.send(FrameType.Data, Flag.EndStream, this.id, trailers);
-    else this.#carrier.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
+    if (trailers === NO_TRAILERS) this.#carrier.writer.send(FrameType.Data, Flag.EndStream, this.id, trailers);
+    else this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
     // It need not send the rest of a request that has its answer.
-    if (!this.#hasHeardAll) this.#carrier.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
+    if (!this.#hasHeardAll) this.#carrier.writer.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
     this.#isGone = true;
     this.#settleReservation?.(false);
     this.#carrier.ended(this);
@@ -206,7 +208,7 @@ export class Http2Stream {
 
   /** Bytes that the other side takes; may be below 0. */
   get window(): number {
-    return this.#carrier.streamWindow + this.#credit;
+    return this.#carrier.writer.streamWindow + this.#credit;
   }
 
   /** Whether something that was written is not on its way. */

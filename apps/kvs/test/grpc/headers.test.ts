@@ -34,7 +34,7 @@ describe('headers of HTTP/2', () => {
       expect(blocks.map((block) => read(decoder, block))).to.deep.equal(requests);
     });
 
-  it('are forgotten when the table has no room for them', () => {
+  it('are forgotten when they no longer fit the table', () => {
     const decoder = new HeaderDecoder();
     read(decoder, '400a 6375 7374 6f6d 2d6b 6579 0c63 7573 746f 6d2d 7661 6c75 65');
     expect(read(decoder, 'be')).to.equal('custom-key: custom-value');

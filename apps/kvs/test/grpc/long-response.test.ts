@@ -18,11 +18,12 @@ describe('a long response over gRPC', () => {
       },
       close: () => seen.closes++,
     };
-    // It never has room after a write.
+    // Each write gets backpressure.
     const stream = {
       respond: () => undefined,
       write: () => seen.written++ < 0,
       end: () => seen.ends++,
+      limitStall: () => undefined,
       mustDefer: () => false,
     };
     const call = new UnaryCall(

@@ -195,7 +195,7 @@ describe('the server for gRPC', () => {
     expect((await answerOf(long)).body.length).to.equal(20_000_005);
   });
 
-  it('tells a stream when its reader has no room, and when it has', async () => {
+  it('tells a stream when backpressure begins, and when it ends', async () => {
     const stream = begin('/test/Talk');
     await once(stream, 'response');
     const part = Buffer.alloc(100_000, 'y');
@@ -204,7 +204,7 @@ describe('the server for gRPC', () => {
     expect(sent).to.be.below(100);
     expect(drained).to.equal(0);
     const answered = answerOf(stream);
-    await until(() => drained > 0, 'there is room again');
+    await until(() => drained > 0, 'the backpressure has ended');
     stream.end(withPrefix(part));
     expect((await answered).body.length).to.equal((sent + 1) * (part.length + 5));
   });

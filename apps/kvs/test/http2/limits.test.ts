@@ -3,17 +3,17 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Writable } from 'node:stream';
 import { SocketCaller, Peer } from '../../src/grpc/caller.js';
-import type { GrpcMethod, GrpcStreamMethod } from '../../src/grpc/contract.js';
+import { type GrpcMethod, type GrpcStreamMethod, STALL_MS } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
 import { GrpcServer } from '../../src/grpc/server.js';
 import { GrpcStatus } from '../../src/grpc/status.js';
 import { StreamCall } from '../../src/grpc/stream-call.js';
 import { UnaryCall } from '../../src/grpc/unary-call.js';
-import { Http2Connection } from '../../src/http2/connection.js';
+import { Http2Connection, type Http2Handler } from '../../src/http2/connection.js';
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
 import { headerBlock } from '../../src/http2/headers.js';
 import { MemoryBudget } from '../../src/http2/memory.js';
-import { REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
+import { CHECK_INTERVAL_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 
 const MIB = 1024 * 1024;
@@ -230,6 +230,30 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([1, 3].map(resets)).to.deep.equal([[ErrorCode.Internal], []]);
   });
 
+  it('end long responses that are not read sooner, also deferred ones, and free their sources', async () => {
+    const client = new RawClient();
+    let closes = 0;
+    async function* chunks(): AsyncGenerator<Uint8Array> {
+      for (;;) yield await Promise.resolve(Buffer.alloc(2 * MIB));
+    }
+    const method = { answer: () => Promise.resolve({ length: 100 * MIB, chunks, close: () => closes++ }) };
+    const open: Http2Handler['open'] = (stream, headers) =>
+      new UnaryCall(stream, method, new SocketCaller(headers, new Peer(client.socket)), DEPS);
+    const handler = { open, closed: () => undefined, onFault: (error: unknown) => expect.fail(String(error)) };
+    const connection = new Http2Connection(client.socket, handler, new MemoryBudget(BUDGET));
+    client.write(PREFACE);
+    for (const id of [1, 3]) {
+      client.open(id, '/');
+      client.send(FrameType.Data, Flag.EndStream, id, request(0));
+    }
+    await nextTurn();
+    for (let i = 0; i < STALL_MS / CHECK_INTERVAL_MS; i++) connection.checkTimeouts();
+    await nextTurn();
+    expect(closes).to.equal(0);
+    for (let i = 0; i < 2; i++) connection.checkTimeouts();
+    await until(() => closes === 2, 'both sources are closed');
+  });
+
   it('stop reading a socket that is not read, and close it after the timeout', async () => {
     const { client, check } = connect();
     client.isReading = false;
@@ -255,17 +279,17 @@ describe('the limits of an HTTP/2 connection', () => {
     const onFault = (error: unknown): void => expect.fail(String(error));
     const server = new GrpcServer({ ...DEPS, methods: new Map(), maxRequestBytes: 1, memory, onFault });
     const client = new RawClient();
-    const seen = { hasRoom: true, hasDrained: false };
+    const seen = { hasCapacity: true, hasDrained: false };
     const stream = (to: Writable): void => {
       to.on('drain', () => (seen.hasDrained = true));
-      for (let i = 0; i < 5; i++) seen.hasRoom = to.write(Buffer.alloc(40_000));
+      for (let i = 0; i < 5; i++) seen.hasCapacity = to.write(Buffer.alloc(40_000));
     };
     const response = { status: 200, headers: {}, body: Buffer.alloc(0), stream, isLast: false };
     server.take(client.socket, { maxBodyBytes: 0, respond: () => Promise.resolve(response) });
     client.write(PREFACE);
     client.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, 1, headerBlock([[':path', '/']]));
     await nextTurn();
-    expect(seen).to.deep.equal({ hasRoom: false, hasDrained: false });
+    expect(seen).to.deep.equal({ hasCapacity: false, hasDrained: false });
     expect(BUDGET - memory.free).to.be.above(160_000);
     for (const id of [0, 1]) client.send(FrameType.WindowUpdate, 0, id, numberPayload(MIB));
     await until(() => seen.hasDrained, 'the route may write again');

@@ -1,0 +1,124 @@
+import { CapacityQueue } from './capacity-queue.js';
+import type { FrameWriter } from './frame-writer.js';
+import { MemoryAccount, type MemoryBudget } from './memory.js';
+import type { Http2Stream } from './stream.js';
+
+/** After this many deliveries to handlers, the event loop gets a turn. */
+const DELIVERIES_PER_TURN = 1024;
+/** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
+const SLICE_BYTES = 64 * 1024;
+
+interface BackpressureDeps {
+  readonly memory: MemoryBudget;
+  readonly writer: Pick<FrameWriter, 'capacity'>;
+  /** All output of this stream is on its way. */
+  readonly drained: (stream: Http2Stream) => void;
+  /** The connection may take the input that it has held back. */
+  readonly resumeInput: () => void;
+}
+
+/** Counts the responses that wait on one connection, sends them in turn, and decides when input and output must wait. */
+export class Backpressure {
+  readonly #deps: BackpressureDeps;
+  readonly #waiting = new Set<Http2Stream>();
+  readonly #awaitingCapacity = new CapacityQueue();
+  readonly #responseMemory: MemoryAccount;
+  /** With more bytes of responses waiting, the connection takes no input. */
+  readonly #backpressureBytes: number;
+  #deliveries = 0;
+  #isTurnScheduled = false;
+  /** Whether input or credit was held back because of backpressure. */
+  #hasHeldBack = false;
+
+  constructor(deps: BackpressureDeps) {
+    this.#deps = deps;
+    this.#responseMemory = new MemoryAccount(deps.memory);
+    this.#backpressureBytes = deps.memory.share / 2;
+  }
+
+  /** Has `resume` of the stream called when there may be capacity again. */
+  waits(stream: Http2Stream): void {
+    this.#waiting.add(stream);
+  }
+
+  /** Whether the connection may hold so many more bytes of responses. */
+  mayQueue(stream: Http2Stream, bytes: number): boolean {
+    if (this.#responseMemory.allows(bytes)) return true;
+    // Reads may have filled the share since the reservation. The reservations bound what is beyond it.
+    return this.#awaitingCapacity.hasReserved(stream.id) && this.#deps.memory.free > 0;
+  }
+
+  /** See `Http2Stream.reserve`. */
+  reserve(stream: Http2Stream, bytes: number, wake: () => void): void {
+    this.#awaitingCapacity.reserve(stream.id, { bytes, wake }, this.#backpressureBytes - this.#responseMemory.bytes);
+  }
+
+  /** Whether the connection holds its share of responses. */
+  get isFull(): boolean {
+    // Without responses of its own, nothing that this client reads would wake a stream.
+    return this.#responseMemory.bytes > 0 && !this.#responseMemory.allows(Infinity);
+  }
+
+  /** See `Http2Stream.defer`. */
+  defer(stream: Http2Stream, bytes: number, wake: () => void): void {
+    this.#awaitingCapacity.add(stream.id, { bytes, wake });
+  }
+
+  /** Counts bytes of responses that wait; negative if they wait no more. */
+  queued(bytes: number): void {
+    this.#responseMemory.add(bytes);
+    if (bytes < 0 && (this.#hasHeldBack || !this.#awaitingCapacity.isEmpty)) this.#scheduleTurn();
+  }
+
+  /** The stream sends nothing more. */
+  abandon(stream: Http2Stream): void {
+    this.#waiting.delete(stream);
+  }
+
+  /** The stream has ended, and its reservation with it. */
+  release(stream: Http2Stream): void {
+    this.#waiting.delete(stream);
+    this.#awaitingCapacity.remove(stream.id);
+    if (!this.#awaitingCapacity.isEmpty) this.#scheduleTurn();
+  }
+
+  /** Sends what has waited, in turn, so that a long answer holds up no short one. */
+  resume(): void {
+    for (const stream of this.#waiting) {
+      if (this.#deps.writer.capacity <= 0) return;
+      if (!stream.resume(SLICE_BYTES)) continue;
+      this.#waiting.delete(stream);
+      if (stream.isWaiting) this.#waiting.add(stream);
+      else this.#deps.drained(stream);
+    }
+  }
+
+  /** One long response alone holds up no other call. */
+  get isActive(): boolean {
+    return this.#waiting.size > 1 && this.#responseMemory.bytes > this.#backpressureBytes;
+  }
+
+  /** Whether the connection takes input now. If not, `resumeInput` is called when it may again. */
+  takesInput(): boolean {
+    if (this.isActive) this.#hasHeldBack = true;
+    else if (this.#deliveries >= DELIVERIES_PER_TURN) this.#scheduleTurn();
+    else return true;
+    return false;
+  }
+
+  countDelivery(): void {
+    this.#deliveries++;
+  }
+
+  #scheduleTurn(): void {
+    if (!this.#isTurnScheduled) setImmediate(this.#nextTurn);
+    this.#isTurnScheduled = true;
+  }
+
+  readonly #nextTurn = (): void => {
+    this.#isTurnScheduled = this.#hasHeldBack = false;
+    this.#deliveries = 0;
+    this.#awaitingCapacity.wake(() => this.#backpressureBytes - this.#responseMemory.bytes);
+    this.#deps.resumeInput();
+  };
+}

@@ -1,0 +1,109 @@
+import {
+  ErrorCode,
+  Flag,
+  type Frame,
+  FrameReader,
+  FrameType,
+  Http2Error,
+  MAX_WINDOW,
+  withoutPadding,
+} from './frames.js';
+import { HeaderDecoder, type Headers } from './headers.js';
+
+/** Of one request, as they are sent. */
+export const MAX_HEADER_BYTES = 64 * 1024;
+
+/** What a client has sent. Each method may throw an `Http2Error`. */
+export interface FrameListener {
+  /** @param blockBytes The size of the headers as they were sent. */
+  headers(stream: number, headers: Headers, blockBytes: number, isLast: boolean): void;
+  data(frame: Frame): void;
+  reset(stream: number): void;
+  settings(payload: Buffer): void;
+  ping(payload: Buffer): void;
+  windowUpdate(stream: number, bytes: number): void;
+}
+
+/** Turns the bytes of a connection into calls of a listener. It joins and decodes the frames of a header block. */
+export class FrameDecoder {
+  readonly #listener: FrameListener;
+  readonly #reader = new FrameReader();
+  readonly #headers = new HeaderDecoder();
+  /** Headers that go on in the next frame. */
+  #unfinished: { readonly frame: Frame; readonly parts: Buffer[]; bytes: number } | undefined;
+  #isStopped = false;
+
+  constructor(listener: FrameListener) {
+    this.#listener = listener;
+  }
+
+  /** @throws {Http2Error} */
+  push(chunk: Buffer): void {
+    this.#reader.push(chunk, this.#take);
+  }
+
+  /** Ignores all further frames, also those of the current chunk. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** @throws {Http2Error} */
+  readonly #take = (frame: Frame): void => {
+    const { type, flags, stream, payload } = frame;
+    if (this.#isStopped) return;
+    if (this.#unfinished !== undefined && (type !== FrameType.Continuation || stream !== this.#unfinished.frame.stream))
+      throw new Http2Error(ErrorCode.Protocol, 'headers are not finished');
+    switch (type) {
+      case FrameType.Data:
+        this.#listener.data(frame);
+        return;
+      case FrameType.Headers:
+        this.#onHeaders(frame);
+        return;
+      case FrameType.Continuation:
+        this.#onMoreHeaders(frame);
+        return;
+      case FrameType.Reset:
+        this.#listener.reset(stream);
+        return;
+      case FrameType.Settings:
+        if ((flags & Flag.Ack) === 0) this.#listener.settings(payload);
+        return;
+      case FrameType.Ping:
+        if ((flags & Flag.Ack) === 0) this.#listener.ping(payload);
+        return;
+      case FrameType.WindowUpdate:
+        if (payload.length !== 4) throw new Http2Error(ErrorCode.FrameSize, 'an update of a window is no number');
+        this.#listener.windowUpdate(stream, payload.readUInt32BE() & MAX_WINDOW);
+        return;
+      case FrameType.PushPromise:
+        throw new Http2Error(ErrorCode.Protocol, 'a client has promised something');
+    }
+    // Others, known or not, ask for nothing.
+  };
+
+  #onHeaders(frame: Frame): void {
+    if (frame.stream % 2 === 0) throw new Http2Error(ErrorCode.Protocol, 'a stream has an even number');
+    let block = withoutPadding(frame);
+    if ((frame.flags & Flag.Priority) !== 0) block = block.subarray(5);
+    if ((frame.flags & Flag.EndHeaders) === 0) this.#unfinished = { frame, parts: [block], bytes: block.length };
+    else this.#finishHeaders(frame, block);
+  }
+
+  #onMoreHeaders({ flags, payload }: Frame): void {
+    const unfinished = this.#unfinished;
+    if (unfinished === undefined) throw new Http2Error(ErrorCode.Protocol, 'there are no headers to go on with');
+    unfinished.parts.push(payload);
+    // Each counts, however little it brings.
+    unfinished.bytes += payload.length + 1;
+    if (unfinished.bytes > MAX_HEADER_BYTES) throw new Http2Error(ErrorCode.EnhanceYourCalm, 'headers are too long');
+    if ((flags & Flag.EndHeaders) === 0) return;
+    this.#unfinished = undefined;
+    this.#finishHeaders(unfinished.frame, Buffer.concat(unfinished.parts));
+  }
+
+  #finishHeaders({ stream, flags }: Frame, block: Buffer): void {
+    // Also if the stream is ignored: later headers refer to these.
+    this.#listener.headers(stream, this.#headers.decode(block), block.length, (flags & Flag.EndStream) !== 0);
+  }
+}

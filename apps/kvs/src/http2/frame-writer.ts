@@ -1,0 +1,160 @@
+import type { Socket } from 'node:net';
+import {
+  DEFAULT_FRAME_BYTES,
+  DEFAULT_WINDOW,
+  ErrorCode,
+  Flag,
+  FrameType,
+  Http2Error,
+  MAX_WINDOW,
+  Setting,
+} from './frames.js';
+import { FrameOutput } from './output.js';
+
+/** Data beyond this waits until the socket has drained (bytes). */
+const MAX_UNSENT = 256 * 1024;
+/** Headers and control frames have no flow control. If they fill the socket beyond this, it is not read (bytes). */
+const MAX_SOCKET_BYTES = 4 * MAX_UNSENT;
+/** Answers to what the other side asks of the connection itself, while it does not read them. */
+const MAX_UNREAD_REPLIES = 10_000;
+/**
+ * For how long the answer to a ping may wait for something else to be sent (milliseconds). gRPC's clients for Go send a ping for
+ * nearly every answer, to measure the way, and each write costs both sides as much as a small answer does.
+ */
+const PING_ANSWER_MS = 10;
+
+const NOTHING = new Uint8Array(0);
+/**
+ * Sets the size of the header table for responses to 0, which suits every limit that a client sets. A client with a
+ * limit below the default requires such an update (RFC 7541, section 4.2).
+ */
+const EMPTY_TABLE = Uint8Array.of(0x20);
+
+/** Writes the frames of a connection, within the client's settings and window. One turn of the event loop is one write. */
+export class FrameWriter {
+  readonly #socket: Socket;
+  readonly #onFlush: () => void;
+  readonly #output = new FrameOutput();
+  /** Since the last check. */
+  #hasSentData = false;
+  /** The bytes that the socket had passed on at the last check, and for how many checks that has not changed. */
+  #flushedBytes = 0;
+  #stalledChecks = 0;
+  /** What the other side takes. */
+  #window = DEFAULT_WINDOW;
+  #streamWindow = DEFAULT_WINDOW;
+  #maxFrameBytes = DEFAULT_FRAME_BYTES;
+  #unreadReplies = 0;
+  #hasSentHeaders = false;
+  #isFlushing = false;
+  #pingTimer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  /** @param onFlush Is called after each write to the socket. */
+  constructor(socket: Socket, onFlush: () => void) {
+    this.#socket = socket;
+    this.#onFlush = onFlush;
+  }
+
+  /** What each stream may send before it gets more credit (bytes). */
+  get streamWindow(): number {
+    return this.#streamWindow;
+  }
+
+  get maxFrameBytes(): number {
+    return this.#maxFrameBytes;
+  }
+
+  /** How much data it takes now (bytes). */
+  get capacity(): number {
+    return Math.min(this.#window, MAX_UNSENT - this.#output.length - this.#socket.writableLength);
+  }
+
+  /** @param payload May not change any more. */
+  send(type: number, flags: number, stream: number, payload: Uint8Array): void {
+    if (this.#isStopped) return;
+    if (type === FrameType.Headers && !this.#hasSentHeaders) {
+      this.#hasSentHeaders = true;
+      this.#output.frame(type, flags, stream, Buffer.concat([EMPTY_TABLE, payload]));
+    } else this.#output.frame(type, flags, stream, payload);
+    if (type === FrameType.Data) {
+      this.#window -= payload.length;
+      this.#hasSentData = true;
+    }
+    if (this.#isFlushing) return;
+    this.#isFlushing = true;
+    setImmediate(this.flush);
+  }
+
+  readonly flush = (): void => {
+    this.#isFlushing = false;
+    if (this.#isStopped) return;
+    const socket = this.#socket;
+    if (socket.writableLength === 0) this.#unreadReplies = 0;
+    const parts = this.#output.take();
+    if (parts.length > 1) socket.cork();
+    for (const part of parts) socket.write(part);
+    if (parts.length > 1) socket.uncork();
+    if (socket.writableLength > MAX_SOCKET_BYTES) socket.pause();
+    this.#onFlush();
+  };
+
+  /** Whether a flush is scheduled. */
+  get isFlushing(): boolean {
+    return this.#isFlushing;
+  }
+
+  /** Applies and acknowledges the client's settings. @throws {Http2Error} */
+  applySettings(payload: Buffer): void {
+    for (let at = 0; at + 6 <= payload.length; at += 6) {
+      const value = payload.readUInt32BE(at + 2);
+      const id = payload.readUInt16BE(at);
+      if (id === Setting.MaxFrameSize) this.#maxFrameBytes = Math.max(DEFAULT_FRAME_BYTES, value);
+      if (id !== Setting.InitialWindowSize) continue;
+      if (value > MAX_WINDOW) throw new Http2Error(ErrorCode.FlowControl, 'a window is too large');
+      this.#streamWindow = value;
+    }
+    this.#countReply();
+    this.send(FrameType.Settings, Flag.Ack, 0, NOTHING);
+  }
+
+  /** @throws {Http2Error} */
+  acknowledgePing(payload: Buffer): void {
+    this.#countReply();
+    this.#output.frame(FrameType.Ping, Flag.Ack, 0, payload);
+    this.#pingTimer ??= setTimeout(() => {
+      this.#pingTimer = undefined;
+      if (this.#output.length > 0 && !this.#isFlushing) this.flush();
+    }, PING_ANSWER_MS);
+  }
+
+  /** The client takes so many bytes more. @throws {Http2Error} */
+  widen(bytes: number): void {
+    this.#window += bytes;
+    if (this.#window > MAX_WINDOW) throw new Http2Error(ErrorCode.FlowControl, 'a window is too large');
+  }
+
+  /** @throws {Http2Error} */
+  #countReply(): void {
+    if (++this.#unreadReplies > MAX_UNREAD_REPLIES)
+      throw new Http2Error(ErrorCode.EnhanceYourCalm, 'a client asks, and does not read the answers');
+  }
+
+  /** Counts a periodic check. `stalledChecks` are those in a row for which the socket has passed nothing on. */
+  check(): { readonly stalledChecks: number; readonly hasSentData: boolean } {
+    const socket = this.#socket;
+    const flushedBytes = socket.bytesWritten - socket.writableLength;
+    const isStalled = socket.writableLength > 0 && flushedBytes === this.#flushedBytes;
+    this.#flushedBytes = flushedBytes;
+    this.#stalledChecks = isStalled ? this.#stalledChecks + 1 : 0;
+    const hasSentData = this.#hasSentData;
+    this.#hasSentData = false;
+    return { stalledChecks: this.#stalledChecks, hasSentData };
+  }
+
+  /** The socket has closed. */
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#pingTimer);
+  }
+}
