@@ -1,18 +1,24 @@
 import { CapacityQueue } from './capacity-queue.js';
 import type { FrameWriter } from './frame-writer.js';
 import { MemoryAccount, type MemoryBudget } from './memory.js';
-import type { Http2Stream } from './stream.js';
 
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;
 /** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
 const SLICE_BYTES = 64 * 1024;
 
+/** The part of an `Http2Stream` that sends what waits. */
+export interface StreamOutput {
+  readonly id: number;
+  readonly isWaiting: boolean;
+  resume(most: number): boolean;
+}
+
 interface BackpressureDeps {
   readonly memory: MemoryBudget;
   readonly writer: Pick<FrameWriter, 'capacity'>;
   /** All output of this stream is on its way. */
-  readonly drained: (stream: Http2Stream) => void;
+  readonly drained: (stream: StreamOutput) => void;
   /** The connection may take the input that it has held back. */
   readonly resumeInput: () => void;
 }
@@ -20,7 +26,7 @@ interface BackpressureDeps {
 /** Counts the responses that wait on one connection, sends them in turn, and decides when input and output must wait. */
 export class Backpressure {
   readonly #deps: BackpressureDeps;
-  readonly #waiting = new Set<Http2Stream>();
+  readonly #waiting = new Set<StreamOutput>();
   readonly #awaitingCapacity = new CapacityQueue();
   readonly #responseMemory: MemoryAccount;
   /** With more bytes of responses waiting, the connection takes no input. */
@@ -37,19 +43,19 @@ export class Backpressure {
   }
 
   /** Has `resume` of the stream called when there may be capacity again. */
-  waits(stream: Http2Stream): void {
+  waits(stream: StreamOutput): void {
     this.#waiting.add(stream);
   }
 
   /** Whether the connection may hold so many more bytes of responses. */
-  mayQueue(stream: Http2Stream, bytes: number): boolean {
+  mayQueue(stream: StreamOutput, bytes: number): boolean {
     if (this.#responseMemory.allows(bytes)) return true;
     // Reads may have filled the share since the reservation. The reservations bound what is beyond it.
     return this.#awaitingCapacity.hasReserved(stream.id) && this.#deps.memory.free > 0;
   }
 
   /** See `Http2Stream.reserve`. */
-  reserve(stream: Http2Stream, bytes: number, wake: () => void): void {
+  reserve(stream: StreamOutput, bytes: number, wake: () => void): void {
     this.#awaitingCapacity.reserve(stream.id, { bytes, wake }, this.#backpressureBytes - this.#responseMemory.bytes);
   }
 
@@ -60,7 +66,7 @@ export class Backpressure {
   }
 
   /** See `Http2Stream.defer`. */
-  defer(stream: Http2Stream, bytes: number, wake: () => void): void {
+  defer(stream: StreamOutput, bytes: number, wake: () => void): void {
     this.#awaitingCapacity.add(stream.id, { bytes, wake });
   }
 
@@ -71,12 +77,12 @@ export class Backpressure {
   }
 
   /** The stream sends nothing more. */
-  abandon(stream: Http2Stream): void {
+  abandon(stream: StreamOutput): void {
     this.#waiting.delete(stream);
   }
 
   /** The stream has ended, and its reservation with it. */
-  release(stream: Http2Stream): void {
+  release(stream: StreamOutput): void {
     this.#waiting.delete(stream);
     this.#awaitingCapacity.remove(stream.id);
     if (!this.#awaitingCapacity.isEmpty) this.#scheduleTurn();

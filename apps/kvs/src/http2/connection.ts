@@ -82,7 +82,7 @@ export class Http2Connection implements StreamCarrier {
     });
     this.backpressure = new Backpressure({
       ...{ memory, writer: this.writer },
-      drained: (stream) => this.#drained(stream),
+      drained: ({ id }) => this.#drained(id),
       resumeInput: () => this.#deliverDeferred(),
     });
     this.#socket = socket;
@@ -143,12 +143,12 @@ export class Http2Connection implements StreamCarrier {
     if (this.#isClosing && this.#streams.size === 0 && !this.writer.isFlushing) this.writer.flush();
   }
 
-  #drained(stream: Http2Stream): void {
-    const open = this.#streams.get(stream.id);
+  #drained(id: number): void {
+    const open = this.#streams.get(id);
     if (open === undefined) return;
     // Input first: a handler that always has more to send would otherwise never get its next request.
     this.#deliver(open);
-    if (!stream.isWaiting && !stream.isOver) open.handler.drained();
+    if (!open.stream.isWaiting && !open.stream.isOver) open.handler.drained();
   }
 
   /** Gives a handler the input that waits, unless its client has yet to read earlier responses. */

@@ -57,7 +57,7 @@ describe('more responses at once than a connection may hold', () => {
     const lineLength = async (path: string, body: object): Promise<number> => {
       let length = 0;
       for await (const chunk of session.request({ ':method': 'POST', ':path': path }).end(JSON.stringify(body))) {
-        length += chunk.length;
+        length += Number(chunk.length);
         if (length > SIZE && chunk.at(-1) === 0x0a) break;
       }
       return length;

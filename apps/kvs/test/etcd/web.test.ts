@@ -60,7 +60,7 @@ describe("etcd's port for web clients", () => {
     ]) {
       expect((await send('/v3/kv/put', put, { ...headers, 'content-type': 'text/plain' })).status).to.equal(403);
       expect((await send('/v3/kv/put', '', headers, 'OPTIONS')).status).to.equal(403);
-      expect(String(await openSocket(url('/v3/watch', 'ws'), [], { headers }).catch(String))).to.include('403');
+      expect(await openSocket(url('/v3/watch', 'ws'), [], { headers }).catch(String)).to.include('403');
     }
     expect((await send('/v3/kv/range', { key: put.key })).json.kvs).to.equal(undefined);
   });
