@@ -137,8 +137,11 @@ function steps(scale) {
     },
     {
       name: 'kvs-fuzz',
-      what: "a million random inputs for each parser of kvs's HTTP/2 and gRPC server",
-      command: npm('apps/kvs', '--grep', 'parsers of network input', '--timeout', '7200000'),
+      what: 'a million random inputs for each parser of network input: HTTP/2, gRPC, Protocol Buffers and JSON',
+      command: [
+        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
+        ...['--grep', 'parsers of network input|decoders of anything', '--timeout', '7200000'],
+      ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
       tells: /passing|failing/,
     },

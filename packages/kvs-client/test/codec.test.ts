@@ -16,20 +16,11 @@ import {
   type Query,
 } from '../src/index.js';
 import * as arbitrary from './support/arbitraries.js';
+import { damaged } from './support/damaged.js';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
 const NONE = new Uint8Array(0);
-
-/** Bytes near to valid ones: cut, or with some of them changed. */
-const damaged = (valid: fc.Arbitrary<Uint8Array>) =>
-  fc
-    .tuple(valid, fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }), fc.option(fc.nat()))
-    .map(([bytes, changes, cut]) => {
-      const copy = new Uint8Array(bytes);
-      for (const [at, byte] of changes) if (copy.length > 0) copy[at % copy.length] = byte;
-      return cut === null ? copy : copy.slice(0, cut % (copy.length + 1));
-    });
 
 function refusal(decode: () => unknown): unknown {
   try {

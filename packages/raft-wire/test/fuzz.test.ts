@@ -20,6 +20,9 @@ import { clientMessages, envelopes, hello, helloReply, serverMessages, wireError
 import { varint } from './support/hand-made.js';
 import { byteArrays } from './support/plain.js';
 
+/** For each of three kinds of input. The soak's factor of 1,000 gives each decoder over a million. */
+const INPUTS = Math.max(1_500, 350 * Number(process.env['LOL_KVS_RUNS'] ?? 1));
+
 interface Codec {
   readonly decode: (bytes: Uint8Array) => unknown;
   /** Valid encodings, to damage. */
@@ -127,7 +130,7 @@ describe('decoders of anything', function () {
       it('takes damaged encodings for what they are', () => {
         fc.assert(
           fc.property(encoded, mutations, (bytes, list) => check(list.reduce(mutate, bytes))),
-          { numRuns: 1500 },
+          { numRuns: INPUTS },
         );
       });
 
@@ -141,13 +144,13 @@ describe('decoders of anything', function () {
       });
 
       it('takes noise for what it is', () => {
-        fc.assert(fc.property(fc.uint8Array({ maxLength: 64 }), check), { numRuns: 1500 });
+        fc.assert(fc.property(fc.uint8Array({ maxLength: 64 }), check), { numRuns: INPUTS });
         fc.assert(
           fc.property(fc.array(piece, { maxLength: 12 }), (parts) =>
             check(Uint8Array.from(parts.flatMap((p) => [...p]))),
           ),
           {
-            numRuns: 1500,
+            numRuns: INPUTS,
           },
         );
       });
