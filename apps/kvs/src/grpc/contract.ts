@@ -47,7 +47,7 @@ export interface LongMessage {
 
 /** Asked once, and answers once. */
 export interface GrpcMethod {
-  /** @param reserve Resolves when the connection can hold a response of so many bytes. Rejects if the caller has gone. */
+  /** @param reserve Waits until the connection can hold so large a response. Rejects if the caller has gone. */
   readonly answer: (
     message: Uint8Array,
     caller: GrpcCaller,

@@ -23,7 +23,7 @@ interface BackpressureDeps {
   readonly resumeInput: () => void;
 }
 
-/** Counts the responses that wait on one connection, sends them in turn, and decides when input and output must wait. */
+/** Counts the responses that wait on a connection, sends them in turn, and says when input and output must wait. */
 export class Backpressure {
   readonly #deps: BackpressureDeps;
   readonly #waiting = new Set<StreamOutput>();

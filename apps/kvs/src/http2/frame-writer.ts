@@ -18,8 +18,8 @@ const MAX_SOCKET_BYTES = 4 * MAX_UNSENT;
 /** Answers to what the other side asks of the connection itself, while it does not read them. */
 const MAX_UNREAD_REPLIES = 10_000;
 /**
- * For how long the answer to a ping may wait for something else to be sent (milliseconds). gRPC's clients for Go send a ping for
- * nearly every answer, to measure the way, and each write costs both sides as much as a small answer does.
+ * For how long the answer to a ping may wait for something else to be sent (milliseconds). gRPC's clients for Go
+ * send a ping for nearly every answer, and each write costs both sides as much as a small answer does.
  */
 const PING_ANSWER_MS = 10;
 
@@ -30,7 +30,7 @@ const NOTHING = new Uint8Array(0);
  */
 const EMPTY_TABLE = Uint8Array.of(0x20);
 
-/** Writes the frames of a connection, within the client's settings and window. One turn of the event loop is one write. */
+/** Writes the frames of a connection, within the client's settings and window: one write in each turn. */
 export class FrameWriter {
   readonly #socket: Socket;
   readonly #onFlush: () => void;
