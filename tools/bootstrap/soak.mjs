@@ -89,6 +89,12 @@ function steps(scale) {
       command: ['node', 'tools/chaos/chaos.mjs', '--shards', '64', '--seconds', count(3_600)],
       tells: /everything held|FAILED/,
     },
+    ...['ws', 'grpc'].map((scheme) => ({
+      name: `chaos-expensive-${scheme}`,
+      what: `the most expensive legal requests of each API, under faults and a small heap; native ones over ${scheme}`,
+      command: ['node', 'tools/chaos/chaos.mjs', '--expensive', scheme, '--seconds', count(900)],
+      tells: /everything held|FAILED/,
+    })),
     {
       name: 'chaos-nodes',
       what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',
@@ -131,8 +137,11 @@ function steps(scale) {
     },
     {
       name: 'kvs-fuzz',
-      what: "a million random inputs for each parser of kvs's HTTP/2 and gRPC server, and damaged files of etcd",
-      command: npm('apps/kvs', '--grep', 'parsers of network input|any damaged database', '--timeout', '7200000'),
+      what: 'a million random inputs for each parser of network input, and damaged files of etcd',
+      command: [
+        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
+        ...['--grep', 'parsers of network input|decoders of anything|any damaged database', '--timeout', '7200000'],
+      ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
       tells: /passing|failing/,
     },

@@ -73,7 +73,7 @@ export const ETCD: readonly Mutant[] = [
   kvs(
     'a-connection-has-no-backpressure',
     BOUNDED,
-    'http2/connection',
+    'http2/backpressure',
     'this.#waiting.size > 1 &&',
     'this.#waiting.size < 0 &&',
   ),
@@ -91,6 +91,21 @@ export const ETCD: readonly Mutant[] = [
     'if (this.#window < 0)',
     'if (this.#window < -Infinity)',
   ),
+  kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
+  kvs(
+    'a-websocket-has-no-backpressure',
+    BOUNDED,
+    'etcd/websocket',
+    'output.bytes > BACKPRESSURE_BYTES',
+    'output.bytes < -BACKPRESSURE_BYTES',
+  ),
+  kvs(
+    'a-rebound-name-is-an-own-origin',
+    "etcd's API: pages of other origins cannot use it",
+    'etcd/cors',
+    'url.host === host &&',
+    'url.host === host ||',
+  ),
   kvs('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
   kvs(
     'decompressed-bytes-are-not-counted',
@@ -99,5 +114,11 @@ export const ETCD: readonly Mutant[] = [
     'this.#keptBytes += bytes.length;',
     'this.#keptBytes += 0;',
   ),
-  kvs('a-cut-response-ends-cleanly', COMPLETE, 'http2/http-call', '!output.writableEnded', 'output.writableEnded'),
+  kvs(
+    'a-cut-response-ends-cleanly',
+    COMPLETE,
+    'http2/http-call',
+    '!output.writableFinished',
+    'output.writableFinished',
+  ),
 ];

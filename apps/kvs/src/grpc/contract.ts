@@ -13,7 +13,7 @@ export interface GrpcCaller {
 
 /** Who reads the answers of a stream. */
 export interface GrpcReader {
-  /** @returns false if there is no room for more, until `drained` is called. */
+  /** @returns false for backpressure, until `drained` is called. */
   send(message: Uint8Array): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
   pauseIfFull?(): boolean;
@@ -47,7 +47,12 @@ export interface LongMessage {
 
 /** Asked once, and answers once. */
 export interface GrpcMethod {
-  readonly answer: (message: Uint8Array, caller: GrpcCaller) => Promise<Uint8Array | LongMessage>;
+  /** @param reserve Waits until the connection can hold so large a response. Rejects if the caller has gone. */
+  readonly answer: (
+    message: Uint8Array,
+    caller: GrpcCaller,
+    reserve: (bytes: number) => Promise<void>,
+  ) => Promise<Uint8Array | LongMessage>;
   /** Whether a request that was answered changes nothing, so that it may run again. Default: no. */
   readonly isRepeatable?: (message: Uint8Array) => boolean;
 }
