@@ -51,6 +51,8 @@ export interface Composition {
   readonly maxEntryBytes?: number;
   /** Whether the app writes by itself, also on nodes that do not lead. */
   readonly isWriter?: boolean;
+  /** Whether a node that forwards a write acknowledges it only when it has applied it too. Default: no. */
+  readonly readYourWrites?: boolean;
   /** A query that the app can always answer, at no cost. */
   readonly barrier: Barrier;
   /** Services for clients of the app, in addition to the one of every node. Called before clients can connect. */

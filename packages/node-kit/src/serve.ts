@@ -197,7 +197,8 @@ async function startHost(
     throw error;
   }
   const { heartbeatInterval, electionTimeoutMin, electionTimeoutMax } = settings;
-  const { maxEntryBytes } = composition;
+  const { maxEntryBytes, readYourWrites = false } = composition;
+  const forward = forwarding && { transport: forwarding, clients: settings.forward, readYourWrites };
   return RaftHost.start({
     id: settings.id,
     cluster,
@@ -215,7 +216,7 @@ async function startHost(
       keep: settings.snapshotKeep,
     },
     ...(settings.leases ? { settings: { leases: true } } : undefined),
-    ...(forwarding === undefined ? undefined : { forward: { transport: forwarding, clients: settings.forward } }),
+    ...(forward === undefined ? undefined : { forward }),
     // An app that places groups here may place many, of which most have nothing to do at a time.
     consensus: { heartbeatInterval, electionTimeoutMin, electionTimeoutMax, rest: placed !== undefined },
     ...(maxEntryBytes === undefined ? undefined : { limits: { maxEntryBytes } }),

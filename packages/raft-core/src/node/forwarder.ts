@@ -33,6 +33,11 @@ export interface ForwardOptions {
   readonly connectTimeout?: number;
   /** Whether calls of clients are passed on too, and not only those of this process: true. */
   readonly clients?: boolean;
+  /**
+   * Whether a forwarded write ends only when this node has applied it too, so that its local reads show it: false.
+   * Writes with `acknowledge: 'commit'` do not wait.
+   */
+  readonly readYourWrites?: boolean;
 }
 
 const CONNECT_TIMEOUT = 2_000;
@@ -68,6 +73,7 @@ interface Line {
  * Bounded like the writes of a group; each call ends by its deadline, its signal, or soon after its leader is known to lead no longer.
  */
 export class Forwarder {
+  readonly readYourWrites: boolean;
   readonly #transport: ClientTransport;
   readonly #connectTimeout: number;
   readonly #clients: boolean;
@@ -80,6 +86,7 @@ export class Forwarder {
 
   constructor(options: ForwardOptions, limits: HostLimits, clock: Clock) {
     const { transport, connectTimeout = CONNECT_TIMEOUT, clients = true } = options;
+    this.readYourWrites = options.readYourWrites === true;
     this.#transport = transport;
     this.#connectTimeout = connectTimeout;
     this.#clients = clients;
