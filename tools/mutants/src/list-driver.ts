@@ -124,6 +124,13 @@ export const DRIVER: readonly Mutant[] = [
     'if (lag < 0) return true;',
   ),
   one(
+    'a-forwarded-write-ends-before-it-is-applied-here',
+    'readYourWrites: a node shows the writes that it has acknowledged',
+    'node/apply-waiters',
+    'if (needed <= index)',
+    'if (needed <= index + 1)',
+  ),
+  one(
     'no-bound-of-the-bytes-of-the-lag-of-apply',
     'rule 18',
     'node/group-writes',

@@ -26,6 +26,7 @@ import type { CallContext } from '../ports/transport.js';
 import { sessionPayload } from '../sessions/session-payload.js';
 import type { Applied } from '../sessions/session-table.js';
 import type { Applier } from './applier.js';
+import { ApplyWaiters } from './apply-waiters.js';
 import { bounded, endedBefore } from './bounded-call.js';
 import { commandRefused, notApplied, refusalError, unknownOutcome } from './call-errors.js';
 import { CallMeter } from './call-meter.js';
@@ -47,6 +48,8 @@ export interface WriteSite {
   readonly consensus: Consensus;
   readonly applier: Applier;
   readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
+  /** Why the group has stopped, if it has. */
+  readonly failure?: RaftError | undefined;
   /** Something waits for the turn to end. */
   wake(): void;
 }
@@ -69,11 +72,13 @@ export class GroupWrites {
   readonly #site: WriteSite;
   readonly #proposals = new Proposals();
   readonly #meter: CallMeter;
+  readonly #forwarded: ApplyWaiters;
   readonly sessionRoom: SessionRoom;
 
   constructor(site: WriteSite) {
     const { group, host } = site;
     this.#site = site;
+    this.#forwarded = new ApplyWaiters(host.clock);
     this.#meter = new CallMeter(() => host.now(), {
       isWatched: () => host.events.isWatched('writesDone') || host.events.isWatched('writeFailed'),
       onDone: (milliseconds) => {
@@ -132,7 +137,8 @@ export class GroupWrites {
       // It may wait for a connection, and whoever asks may use the memory again at once.
       const command = copyForCall(payload);
       const request = { type: 'write', group, session, sequence, window, payload: command, acknowledge } as const;
-      tellCaller(passOn(request, options), caller);
+      const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
+      tellCaller(passOn(request, options), waits ? this.#afterLocalApply(caller, options, origin) : caller);
       return undefined;
     }
     const refused = this.#refuseHere(payload) ?? this.#refuseCommand(payload);
@@ -150,6 +156,25 @@ export class GroupWrites {
     const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
     this.#append(proposal, options, acknowledge, caller);
     return undefined;
+  }
+
+  /** Wraps the caller of a forwarded write, so that it gets the response only when this node has applied the write. */
+  #afterLocalApply(caller: WriteCaller, options: CallerOptions, origin: CallContext | undefined): WriteCaller {
+    const { host } = this.#site;
+    const deadline = host.now() + (origin?.remaining ?? options.timeout ?? Infinity);
+    return {
+      reject: (error) => caller.reject(error),
+      resolve: (result) => {
+        const { applier, failure } = this.#site;
+        const signal = origin?.signal ?? options.signal;
+        // A node that is cut off from the leader may never apply it.
+        const timeout = Math.min(deadline - host.now(), host.limits.readTimeout);
+        const ended = failure ?? endedBefore({ signal, timeout });
+        if (result.index <= applier.applied) caller.resolve(result);
+        else if (ended !== undefined) caller.reject(unknownOutcome(ended));
+        else this.#forwarded.add(result, { signal, timeout }, caller);
+      },
+    };
   }
 
   /** The bytes that enter the log for a command, or why none do. The size limits hold for these bytes too. */
@@ -356,12 +381,14 @@ export class GroupWrites {
       else if (end instanceof RaftError) caller.reject(end);
       else caller.resolve(end);
     });
+    this.#forwarded.applied(firstIndex + ends.length - 1);
     this.#meter.flush();
     this.sessionRoom.look();
   }
 
   /** Everything up to `index` has come as a part of a snapshot, without responses. */
   installed(index: number): void {
+    this.#forwarded.applied(index);
     this.#proposals.failAppendedUpTo(
       index,
       () => new LeadershipLostError('the command was committed, but its response is with the former leader'),
@@ -389,6 +416,7 @@ export class GroupWrites {
     this.#proposals.failQueued(() => error('not_applied'));
     this.sessionRoom.failAll(() => error('not_applied'));
     this.#proposals.failAppendedAbove(0, () => error('unknown'));
+    this.#forwarded.failAll(() => error('unknown'));
   }
 }
 

@@ -1,8 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { EntryBatch } from '../../src/model/entry-batch.js';
+import { EntryKind } from '../../src/model/entry.js';
 import { RaftError, StorageFullError } from '../../src/model/errors.js';
 import { nodeId, storeId } from '../../src/model/ids.js';
 import { isTransfer, type PeerMessage } from '../../src/model/messages.js';
+import type { ForwardOptions } from '../../src/node/forwarder.js';
 import { RaftHost } from '../../src/node/host.js';
 import type { HostLimits } from '../../src/node/limits.js';
 import type { AppliedCommand, RaftApp } from '../../src/ports/app.js';
@@ -69,7 +72,7 @@ class Counter implements RaftApp {
 }
 
 /** A host of two groups, in a cluster of `ids`, of which it is the first. */
-async function start(ids: readonly string[], limits: Partial<HostLimits> = {}, forward?: ClientTransport) {
+async function start(ids: readonly string[], limits: Partial<HostLimits> = {}, forward?: ForwardOptions) {
   const clock = new ManualClock();
   const disk = new Disk();
   const app = new Counter();
@@ -84,7 +87,7 @@ async function start(ids: readonly string[], limits: Partial<HostLimits> = {}, f
     storage: disk.storage,
     clock,
     limits,
-    ...(forward === undefined ? undefined : { forward: { transport: forward } }),
+    ...(forward === undefined ? undefined : { forward }),
   });
   await clock.settle();
   return { clock, disk, app, host, transport, group: host.group('main') };
@@ -432,7 +435,7 @@ describe('a host that passes on', () => {
         close: async () => undefined,
       }),
     };
-    const { clock, host, group, transport } = await start(['a', 'b', 'c'], {}, forward);
+    const { clock, host, group, transport } = await start(['a', 'b', 'c'], {}, { transport: forward });
     const refused = await group.write(payload).catch((error: unknown) => error);
     expect(refused, 'nobody is known to lead').to.include({ code: 'NOT_LEADER', leader: undefined });
     const heartbeat = { type: 'heartbeat', term: 1, commit: 0, round: 1 } as const;
@@ -461,5 +464,74 @@ describe('a host that passes on', () => {
     expect(requests.at(-1)).to.deep.include({ changes: [{ type: 'remove', id: 'c' }] });
     await host.close();
     await clock.settle();
+  });
+});
+
+describe('a follower with readYourWrites', () => {
+  /** The leader responds at once that the write is the second entry after the follower's last one. */
+  async function follower() {
+    let index = 0;
+    const connection = {
+      call: async () => ({ type: 'write', index, value: payload }) as const,
+      stream: () => {
+        throw new Error('nobody streams');
+      },
+      closed: new Promise<never>(() => undefined),
+      close: async () => undefined,
+    };
+    const forward = { transport: { connect: async () => connection }, readYourWrites: true };
+    const { clock, host, group, transport } = await start(['a', 'b', 'c'], { readTimeout: 100 }, forward);
+    const receive = (message: PeerMessage): Promise<void> => {
+      transport.handlers?.onMessages(peerIdentity('b'), [{ group: group.id, message }]);
+      return clock.settle();
+    };
+    await receive({ type: 'heartbeat', term: 1, commit: 0, round: 1 });
+    index = group.consensusState.log.lastIndex + 2;
+    const applyNext = (): Promise<void> => {
+      const { lastIndex: prevIndex, lastTerm: prevTerm } = group.consensusState.log;
+      const entry = { kind: EntryKind.Command, session: 0, sequence: 0, payload };
+      const entries = EntryBatch.pack(prevIndex + 1, 1, 0, [entry]);
+      return receive({ type: 'append', term: 1, prevIndex, prevTerm, commit: prevIndex + 1, entries });
+    };
+    const ends: unknown[] = [];
+    const write = (options = {}): Promise<void> => {
+      void group.write(payload, options).then(
+        () => ends.push('done'),
+        (error: RaftError) => ends.push(error.outcome),
+      );
+      return clock.settle();
+    };
+    return { clock, host, applyNext, write, ends };
+  }
+
+  it('acknowledges a forwarded write when it has applied it, unless only the commit is asked for', async () => {
+    const { host, applyNext, write, ends } = await follower();
+    await write();
+    await write({ session: 4, sequence: 5 });
+    await applyNext();
+    expect(ends).to.deep.equal([]);
+    await write({ acknowledge: 'commit' });
+    expect(ends).to.deep.equal(['done']);
+    await applyNext();
+    await write();
+    expect(ends).to.deep.equal(['done', 'done', 'done', 'done']);
+    await host.close();
+  });
+
+  it('says that the outcome is unknown after a timeout, an abort, or its own end', async () => {
+    const { clock, host, write, ends } = await follower();
+    await write({ timeout: 10 });
+    await write();
+    await clock.advance(10);
+    expect(ends).to.have.length(1);
+    await clock.advance(90);
+    const caller = new AbortController();
+    await write({ signal: caller.signal });
+    caller.abort();
+    await write();
+    expect(ends).to.have.length(3);
+    await host.close();
+    await clock.settle();
+    expect(ends).to.deep.equal(['unknown', 'unknown', 'unknown', 'unknown']);
   });
 });
