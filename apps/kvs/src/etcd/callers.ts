@@ -11,7 +11,6 @@ import {
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
 import { GrpcStatus } from '../grpc/status.js';
-import { withAppliedWrites } from '../http/applied-write.js';
 import { type KvsGroup, type Lessor, StoreCalls, untilRaised } from '../http/store-calls.js';
 import { USERS_SINCE } from '../state/commands-since.js';
 import type { Bounds } from '../state/keys.js';
@@ -59,7 +58,7 @@ export class Callers {
 
   constructor(site: CallersSite) {
     this.#site = site;
-    this.#group = withAppliedWrites(site.group);
+    this.#group = site.group;
     this.#open = new StoreCalls(DEFAULT_GROUP, this.#group, site.lessor());
     this.#tokens = new Tokens(() => site.state().users);
   }

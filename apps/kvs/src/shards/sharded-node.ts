@@ -158,6 +158,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
     group: (id) => duties.storedGroups(id),
     placedGroup: (id) => duties.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
+    readYourWrites: true,
     barrier: (group, options) => group.read(group.id === DIRECTORY ? ANY_MAP : STANDING, options),
     services(host: RaftHost) {
       const watched = watches.mount(host);
