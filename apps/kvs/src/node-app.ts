@@ -223,6 +223,7 @@ export const KVS: NodeApp<KvsSettings> = {
       },
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
+      readYourWrites: true,
       barrier: (group, options) => group.read(STATS_QUERY, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));

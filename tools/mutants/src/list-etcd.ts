@@ -52,9 +52,9 @@ export const ETCD: readonly Mutant[] = [
   kvs(
     'a-follower-acknowledges-what-it-has-not-applied',
     'kvs: a node shows the writes that it has acknowledged',
-    'http/applied-write',
-    'minIndex: result.index',
-    'minIndex: 0',
+    'node-app',
+    'readYourWrites: true',
+    'readYourWrites: false',
   ),
   kvs(
     'a-stream-that-is-not-read-is-read-from',

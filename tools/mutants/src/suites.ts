@@ -115,7 +115,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\// },
     { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/(http2|grpc)\// },
-    { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/applied-write/ },
+    { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/node-app/ },
     { project: 'apps/kvs', only: /^(app|quota|state|snapshot|http|json)\b/ },
     { project: 'apps/kvs', only: /^service\b/ },
   ],

@@ -11,7 +11,7 @@ import { asEtcdError } from './failures.js';
 import { LongRange } from './long-range.js';
 import { type MaybePaged, Pages, VIEW } from './pages.js';
 import { EtcdRange } from './range.js';
-import { deletionOf, isSerializable, putOf, STATS, txnOf } from './requests.js';
+import { deletionOf, isSerializable, putOf, txnOf } from './requests.js';
 import { type TxnBody, TxnResponse } from './txn-response.js';
 import type { View, Views } from './views.js';
 import { proto } from './wire.js';
@@ -133,8 +133,6 @@ async function writingTxn(
   const response = new TxnResponse(request, result, revision);
   if (!response.isCut) return { revision, answer: response.body };
   try {
-    // A follower may have the leader's response before it has applied the transaction.
-    if (views.revision < revision) await store.read(STATS);
     return { revision, answer: await completed(response, await views.pin(call.gone)) };
   } catch (error) {
     // The original error could make this node or the client repeat a transaction that is applied.

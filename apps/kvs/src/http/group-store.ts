@@ -6,7 +6,6 @@ import {
   type RaftGroup,
   type ReadLevel,
 } from '@lolraft/raft-core';
-import { withAppliedWrites } from './applied-write.js';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
 import { CALL_MS, type KvsGroup, type Lessor, numberOf, StoreCalls } from './store-calls.js';
 
@@ -26,7 +25,7 @@ class GroupStore extends StoreCalls implements HttpStore {
   readonly #terms: CallerOptions;
 
   constructor(name: string, group: SessionGroup, lessor: Lessor, signal: AbortSignal) {
-    super(name, withAppliedWrites(group), lessor, signal);
+    super(name, group, lessor, signal);
     this.#group = group;
     this.#terms = { signal, timeout: CALL_MS };
   }
