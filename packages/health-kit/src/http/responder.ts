@@ -91,6 +91,7 @@ export class Responder {
       headers,
       body: NO_BODY,
       signal: ended.signal,
+      connection: socket,
       remote: socket.remoteAddress ?? '',
       certificate: certificateOf(socket),
     };

@@ -17,6 +17,8 @@ export interface HttpRequest {
   readonly body: Uint8Array;
   /** Fires when the caller has gone, the server closes, or the route's time is over: nobody reads the answer any more. */
   readonly signal: AbortSignal;
+  /** The same object for all requests of one connection, for limits that each connection has. */
+  readonly connection?: object;
   /** Address of the caller. */
   readonly remote: string;
   /** That the caller has shown, and an authority of ours has signed; undefined without TLS, or where none was asked for. */

@@ -54,7 +54,10 @@ export class HttpServer implements AsyncDisposable {
     this.#responder = new Responder(routes, onError ?? (() => undefined));
     this.#isTls = tls !== undefined;
     const listener = (message: IncomingMessage, response: ServerResponse): void => {
-      void this.#serve(message, response);
+      // A pipelined request waits until the response before it is sent: else a client that reads nothing would have
+      // the server hold a response for each of them.
+      if (response.socket === null) response.once('socket', () => void this.#serve(message, response));
+      else void this.#serve(message, response);
     };
     this.#server =
       tls === undefined
