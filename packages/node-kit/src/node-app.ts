@@ -1,5 +1,6 @@
 import type { AccessRole, GroupId, GroupOptions, MaybePromise, MountedService, RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
+import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
 import type { Barrier, Check, HttpAnswer, HttpRequest, Route } from '@lolraft/service-kit';
 import type { AppBackup } from './backup/app-backup.js';
@@ -53,6 +54,8 @@ export interface Composition {
   readonly isWriter?: boolean;
   /** Whether a node that forwards a write acknowledges it only when it has applied it too. Default: no. */
   readonly readYourWrites?: boolean;
+  /** A budget that the requests and responses of the node's clients count against. Default: none. */
+  readonly clientMemory?: ClientMemory;
   /** A query that the app can always answer, at no cost. */
   readonly barrier: Barrier;
   /** Services for clients of the app, in addition to the one of every node. Called before clients can connect. */

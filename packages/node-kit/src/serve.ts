@@ -86,7 +86,7 @@ export async function serve<Own extends object>(
     storage = isManual(given) ? await storageOf(given, log) : undefined;
     const settings = storage === undefined ? given : await initialize(app, given, { storage, secrets }, log, signal);
     const composition = await app.compose(settings);
-    const opened = await openTransport(settings, secrets, (warning) => log.warn(warning));
+    const opened = await openTransport(settings, secrets, (warning) => log.warn(warning), composition.clientMemory);
     const transport = tellInStatus(abortStartOn(signal, opened), problems, composition.notes);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;

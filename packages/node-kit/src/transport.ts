@@ -1,5 +1,6 @@
 import { isGrpcAddress } from '@lolraft/cli-kit';
 import { AbortedError, InvalidArgumentError, type Transport } from '@lolraft/raft-core';
+import type { ClientMemory } from '@lolraft/transport-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { connectionLimits } from './descriptors.js';
 import type { ReloadableTransport, Secrets } from './security.js';
@@ -13,12 +14,14 @@ export async function openTransport(
   { listen, advertise, members, join = [] }: Settings,
   { tls, access }: Secrets,
   onWarning: (warning: string) => void,
+  clientMemory?: ClientMemory,
 ): Promise<ReloadableTransport> {
   const options = {
     listen,
     ...(advertise === undefined ? undefined : { advertise }),
     ...(tls === undefined ? undefined : { tls }),
     ...(access === undefined ? undefined : { access }),
+    ...(clientMemory === undefined ? undefined : { clientMemory }),
     onWarning,
     limits: connectionLimits().transport,
   };

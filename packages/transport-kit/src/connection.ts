@@ -22,6 +22,8 @@ export interface ConnectionOwner {
    * @throws {ProtocolError} where it does not decode: closes the connection.
    */
   onMessage(type: FrameType, bytes: Uint8Array): void;
+  /** Called after each frame, with the bytes that have arrived of messages that are not complete. */
+  onUnfinished?(bytes: number): void;
   /** The turn ends: the last moment to offer what this turn has produced. */
   onFlush(): void;
   /** What waited has become less. */
@@ -186,6 +188,7 @@ export class Connection implements Flushable, ChannelEvents {
     if (this.#failure !== undefined) return;
     try {
       for (const { type, bytes } of this.#reader.read(frame)) this.owner.onMessage(type, bytes);
+      this.owner.onUnfinished?.(this.#reader.heldBytes ?? 0);
     } catch (error) {
       // Whatever the bytes broke, they break no more than their own connection.
       this.fail(CloseCode.Protocol, error instanceof Error ? error.message : String(error));

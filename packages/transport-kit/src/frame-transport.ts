@@ -19,6 +19,7 @@ import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import type { Channel } from './channel.js';
+import type { ClientMemory } from './client-memory.js';
 import { ClientShare } from './client-share.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, NOBODY, type ConnectionOptions } from './connection.js';
@@ -66,6 +67,8 @@ export interface FrameTransportOptions {
    */
   readonly onWarning?: (warning: string) => void;
   readonly limits?: Partial<TransportLimits>;
+  /** Limits the requests and responses of all clients together. Default: only each connection is limited. */
+  readonly clientMemory?: ClientMemory;
   /** Milliseconds. */
   readonly timings?: TimingOptions;
 }
@@ -73,6 +76,7 @@ export interface FrameTransportOptions {
 /** For transports that have options beside these. */
 export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
   ...{ listen: true, advertise: true, tls: true, access: true, onWarning: true, limits: true, timings: true },
+  clientMemory: true,
 };
 
 /** What can change while a node runs. */
@@ -370,9 +374,8 @@ export class FrameTransport implements Transport {
   }
 
   #serve(connection: Connection, handlers: ServiceHandlers): ServedClient {
-    const client = new ServedClient(connection, this.#limits, handlers, this.#share, () =>
-      this.#clients.delete(client),
-    );
+    const onEnd = (): void => void this.#clients.delete(client);
+    const client = new ServedClient(connection, this.#limits, handlers, this.#share, onEnd, this.#options.clientMemory);
     this.#clients.add(client);
     return client;
   }
@@ -381,7 +384,7 @@ export class FrameTransport implements Transport {
     this.#listener?.tick();
     this.#peers?.tick();
     const now = this.#clock?.now ?? 0;
-    for (const client of this.#clients) client.connection.tick(now, this.#timings.clientKeepAlive);
+    for (const client of this.#clients) client.tick(now, this.#timings.clientKeepAlive);
   }
 
   setPeers(peers: ReadonlyMap<NodeId, string>, others: ReadonlyMap<NodeId, string> = new Map()): void {

@@ -5,7 +5,7 @@ export interface Framing {
   readonly writer: Pick<FrameWriter, 'nextFrame' | 'pendingMessages' | 'pendingBytes'> & {
     offer(type: FrameType, cls: FrameClass, bytes: Uint8Array, count: number): unknown;
   };
-  readonly reader: Pick<FrameReader, 'accept' | 'read'>;
+  readonly reader: Pick<FrameReader, 'accept' | 'read'> & Partial<Pick<FrameReader, 'heldBytes'>>;
 }
 
 /** The frames of docs/protocol.md: messages of several classes, in pieces that overtake each other. */

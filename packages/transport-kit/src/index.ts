@@ -22,6 +22,7 @@ export {
   type ClientOpening,
   type FrameClientTransportOptions,
 } from './frame-client-transport.js';
+export type { ClientMemory } from './client-memory.js';
 export { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions, type ReloadOptions } from './frame-transport.js';
 export { piecewise, whole, type Framing } from './framing.js';
 export { agreeOnProtocol, identityOf, judgeHello, judgeReply } from './handshake.js';

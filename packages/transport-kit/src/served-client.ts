@@ -30,6 +30,7 @@ import {
 } from '@lolraft/raft-wire';
 import { AwaitedAnswer, GivenAnswers } from './awaited-answer.js';
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
+import { type ClientMemory, HeldBytes } from './client-memory.js';
 import type { ClientShare, Piecewise } from './client-share.js';
 import { CloseCode } from './close-codes.js';
 import { CallTable } from './call-table.js';
@@ -42,6 +43,7 @@ import { duplexAnswers, ServedDuplex } from './served-duplex.js';
 import { describeFault, toCallerError, tooLarge } from './served-error.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 import type { ServiceHandlers } from './security/gate.js';
+import type { KeepAliveOptions } from './silence.js';
 
 /** What an answer costs beside its value. */
 const ANSWER_BYTES = 96;
@@ -49,6 +51,11 @@ const ANSWER_BYTES = 96;
 const STATUS_BYTES = 2048;
 /** Messages that are handled in a row before others have their turn. */
 const PIECE = 16;
+/** The budget refuses no shorter response: backpressure limits those, and a refusal would save little. */
+const SMALL_BYTES = 16 * 1024;
+/** With a budget, a message has to arrive within this time, since its first part holds memory (milliseconds). */
+const ARRIVAL_MS = 60_000;
+const NO_MEMORY = 'the node has no memory left for its clients';
 
 function sizeOf(message: ServerMessage): number {
   if (message.type === 'item')
@@ -80,6 +87,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     () => this.#calls.values(),
     (call) => call.end(new DeadlineExceededError('unknown')),
   );
+  readonly #unfinished: HeldBytes;
+  readonly #requests: HeldBytes;
+  readonly #responses: HeldBytes;
+  /** Since when the same message is arriving, in awake milliseconds. */
+  #unfinishedSince: number | undefined;
   #cost = 0;
   /** Bytes of messages that methods which stream have not read. */
   #unread = 0;
@@ -101,7 +113,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     handlers: ServiceHandlers,
     share: ClientShare,
     onEnd: () => void,
+    memory?: ClientMemory,
   ) {
+    this.#unfinished = new HeldBytes(memory);
+    this.#requests = new HeldBytes(memory);
+    this.#responses = new HeldBytes(memory);
     this.connection = connection;
     this.#limits = limits;
     this.#handlers = handlers;
@@ -119,6 +135,23 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#isBehind = true;
     this.#share.add(this);
     this.#regulate();
+  }
+
+  onUnfinished(bytes: number): void {
+    const more = bytes - this.#unfinished.bytes;
+    if (more < 0) this.#unfinishedSince = undefined;
+    // A call cannot be refused before its message is complete, so the connection has to end.
+    if (more > 0 && !this.#unfinished.allows(more)) this.connection.fail(CloseCode.GoingAway, NO_MEMORY);
+    this.#unfinished.set(bytes);
+  }
+
+  /** Ends a client that is silent, or does not finish its message. @param now Awake milliseconds. */
+  tick(now: number, keepAlive: KeepAliveOptions): void {
+    this.connection.tick(now, keepAlive);
+    const isArriving = this.#unfinished.bytes > 0 && !this.#isBehind && this.hasRoom();
+    this.#unfinishedSince = isArriving ? (this.#unfinishedSince ?? now) : undefined;
+    if (now - (this.#unfinishedSince ?? now) > ARRIVAL_MS)
+      this.connection.fail(CloseCode.Silent, `a message has not arrived within ${String(ARRIVAL_MS)} ms`);
   }
 
   work(): boolean {
@@ -158,6 +191,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
 
   /** A client whose calls wait, or who does not read the answers, is not asked what else it wants. */
   #regulate(): void {
+    this.#countResponses();
     this.connection.pause(this.#isBehind || !this.hasRoom());
   }
 
@@ -212,13 +246,25 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (this.#calls.size > 0 && this.#cost + this.#unread + costOf(message) > maxCallBytes) {
       return `more than ${String(maxCallBytes)} bytes of requests in flight on one connection`;
     }
-    return undefined;
+    return this.#requests.allows(costOf(message)) ? undefined : NO_MEMORY;
   }
 
   #begin(call: ServedCall): void {
     this.#calls.add(call);
     this.#cost += call.cost;
+    this.#countRequests();
     if (call.deadline !== Infinity) this.#deadlines.add(call);
+  }
+
+  #countRequests(): void {
+    this.#requests.set(this.#cost + this.#unread);
+  }
+
+  /** Bytes of responses that wait for the client. Brings their account up to date. */
+  #countResponses(): number {
+    const waiting = this.connection.pendingBytes() + this.#answerBytes;
+    this.#responses.set(waiting);
+    return waiting;
   }
 
   #end(call: ServedCall): boolean {
@@ -226,6 +272,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (this.#calls.get(call.id) !== call) return false;
     this.#calls.delete(call.id);
     this.#cost -= call.cost;
+    this.#countRequests();
     if (this.#lastAsked) this.connection.schedule();
     return !call.isOver();
   }
@@ -264,16 +311,17 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const answer: ServerMessage = { type: 'reply', id, response };
     const size = sizeOf(answer);
     const { maxMessageBytes, maxAnswerBytes } = this.#limits;
-    const waiting = this.connection.pendingBytes() + this.#answerBytes;
+    const waiting = this.#countResponses();
+    const hasMemory = size <= SMALL_BYTES || this.#responses.allows(size);
     let problem: string | undefined;
     if (size > maxMessageBytes) problem = `an answer of ${String(size)} bytes is over the limit`;
-    else if (waiting > 0 && waiting + size > maxAnswerBytes) {
+    else if (waiting > 0 && (waiting + size > maxAnswerBytes || !hasMemory)) {
       if (query !== undefined) {
         this.#handleLater(call, query);
         return;
       }
       problem = 'too many bytes of answers wait to be read on one connection';
-    }
+    } else if (!hasMemory) problem = NO_MEMORY;
     if (!this.#end(call)) return;
     this.#answer(problem === undefined ? answer : { type: 'failure', id, error: tooLarge(response, problem) });
   }
@@ -303,6 +351,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       },
       onFreed: (bytes) => {
         this.#unread -= bytes;
+        this.#countRequests();
       },
     });
     const stream = new ServedDuplex(message, now, this.connection.remote, messages);
@@ -324,7 +373,12 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       this.#breakOff(stream, new OverloadedError(problem, 'unknown'));
       return;
     }
+    if (!this.#requests.allows(size)) {
+      this.#breakOff(stream, new OverloadedError(NO_MEMORY, 'unknown'));
+      return;
+    }
     this.#unread += size;
+    this.#countRequests();
     stream.messages.push(bytes, size);
   }
 
@@ -335,7 +389,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 
   hasRoom(): boolean {
-    return this.connection.pendingBytes() + this.#answerBytes <= this.#limits.maxUnreadBytes;
+    return this.#countResponses() <= this.#limits.maxUnreadBytes && this.#responses.allows(0);
   }
 
   #room(call: ServedCall): Promise<void> | undefined {
@@ -365,6 +419,10 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       );
       return;
     }
+    if (size > SMALL_BYTES && !this.#responses.allows(size)) {
+      this.#breakOff(stream, new OverloadedError(NO_MEMORY, outcomeOf(item)));
+      return;
+    }
     // It waits for the end of the turn, and a method may use the memory again for its next item.
     const kept = item.type === 'invokeItem' ? { ...item, bytes: copyBytes(item.bytes) } : item;
     this.#answer({ type: 'item', id, item: kept });
@@ -382,6 +440,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (this.#closed) return;
     this.#answers.push(message);
     this.#answerBytes += sizeOf(message);
+    this.#countResponses();
     this.connection.schedule();
     this.connection.hasten(this.#answers.length, this.#calls.size);
   }
@@ -447,6 +506,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#withoutRoom = [];
     this.#streams.clear();
     this.#cost = 0;
+    for (const held of [this.#unfinished, this.#requests, this.#responses]) held.close();
     // One for all: to make thousands, each with its stack, takes long.
     const error = new UnavailableError(`the connection of the caller is gone: ${reason}`, 'unknown');
     this.#share.add({

@@ -1,5 +1,6 @@
 import type { TransportHandlers } from '@lolraft/raft-core';
 import type { Channel, ChannelEvents } from '../../src/channel.js';
+import type { ClientMemory } from '../../src/client-memory.js';
 import { ClientShare } from '../../src/client-share.js';
 import { Connection, NOBODY } from '../../src/connection.js';
 import { whole } from '../../src/framing.js';
@@ -65,7 +66,9 @@ export function linked(
   handlers: Pick<TransportHandlers, 'onDuplex'> & Partial<Pick<TransportHandlers, 'onCall'>>,
   limits: Partial<TransportLimits> = {},
   features: NodeFeatures = { duplex: true },
+  memory?: ClientMemory,
 ): {
+  readonly served: ServedClient;
   readonly client: PipelinedClient;
   readonly frames: () => number;
   readonly answers: () => number;
@@ -85,14 +88,21 @@ export function linked(
     },
     onRefused: () => undefined,
   };
-  new ServedClient(
+  const served = new ServedClient(
     connect(far, 'client'),
     resolveLimits(limits),
     { ...others, ...handlers },
     // However slow the machine is, no turn is over early.
     new ClientShare(() => 0),
     () => undefined,
+    memory,
   );
   const client = new PipelinedClient(connect(near, 'server'), resolveLimits(), resolveTimings(), features);
-  return { client, frames: () => near.frames, answers: () => far.frames, crowd: (bytes) => (near.unsent = bytes) };
+  return {
+    served,
+    client,
+    frames: () => near.frames,
+    answers: () => far.frames,
+    crowd: (bytes) => (near.unsent = bytes),
+  };
 }

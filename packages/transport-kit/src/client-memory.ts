@@ -1,0 +1,41 @@
+/** A budget for what a node holds for all its clients. Other servers of the process may use it too. */
+export interface ClientMemory {
+  /** Each connection has three: for unfinished messages, for requests, and for responses. */
+  openAccount(): {
+    /** Whether the account may grow by so many bytes. */
+    allows(bytes: number): boolean;
+    /** @param bytes Negative to release them. */
+    add(bytes: number): void;
+  };
+}
+
+/** Keeps one account of a connection equal to what the connection holds. Without a budget, it allows everything. */
+export class HeldBytes {
+  #account: ReturnType<ClientMemory['openAccount']> | undefined;
+  #bytes = 0;
+
+  constructor(memory: ClientMemory | undefined) {
+    this.#account = memory?.openAccount();
+  }
+
+  /** What is counted against the budget. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  allows(more: number): boolean {
+    return this.#account?.allows(more) ?? true;
+  }
+
+  set(bytes: number): void {
+    if (this.#account === undefined || bytes === this.#bytes) return;
+    this.#account.add(bytes - this.#bytes);
+    this.#bytes = bytes;
+  }
+
+  /** Releases everything, and counts nothing more. */
+  close(): void {
+    this.set(0);
+    this.#account = undefined;
+  }
+}
