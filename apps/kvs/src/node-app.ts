@@ -22,6 +22,7 @@ import {
   invariant,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
+import { NodeMemory } from './api/node-memory.js';
 import type { KvsApp } from './app.js';
 import { EarlyWarnings } from './early-warnings.js';
 import type { Lessor } from './http/store-calls.js';
@@ -201,6 +202,7 @@ export const KVS: NodeApp<KvsSettings> = {
     ]);
     const watches = new WatchService();
     const quota = Math.ceil(quotaBytes / groups.length);
+    const memory = NodeMemory.forValues(maxValueBytes);
     const warnings = new EarlyWarnings();
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
@@ -224,6 +226,7 @@ export const KVS: NodeApp<KvsSettings> = {
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
       readYourWrites: true,
+      clientMemory: memory,
       barrier: (group, options) => group.read(STATS_QUERY, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
@@ -243,7 +246,9 @@ export const KVS: NodeApp<KvsSettings> = {
             import('./http/group-store.js'),
           ]);
           const open = groupStores(host.groups, lessor());
-          http.mount(kvsRoutes({ ...leaderAccess(http, httpMembers), open, maxValueBytes }));
+          http.mount(
+            kvsRoutes({ ...leaderAccess(http, httpMembers), open, maxValueBytes, memory, warn: warnings.warn }),
+          );
         }
         let etcd: AsyncDisposable | undefined;
         if (etcdListen !== undefined) {
@@ -253,6 +258,7 @@ export const KVS: NodeApp<KvsSettings> = {
           const own = {
             host,
             state: () => app.store,
+            memory,
             security,
             watches,
             lessor,

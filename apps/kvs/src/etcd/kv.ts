@@ -1,5 +1,6 @@
 import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
+import type { Call } from '../api/call.js';
 import { GrpcStatus } from '../grpc/status.js';
 import type { ChangeTerms, StoreCalls } from '../http/store-calls.js';
 import { writes } from '../state/check.js';
@@ -29,11 +30,6 @@ export interface ReadSite {
   readonly views: Views;
 }
 
-/** Only a long response asks for the signal, which is made on demand. */
-interface Call {
-  readonly gone: AbortSignal;
-}
-
 /**
  * The first read waits for the read barrier and checks the caller's rights. Most responses need nothing else.
  * @throws {EtcdError | KvsError | RaftError} as all functions here.
@@ -50,7 +46,7 @@ export async function range(
     if (wanted.isAnsweredBy(result)) return { revision, answer: rangeAnswer(wanted.answer(result)) };
     // The closure below must not keep the first page in memory.
     const { count } = result;
-    const view = await views.pin(call.gone);
+    const view = await views.pin(call);
     if (query.revision === 0 && mayRetry(view, revision, tries)) continue;
     const segment = { bounds: boundsOf(query), revision: query.revision || revision };
     const body = await closeOnFailure(view, () => new LongRange(view, wanted, [segment]).evaluate(count, true));
@@ -118,7 +114,7 @@ export async function txn(
     const { revision, result } = await site.store.read(wanted, isSerializable(request) ? 'local' : 'linearizable');
     const response = new TxnResponse(request, result, revision);
     if (!response.isCut) return { revision, answer: response.body };
-    const view = await site.views.pin(call.gone);
+    const view = await site.views.pin(call);
     if (!mayRetry(view, revision, tries)) return { revision, answer: await completed(response, view) };
   }
 }
@@ -133,7 +129,7 @@ async function writingTxn(
   const response = new TxnResponse(request, result, revision);
   if (!response.isCut) return { revision, answer: response.body };
   try {
-    return { revision, answer: await completed(response, await views.pin(call.gone)) };
+    return { revision, answer: await completed(response, await views.pin(call)) };
   } catch (error) {
     // The original error could make this node or the client repeat a transaction that is applied.
     const { code, message } = asEtcdError(error);

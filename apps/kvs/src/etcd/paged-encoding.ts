@@ -1,12 +1,12 @@
-import type { Writable } from 'node:stream';
 import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import { InternalError } from '@lolraft/raft-core';
-import { type LongMessage, STALL_MS } from '../grpc/contract.js';
+import type { Reservation } from '../api/node-memory.js';
+import { groupsOf, isLong, slicesOf } from '../api/response-size.js';
+import type { LongMessage } from '../grpc/contract.js';
 import { writeVarint } from '../state/bytes.js';
 import { toJson } from './json.js';
 import type { MessageName } from './method.js';
 import { Pages } from './pages.js';
-import type { View } from './views.js';
 import { proto, shapes } from './wire.js';
 
 /** The wire type of Protocol Buffers for a field that begins with its length. */
@@ -24,18 +24,17 @@ interface Field {
 /** The fields that a message has, in the order of its definition. */
 function fieldsOf(type: string, message: object): Field[] {
   const fields = shapes.nested?.['etcdserverpb']?.nested?.[type]?.fields;
-  if (fields === undefined) throw new InternalError(`a response has pages within ${type}, which is no message`);
+  if (fields === undefined) throw new InternalError(`a response has a long field within ${type}, which is no message`);
   const values = message as Readonly<Record<string, unknown>>;
   return Object.entries(fields).map(([name, { id, type: of }]) => ({ name, id, type: of, value: values[name] }));
 }
 
-function hasPages(value: unknown): value is object {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return false;
-  return value instanceof Pages || Object.values(value).some(hasPages);
+function isList(value: unknown): value is Pages<unknown> | unknown[] {
+  return value instanceof Pages || Array.isArray(value);
 }
 
-function messagesIn(value: object): readonly object[] {
-  return Array.isArray(value) ? (value as object[]) : [value];
+function pagesOf(list: Pages<unknown> | unknown[]): AsyncIterable<readonly unknown[]> | Iterable<readonly unknown[]> {
+  return list instanceof Pages ? list : [list];
 }
 
 function encodeField(type: string, name: string, value: unknown): Uint8Array {
@@ -43,59 +42,82 @@ function encodeField(type: string, name: string, value: unknown): Uint8Array {
   return encodeMessage(codec, { [name]: value });
 }
 
-/** Encoded fields can be concatenated, so each page is encoded as a message that has only that page. */
-async function measure(type: string, message: object): Promise<Omit<LongMessage, 'close'>> {
-  const parts: (() => Iterable<Uint8Array> | AsyncIterable<Uint8Array>)[] = [];
-  let length = 0;
-  const add = (bytes: Uint8Array): void => {
-    length += bytes.length;
-    parts.push(() => [bytes]);
-  };
-  for (const { name, id, type: inner, value } of fieldsOf(type, message)) {
-    if (value instanceof Pages) {
-      const encoded = async function* (): AsyncGenerator<Uint8Array> {
-        for await (const page of value) yield encodeField(type, name, page);
-      };
-      for await (const bytes of encoded()) length += bytes.length;
-      parts.push(encoded);
-    } else if (hasPages(value)) {
-      for (const each of messagesIn(value)) {
-        const measured = await measure(inner, each);
-        const head = new Uint8Array(MAX_FIELD_HEAD_BYTES);
-        add(head.subarray(0, writeVarint(head, writeVarint(head, 0, id * 8 + LENGTH_DELIMITED), measured.length)));
-        length += measured.length;
-        parts.push(measured.chunks);
-      }
-    } else add(encodeField(type, name, value));
+/** Encodes a message in chunks. Encoded fields can be concatenated, so each chunk is a message with a part of it. */
+class ChunkEncoder {
+  readonly #reservation: Reservation;
+  /** Of the messages that are measured. Without it, each level of nesting would double the work. */
+  readonly #lengths = new WeakMap<object, number>();
+
+  constructor(reservation: Reservation) {
+    this.#reservation = reservation;
   }
-  return {
-    length,
-    async *chunks() {
-      for (const part of parts) yield* part();
-    },
-  };
+
+  async lengthOf(type: string, message: object): Promise<number> {
+    let length = this.#lengths.get(message);
+    if (length !== undefined) return length;
+    length = 0;
+    for await (const part of this.#parts(type, message))
+      length += part instanceof Uint8Array ? part.length : await this.lengthOf(part.type, part.message);
+    this.#lengths.set(message, length);
+    return length;
+  }
+
+  async *chunks(type: string, message: object): AsyncGenerator<Uint8Array> {
+    for await (const part of this.#parts(type, message)) {
+      if (!(part instanceof Uint8Array)) yield* this.chunks(part.type, part.message);
+      else if (part.length > 0) yield part;
+    }
+  }
+
+  async *#parts(type: string, message: object): AsyncGenerator<Part> {
+    for (const field of fieldsOf(type, message)) {
+      const { name, value } = field;
+      if (!isLong(value)) yield encodeField(type, name, value);
+      else if (!isList(value)) yield* this.#longParts(field, value);
+      else
+        for await (const page of pagesOf(value))
+          for (const next of groupsOf(page)) {
+            await this.#reservation.pause();
+            if ('group' in next) yield encodeField(type, name, next.group);
+            else yield* this.#longParts(field, next.long);
+          }
+    }
+  }
+
+  async *#longParts({ id, type }: Field, value: object): AsyncGenerator<Part> {
+    const isBytes = value instanceof Uint8Array;
+    const length = isBytes ? value.length : await this.lengthOf(type, value);
+    const head = new Uint8Array(MAX_FIELD_HEAD_BYTES);
+    yield head.subarray(0, writeVarint(head, writeVarint(head, 0, id * 8 + LENGTH_DELIMITED), length));
+    if (isBytes) yield* slicesOf(value);
+    else yield { type, message: value };
+  }
 }
 
-/** A response with `Pages` for gRPC. It is encoded twice, since the length of a message comes before its bytes. */
-export async function pagedMessage(type: string, response: object, view: View): Promise<LongMessage> {
+/** Encoded bytes, or a long message that is still to be encoded. */
+type Part = Uint8Array | { readonly type: string; readonly message: object };
+
+/** A long response for gRPC. It is encoded twice, since the length of a message comes before its bytes. */
+export async function pagedMessage(type: string, response: object, reservation: Reservation): Promise<LongMessage> {
+  const { close } = reservation;
+  const encoder = new ChunkEncoder(reservation);
   try {
-    return { ...(await measure(type, response)), close: view.close };
+    return { length: await encoder.lengthOf(type, response), chunks: () => encoder.chunks(type, response), close };
   } catch (error) {
-    view.close();
+    close();
     throw error;
   }
 }
 
 /** The text that `toJson` and `JSON.stringify` would give for the whole message, in chunks. */
-async function* jsonChunks(type: string, message: object): AsyncGenerator<string> {
+export async function* jsonChunks(type: string, message: object): AsyncGenerator<string> {
   let comma = '';
   yield '{';
-  for (const { name, type: inner, value } of fieldsOf(type, message)) {
-    if (hasPages(value)) {
-      const isList = value instanceof Pages || Array.isArray(value);
-      yield `${comma}"${name}":${isList ? '[' : ''}`;
-      yield* value instanceof Pages ? jsonPages(type, name, value) : jsonMessages(inner, messagesIn(value));
-      if (isList) yield ']';
+  for (const field of fieldsOf(type, message)) {
+    const { name, value } = field;
+    if (isLong(value)) {
+      yield `${comma}"${name}":`;
+      yield* isList(value) ? jsonList(type, field, value) : jsonLong(field, value);
     } else {
       const text = JSON.stringify(toJson(type, { [name]: value })).slice(1, -1);
       if (text === '') continue;
@@ -106,55 +128,26 @@ async function* jsonChunks(type: string, message: object): AsyncGenerator<string
   yield '}';
 }
 
-async function* jsonPages(type: string, name: string, pages: Pages<unknown>): AsyncGenerator<string> {
+async function* jsonList(type: string, field: Field, list: Pages<unknown> | unknown[]): AsyncGenerator<string> {
+  const { name } = field;
   let comma = '';
-  for await (const page of pages) {
-    yield comma + JSON.stringify(toJson(type, { [name]: page })[name]).slice(1, -1);
-    comma = ',';
-  }
-}
-
-async function* jsonMessages(type: string, messages: readonly object[]): AsyncGenerator<string> {
-  for (const [i, message] of messages.entries()) {
-    if (i > 0) yield ',';
-    yield* jsonChunks(type, message);
-  }
-}
-
-/**
- * Writes a response with `Pages` as JSON, with backpressure. After a failure it closes the connection, so that the
- * caller does not take a part for the whole.
- */
-export async function writePagedJson(
-  type: string,
-  response: object,
-  view: View,
-  to: Writable,
-  onFailure: (error: unknown) => void,
-): Promise<void> {
-  try {
-    for await (const text of jsonChunks(type, response)) {
-      if (to.destroyed) return;
-      if (!to.write(text)) await drained(to);
+  yield '[';
+  for await (const page of pagesOf(list))
+    for (const next of groupsOf(page)) {
+      if ('group' in next) yield comma + JSON.stringify(toJson(type, { [name]: next.group })[name]).slice(1, -1);
+      else {
+        if (comma !== '') yield comma;
+        yield* jsonLong(field, next.long);
+      }
+      comma = ',';
     }
-    to.end();
-  } catch (error) {
-    onFailure(error);
-    to.destroy();
-  } finally {
-    view.close();
-  }
+  yield ']';
 }
 
-/** Resolves if there is room again, or the connection is closed. Closes it if the caller reads nothing for long. */
-function drained(to: Writable): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(() => to.destroy(), STALL_MS).unref();
-    const done = (): void => {
-      clearTimeout(timer);
-      to.off('drain', done).off('close', done);
-      resolve();
-    };
-    to.on('drain', done).on('close', done);
-  });
+async function* jsonLong({ type }: Field, value: object): AsyncGenerator<string> {
+  if (value instanceof Uint8Array) {
+    yield '"';
+    for (const slice of slicesOf(value)) yield slice.toString('base64');
+    yield '"';
+  } else yield* jsonChunks(type, value);
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeMemory } from '../api/node-memory.js';
 import { GrpcStatus } from '../grpc/status.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../watch/watch-service.js';
@@ -24,6 +25,7 @@ function wantsLeader(error: unknown): boolean {
 }
 
 export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
+  readonly memory: NodeMemory;
   readonly watches: WatchService;
   /** Of this node, now. */
   readonly term: () => number;
@@ -37,11 +39,13 @@ export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' |
 export class EtcdService {
   readonly methods: readonly EtcdMethod[];
   readonly streams: readonly EtcdStream[];
+  readonly memory: NodeMemory;
   readonly #options: EtcdServiceOptions;
   readonly #ids: { readonly cluster_id: number; readonly member_id: number };
 
   constructor(options: EtcdServiceOptions) {
     this.#options = options;
+    this.memory = options.memory;
     const { clusterId, id } = options.group.status();
     this.#ids = { cluster_id: numberOf(clusterId), member_id: numberOf(id) };
     const header = (revision: number): proto.ResponseHeader.$Properties => this.#header(revision);

@@ -1,11 +1,14 @@
-import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics } from 'node:v8';
-import { Slices, type Stepwise } from '@lolraft/app-kit';
+import type { Stepwise } from '@lolraft/app-kit';
+import type { Call } from '../api/call.js';
+import { Turns } from '../api/turns.js';
 import type { Store } from '../state/store.js';
 import { refusal } from './errors.js';
 
 /** Heap that a request takes for each key that it holds: a `Version`, and its place in two arrays. */
 const HELD_KEY_BYTES = 160;
+/** The part of all views that one connection may have. */
+const CONNECTION_SHARE = 1 / 4;
 
 export interface ViewLimits {
   /** Views at a time. Each keeps the memory of the keys that change while it is open. */
@@ -24,11 +27,12 @@ function defaultLimits(): ViewLimits {
 export class Views {
   readonly #state: () => Store;
   readonly #limits: ViewLimits;
-  /** Requests that wait for a view, the oldest first. */
-  readonly #waiting = new Set<() => void>();
+  /** The requests of each connection that wait for a view, the oldest first. */
+  readonly #waiting = new Map<object, Set<() => void>>();
+  /** How many views each connection has. */
+  readonly #held = new Map<object, number>();
   #open = 0;
   #keys = 0;
-  #lastTurn: Promise<void> = Promise.resolve();
 
   constructor(state: () => Store, limits = defaultLimits()) {
     this.#state = state;
@@ -40,42 +44,58 @@ export class Views {
     return this.#state().revision;
   }
 
-  /** @param gone closes the view. @throws {EtcdError} if no view becomes free in time. */
-  async pin(gone: AbortSignal): Promise<View> {
-    if (this.#open < this.#limits.views) this.#open++;
-    else await this.#wait();
+  /** The view closes if the caller has gone. @throws {EtcdError} if no view becomes free in time. */
+  async pin({ gone, connection = gone }: Call): Promise<View> {
+    if (this.#mayOpen(connection)) this.#count(connection, 1);
+    else await this.#wait(connection);
+    const turns = new Turns();
     // A large transaction is applied in steps, and a store can be cloned only between transactions.
-    do await this.#turn();
+    do await turns.next();
     while (this.#state().visibleRevision !== this.revision && !gone.aborted);
     if (gone.aborted) {
-      this.#release(0);
+      this.#release(connection, 0);
       throw refusal('timedOut', gone.reason);
     }
     return new View(this.#state().clone(), gone, {
-      turn: () => this.#turn(),
+      pause: () => turns.pause(),
       hold: (keys) => this.#hold(keys),
-      release: (keys) => this.#release(keys),
+      release: (keys) => this.#release(connection, keys),
     });
   }
 
-  #wait(): Promise<void> {
+  /** As with memory, a connection stops at its share, and when it has as many as are still free. */
+  #mayOpen(connection: object): boolean {
+    const { views } = this.#limits;
+    return (this.#held.get(connection) ?? 0) < Math.min(views * CONNECTION_SHARE, views - this.#open);
+  }
+
+  #count(connection: object, views: 1 | -1): void {
+    this.#open += views;
+    const held = (this.#held.get(connection) ?? 0) + views;
+    if (held === 0) this.#held.delete(connection);
+    else this.#held.set(connection, held);
+  }
+
+  #wait(connection: object): Promise<void> {
+    const queue = this.#waiting.get(connection) ?? new Set();
+    this.#waiting.set(connection, queue);
     return new Promise((resolve, reject) => {
-      const admit = (): void => {
+      const leave = (): void => {
         clearTimeout(timer);
+        queue.delete(admit);
+        if (queue.size === 0) this.#waiting.delete(connection);
+      };
+      const admit = (): void => {
+        leave();
+        this.#count(connection, 1);
         resolve();
       };
       const timer = setTimeout(() => {
-        this.#waiting.delete(admit);
+        leave();
         reject(refusal('tooManyRequests'));
       }, this.#limits.timeout).unref();
-      this.#waiting.add(admit);
+      queue.add(admit);
     });
-  }
-
-  /** One view works in each turn of the event loop: the slices of many views would add up to a long block. */
-  #turn(): Promise<void> {
-    this.#lastTurn = this.#lastTurn.then(() => setImmediate());
-    return this.#lastTurn;
   }
 
   #hold(keys: number): void {
@@ -83,19 +103,22 @@ export class Views {
     this.#keys += keys;
   }
 
-  #release(keys: number): void {
+  #release(connection: object, keys: number): void {
     this.#keys -= keys;
-    const [next] = this.#waiting;
-    if (next === undefined) this.#open--;
-    else {
+    this.#count(connection, -1);
+    for (const [next, queue] of this.#waiting) {
+      const [admit] = queue;
+      if (admit === undefined || !this.#mayOpen(next)) continue;
+      // The connections take turns, so this one goes to the end.
       this.#waiting.delete(next);
-      next();
+      this.#waiting.set(next, queue);
+      admit();
     }
   }
 }
 
 interface Budget {
-  turn(): Promise<void>;
+  pause(): Promise<void>;
   hold(keys: number): void;
   release(keys: number): void;
 }
@@ -105,7 +128,6 @@ export class View {
   readonly store: Store;
   readonly #gone: AbortSignal;
   readonly #budget: Budget;
-  #slices = new Slices();
   #keys = 0;
   #isClosed = false;
 
@@ -125,10 +147,7 @@ export class View {
 
   /** Lets other work run if this view has used its slice. @throws {EtcdError} if the view is closed. */
   async pause(): Promise<void> {
-    if (this.#slices.areOver()) {
-      await this.#budget.turn();
-      this.#slices = new Slices();
-    }
+    await this.#budget.pause();
     this.#checkOpen();
   }
 

@@ -1,4 +1,4 @@
-import { bytesToJson, milliseconds } from '@lolraft/cli-kit';
+import { milliseconds } from '@lolraft/cli-kit';
 import { KvsError, PAGE_KEYS } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type HttpAnswer, json } from '@lolraft/service-kit';
@@ -34,22 +34,22 @@ export async function revoke({ store, query, request }: Asked): Promise<HttpAnsw
 }
 
 /** `GET /v1/leases/:lease`: with the time that is left, and its first keys. */
-export async function describe({ store, query, request }: Asked): Promise<HttpAnswer> {
+export async function describe({ store, query, request, respond }: Asked): Promise<HttpAnswer> {
   query.end();
   const id = leaseOf(request.parameters['lease']);
   const time = await store.leaseTime(id);
   const { result } = await store.read({ type: 'lease', id, limit: PAGE_KEYS, after: new Uint8Array(0) });
   if (time === undefined || result.lease === undefined) throw noLease(id);
   const { keys, more, lease } = result;
-  return json(200, { lease: id, ttl: time.ttl, left: time.left, count: lease.keys, keys: keys.map(bytesToJson), more });
+  return respond.json(200, { lease: id, ttl: time.ttl, left: time.left, count: lease.keys, keys, more });
 }
 
 /** `GET /v1/leases`, in the order of ids; `after` goes on behind the last one. */
-export async function list({ store, query }: Asked): Promise<HttpAnswer> {
+export async function list({ store, query, respond }: Asked): Promise<HttpAnswer> {
   const [after = 0, limit = 0] = [query.number('after'), query.number('limit')];
   query.end();
   const { result } = await store.read({ type: 'leases', after, limit });
-  return json(200, {
+  return respond.json(200, {
     leases: result.leases.map(({ id, ttl, keys }) => ({ lease: id, ttl, count: keys })),
     more: result.more,
   });

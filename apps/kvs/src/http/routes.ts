@@ -21,6 +21,7 @@ import {
   refuseAppCall,
   type Route,
 } from '@lolraft/service-kit';
+import type { NodeMemory } from '../api/node-memory.js';
 import { keysOf } from '../json/keys.js';
 import { checkJsonLimits } from '../json/scan.js';
 import { txnOf } from '../json/txn.js';
@@ -31,11 +32,15 @@ import { cursorOf, rangeAt } from './cursor.js';
 import { kvsFailure } from './failures.js';
 import * as leases from './leases.js';
 import type { OpenStore } from './http-store.js';
+import { Responses } from './responses.js';
 import { CALL_MS, type ChangeTerms } from './store-calls.js';
 
 export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpAnswer>, 'failureOf'> {
   readonly open: OpenStore;
   readonly maxValueBytes: number;
+  readonly memory: NodeMemory;
+  /** Logs a failure that the caller cannot be told of, since its response has begun. */
+  readonly warn: (text: string) => void;
 }
 
 type Handle = (asked: Asked) => Promise<HttpAnswer>;
@@ -43,10 +48,16 @@ type Handle = (asked: Asked) => Promise<HttpAnswer>;
 /** With what passing it on to the leader may take. */
 const ROUTE_MS = 3 * CALL_MS;
 const LEVELS = ['linearizable', 'lease', 'local'] as const;
+/** `Responses` encodes bytes while it sends them. */
+const asBytes = (bytes: Uint8Array): Uint8Array => bytes;
 
 /** The store as JSON over HTTP, for curl and for programs without a client: see the README. */
-export function kvsRoutes({ open, maxValueBytes, ...access }: KvsHttpOptions): Route[] {
-  const calls = { ...access, failureOf: kvsFailure };
+export function kvsRoutes({ open, maxValueBytes, memory, warn, ...access }: KvsHttpOptions): Route[] {
+  const onFault = (error: unknown): void => warn(`a response over HTTP failed: ${String(error)}`);
+  const responses = (request: HttpRequest): Responses => new Responses(memory, request, onFault);
+  const passOn: KvsHttpOptions['passOn'] = (url, request) =>
+    access.passOn?.(url, request)?.then((answer) => responses(request).encoded(answer, request.method !== 'GET'));
+  const calls = { ...access, passOn, failureOf: kvsFailure };
   const route = (method: Route['method'], path: string, role: AccessRole, handle: Handle, maxBodyBytes = 0): Route => ({
     method,
     path,
@@ -57,7 +68,7 @@ export function kvsRoutes({ open, maxValueBytes, ...access }: KvsHttpOptions): R
       answerAppCall(request, role, calls, (needs) => {
         const query = Fields.ofQuery(request.query);
         const store = open(query.text('group') ?? DEFAULT_GROUP, request.signal);
-        return handle({ store, query, request, needs });
+        return handle({ store, query, request, needs, respond: responses(request) });
       }),
   });
   // Bytes that are no text take a third more in base64, and few texts take twice as many in JSON.
@@ -102,7 +113,7 @@ function levelOf(query: Fields): ReadLevel['type'] | undefined {
   return query.oneOf('level', LEVELS);
 }
 
-async function get({ store, query, request }: Asked): Promise<HttpAnswer> {
+async function get({ store, query, request, respond }: Asked): Promise<HttpAnswer> {
   const level = levelOf(query);
   const revision = query.number('revision') ?? 0;
   const isRaw = query.flag('raw') ?? false;
@@ -116,22 +127,24 @@ async function get({ store, query, request }: Asked): Promise<HttpAnswer> {
       outcome: 'not_applied',
       retryable: false,
     });
-  return isRaw ? { status: 200, type: 'application/octet-stream', body: kv.value } : json(200, keyValueView(kv));
+  if (isRaw) return respond.encoded({ status: 200, type: 'application/octet-stream', body: kv.value });
+  return respond.json(200, keyValueView(kv, asBytes));
 }
 
 function keyOf({ parameters: { key = '' } }: HttpRequest): string {
   return key;
 }
 
-async function list({ store, query }: Asked): Promise<HttpAnswer> {
+async function list({ store, query, respond }: Asked): Promise<HttpAnswer> {
   const level = levelOf(query);
   const range = listedRange(query);
   query.end();
   const { revision, result, next } = await store.page(range, level);
-  return json(200, {
+  const kvs = result.kvs.map((kv) => keyValueView(kv, asBytes));
+  return respond.json(200, {
     revision,
     count: result.count,
-    kvs: result.kvs.map((kv) => (range.keysOnly ? { ...keyValueView(kv), value: undefined } : keyValueView(kv))),
+    kvs: range.keysOnly ? kvs.map((kv) => ({ ...kv, value: undefined })) : kvs,
     next: next && cursorOf(next),
   });
 }
@@ -178,7 +191,7 @@ function remove(asked: Asked): Promise<HttpAnswer> {
 
 /** Where `ifRevision` is given, only a key that was last changed then; 0 is one that does not exist. */
 async function changeKey(
-  { store, query, request }: Asked,
+  { store, query, request, respond }: Asked,
   operation: Operation,
   view: (done: OperationResult | undefined) => object | undefined,
 ): Promise<HttpAnswer> {
@@ -192,27 +205,27 @@ async function changeKey(
   const [done] = result.results;
   if (result.succeeded) return json(200, { revision, ...view(done) });
   const current = done?.type === 'range' ? done.kvs[0] : undefined;
-  return json(409, {
+  return respond.json(409, {
     code: 'NOT_AS_EXPECTED',
     message:
       current === undefined ? 'the key does not exist' : `the key was last changed at revision ${current.modRevision}`,
     outcome: 'not_applied',
     retryable: false,
-    details: { current: current === undefined ? null : keyValueView(current) },
+    details: { current: current === undefined ? null : keyValueView(current, asBytes) },
   });
 }
 
 /** One that changes nothing is a read, also of the rights that it needs. */
-async function transact({ store, query, request, needs }: Asked): Promise<HttpAnswer> {
+async function transact({ store, query, request, needs, respond }: Asked): Promise<HttpAnswer> {
   checkJsonLimits(request.body);
   const { txn, guard } = txnOf(Fields.ofBody(request.body));
   const place = placeOf(query);
   query.end();
   if (!writes(txn) && guard === undefined && place.session === undefined) {
     const { revision, result } = await store.read(txn);
-    return json(200, txnView(revision, result));
+    return respond.json(200, txnView(revision, result, asBytes));
   }
   await needs('write');
   const { revision, result } = await store.change(txn, { ...place, guard });
-  return json(200, txnView(revision, result));
+  return respond.json(200, txnView(revision, result, asBytes), true);
 }

@@ -5,11 +5,12 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
+import { writeChunks } from '../../src/api/write-chunks.js';
 import { toJson } from '../../src/etcd/json.js';
 import * as kv from '../../src/etcd/kv.js';
-import { pagedMessage, writePagedJson } from '../../src/etcd/paged-encoding.js';
+import { jsonChunks, pagedMessage } from '../../src/etcd/paged-encoding.js';
 import { viewOf } from '../../src/etcd/pages.js';
-import { type ViewLimits, Views } from '../../src/etcd/views.js';
+import { type View, type ViewLimits, Views } from '../../src/etcd/views.js';
 import { proto } from '../../src/etcd/wire.js';
 import { type KvsGroup, StoreCalls } from '../../src/http/store-calls.js';
 import type { KeyRecord } from '../../src/state/records.js';
@@ -168,12 +169,28 @@ describe('a long range of etcd', () => {
   it('waits for a view, which is free again when its caller has gone', async () => {
     const { views } = new Node({ timeout: 60_000 });
     const caller = new AbortController();
-    const first = await views.pin(caller.signal);
-    const second = views.pin(CALL.gone);
+    const first = await views.pin({ gone: caller.signal });
+    const second = views.pin(CALL);
     expect(await Promise.race([second, setImmediate().then(() => setImmediate('waits'))])).to.equal('waits');
     caller.abort();
     (await second).close();
     expect(await failureOf(first.pause())).to.contain('timed out');
+  });
+
+  it('leaves views to other connections, however many one asks for', async () => {
+    const { views } = new Node({ views: 8, timeout: 60_000 });
+    const [slow, other] = [
+      { ...CALL, connection: {} },
+      { ...CALL, connection: {} },
+    ];
+    const pinned: View[] = [];
+    const all = Array.from({ length: 8 }, async () => pinned.push(await views.pin(slow)));
+    (await views.pin(other)).close();
+    expect(pinned).to.have.length(2);
+    for (const [i, next] of all.entries()) {
+      await next;
+      pinned[i]?.close();
+    }
   });
 
   it('is written as JSON no faster than it is read', async () => {
@@ -192,7 +209,9 @@ describe('a long range of etcd', () => {
       },
     });
     const finished = new Promise((resolve) => to.once('close', resolve));
-    await writePagedJson('TxnResponse', body, viewOf(body) ?? expect.fail(), to, (error) => expect.fail(String(error)));
+    await writeChunks(jsonChunks('TxnResponse', body), viewOf(body) ?? expect.fail(), to, (error) =>
+      expect.fail(String(error)),
+    );
     await finished;
     expect(text === JSON.stringify(toJson('TxnResponse', whole))).to.equal(true);
     expect(most).to.be.below(256 * 1024);

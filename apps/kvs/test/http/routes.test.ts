@@ -3,6 +3,7 @@ import { DEFAULT_GROUP, type GroupId, PermissionDeniedError, type SessionTerms }
 import { type HttpRequest, HttpServer } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
+import { NodeMemory } from '../../src/api/node-memory.js';
 import { KvsApp } from '../../src/app.js';
 import { groupStores, type SessionGroup } from '../../src/http/group-store.js';
 import { kvsRoutes } from '../../src/http/routes.js';
@@ -50,7 +51,13 @@ describe('the routes of keys over HTTP', () => {
   before(async () => {
     server = await HttpServer.start({
       listen: '0',
-      routes: kvsRoutes({ open: groupStores(groups, lessor), maxValueBytes: 1_000, authorize }),
+      routes: kvsRoutes({
+        open: groupStores(groups, lessor),
+        maxValueBytes: 1_000,
+        authorize,
+        memory: NodeMemory.forValues(1_000),
+        warn: expect.fail,
+      }),
     });
   });
   beforeEach(() => {

@@ -1,0 +1,53 @@
+/** A chunk of a response stands for about so many bytes. It takes a few milliseconds to encode as JSON. */
+export const CHUNK_BYTES = 64 * 1024;
+/** What an object costs beside its bytes: in memory, and as time to encode it. */
+const OBJECT_BYTES = 64;
+
+/**
+ * About what a response, or a part of one, holds in bytes.
+ * @param limit The count stops soon after it.
+ */
+export function sizeOf(value: unknown, limit = Infinity): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  if (value instanceof Uint8Array) return OBJECT_BYTES + value.length;
+  // Pages are made while they are sent. One of them is in memory, and its encoding.
+  if (Symbol.asyncIterator in value) return 2 * CHUNK_BYTES;
+  let size = OBJECT_BYTES;
+  for (const part of Array.isArray(value) ? (value as unknown[]) : Object.values(value)) {
+    size += sizeOf(part, limit - size);
+    if (size > limit) break;
+  }
+  return size;
+}
+
+/** Whether a value is too large to encode in one step. */
+export function isLong(value: unknown): value is object {
+  return sizeOf(value, CHUNK_BYTES) > CHUNK_BYTES;
+}
+
+/** Splits a list into groups that can each be encoded in one step, and single items that cannot. */
+export function* groupsOf<T>(items: readonly T[]): Generator<{ readonly group: T[] } | { readonly long: T & object }> {
+  let group: T[] = [];
+  let bytes = 0;
+  for (const item of items) {
+    const size = sizeOf(item, CHUNK_BYTES);
+    if (group.length > 0 && bytes + size > CHUNK_BYTES) {
+      yield { group };
+      group = [];
+      bytes = 0;
+    }
+    if (size > CHUNK_BYTES) yield { long: item as T & object };
+    else {
+      group.push(item);
+      bytes += size;
+    }
+  }
+  if (group.length > 0) yield { group };
+}
+
+/** Views of at most a chunk. All but the last have a multiple of three bytes, so their base64 can be concatenated. */
+export function* slicesOf(bytes: Uint8Array): Generator<Buffer> {
+  const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const step = CHUNK_BYTES - (CHUNK_BYTES % 3);
+  for (let at = 0; at < all.length; at += step) yield all.subarray(at, at + step);
+}

@@ -1,0 +1,114 @@
+import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
+import path from 'node:path';
+import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+import { PROGRAM } from '../support/program.js';
+import { type ApiClient, APIS, type Ports, txnBody } from './clients.js';
+
+/** The node takes this for the memory of its container, and has a budget of 16 MiB then. */
+const SMALL_CONTAINER = 'data:text/javascript,process.constrainedMemory=()=>2**26';
+/** So many of the largest shares use up the budget. */
+const SHARES = 4;
+/** Their values together are more than the buffers of a socket take. */
+const LARGE = Array.from({ length: 12 }, (_, i) => `large${i}`);
+/** Characters of three bytes and escapes fall on the ends of chunks. */
+const valueOf = (key: string, times: number): string => `${key}€"\n`.repeat(times);
+
+async function start(folder: string, all: readonly Ports[]): Promise<ServerProcess[]> {
+  const members = all.map(({ native }, i) => `n${i}=ws://127.0.0.1:${native}`).join();
+  return Promise.all(
+    all.map(({ http, etcd }, i) => {
+      const args = [
+        ...['--import', SMALL_CONTAINER, PROGRAM, 'serve', '--id', `n${i}`, '--members', members, '--forward', 'true'],
+        ...['--data-dir', path.join(folder, String(i)), '--quota-bytes', '200000000', '--etcd-listen', String(etcd)],
+        ...['--http-listen', String(http), '--http-api', 'true'],
+      ];
+      return ServerProcess.start(`n${i}`, process.execPath, args, path.join(folder, `${i}.log`));
+    }),
+  );
+}
+
+/** Whether the node follows another one; undefined while it knows no leader. */
+async function follows({ etcd }: Ports): Promise<boolean | undefined> {
+  const url = `http://127.0.0.1:${etcd}/v3/maintenance/status`;
+  const response = await fetch(url, { method: 'POST', body: '{}' }).catch(() => undefined);
+  const status = (await response?.json()) as { leader?: string; header: { member_id: string } } | undefined;
+  return status?.leader === undefined ? undefined : status.leader !== status.header.member_id;
+}
+
+/** Asks for all large values, and reads only the head of the response. */
+async function withoutReading({ http }: Ports): Promise<IncomingMessage> {
+  const sent = request(`http://127.0.0.1:${http}/v1/txn`, { method: 'POST', agent: false });
+  sent.end(txnBody(LARGE.map((key) => ({ op: 'get', key }))));
+  const [response] = (await once(sent, 'response')) as [IncomingMessage];
+  return response;
+}
+
+describe('the rules of all APIs, at a follower', function () {
+  this.timeout(120_000);
+  let folder: ReturnType<typeof makeDataFolder>;
+  let processes: ServerProcess[] = [];
+  let follower: Ports;
+  const clients = new Map<string, ApiClient>();
+  const forEachApi = (title: string, check: (client: ApiClient, id: number) => Promise<void>): void => {
+    for (const [id, api] of Object.keys(APIS).entries())
+      it(`${api} ${title}`, () => check(clients.get(api) ?? expect.fail(), id));
+  };
+
+  before(async () => {
+    folder = makeDataFolder(undefined, 'kvs-rules');
+    const ports = await freePorts(6);
+    const all = [0, 3].map((i) => ({ native: ports[i] ?? 0, http: ports[i + 1] ?? 0, etcd: ports[i + 2] ?? 0 }));
+    processes = await start(folder.path, all);
+    for (const node of all) await until(async () => (await follows(node)) !== undefined, 'the node knows a leader');
+    for (const node of all) if ((await follows(node)) === true) follower = node;
+    for (const [api, open] of Object.entries(APIS)) clients.set(api, await open(follower));
+    const [first] = clients.values();
+    for (const key of LARGE) await first?.put(key, valueOf(key, 90_000));
+  });
+  after(async () => {
+    for (const client of clients.values()) await client.close();
+    await Promise.all(processes.map((each) => each.stop('SIGKILL')));
+    folder.remove();
+  });
+
+  forEachApi('shows each write that it has acknowledged in its next local read', async (client, id) => {
+    for (let i = 0; i < 30; i++) {
+      await client.put(`own${id}`, String(i));
+      expect(await client.get([`own${id}`])).to.deep.equal([String(i)]);
+    }
+  });
+
+  forEachApi('gives a large response to a write complete', async (client, id) => {
+    const keys = Array.from({ length: 30 }, (_, i) => `gone${id}-${100 + i}`);
+    const values = keys.map((key, i) => valueOf(key, i % 6 === 0 ? 70_000 : 1_000));
+    for (const [i, key] of keys.entries()) await client.put(key, values[i] ?? '');
+    const removed = await client.remove(`gone${id}-`, `gone${id}.`);
+    expect(removed.map((value, i) => value === values[i])).to.deep.equal(keys.map(() => true));
+  });
+
+  describe('while clients that do not read hold the memory budget', () => {
+    const held: IncomingMessage[] = [];
+    before(async () => {
+      while (held.length < SHARES) held.push(await withoutReading(follower));
+      expect(held.map(({ statusCode }) => statusCode)).to.deep.equal(held.map(() => 200));
+    });
+    after(() => {
+      for (const response of held) response.destroy();
+    });
+
+    forEachApi('refuses a large response, and serves small calls', async (client) => {
+      expect(String(await client.get(LARGE).then(() => 'served', String))).to.match(/no memory|too many large/);
+      await client.put('small', 'value');
+      expect(await client.get(['small'])).to.deep.equal(['value']);
+    });
+  });
+
+  forEachApi('has the memory again when those clients have gone', async (client) => {
+    let values: string[] = [];
+    await until(async () => (values = await client.get(LARGE).catch(() => [])).length > 0, 'a large read is served');
+    expect(LARGE.map((key, i) => values[i] === valueOf(key, 90_000))).to.deep.equal(LARGE.map(() => true));
+  });
+});
