@@ -3,6 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Command, Operation } from '@lolraft/kvs-client';
 import { QUOTA_EXCEEDED } from '@lolraft/kvs-client';
 import { AppError } from '@lolraft/raft-core';
+import { MAX_BUDGET_BYTES } from './http2/memory.js';
 import { mebibytes } from './quota-use.js';
 import { CHANGE_BYTES } from './state/history.js';
 import { ATTACHMENT_BYTES, LEASE_BYTES } from './state/leases.js';
@@ -27,7 +28,6 @@ const PROCESS_BYTES = 128 * 2 ** 20;
  * more than their limits add up to.
  */
 const BUFFERS_PART = 1 / 4;
-const MAX_BUFFERS_BYTES = 512 * 2 ** 20;
 /** Even the smallest container can store something. */
 const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
 
@@ -40,7 +40,7 @@ function allowedMemory(): number {
 
 /** What the default quota leaves for buffers, in a process that may use so much memory. */
 export function bufferBytes(memoryBytes = allowedMemory()): number {
-  return Math.min(memoryBytes * BUFFERS_PART, MAX_BUFFERS_BYTES);
+  return Math.min(memoryBytes * BUFFERS_PART, MAX_BUDGET_BYTES);
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { MessageType } from '@lolraft/proto-kit';
 import type { AccessRole } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
+import type { Call } from '../api/call.js';
 import type { Credential } from './credential.js';
 
 /** An answer before its header, which has the revision. */
@@ -10,21 +11,17 @@ export interface Answered<T> {
 }
 
 /** What a call shows of who makes it; looked at only if that matters. */
-export interface Caller {
+export interface Caller extends Call {
   /** As the HTTP header of that name. */
   readonly authorization: string | undefined;
   readonly certificate: PeerCertificate | undefined;
   /** Whether the certificate may name a user: as with etcd, not that of callers of the gateway. */
   readonly isCertified: boolean;
   readonly needsLeader: boolean;
-  /** Fires if it waits no more. */
-  readonly gone: AbortSignal;
 }
 
 /** One call, whatever it came by. */
-export interface EtcdCall {
-  /** Fires if the caller waits no more. */
-  readonly gone: AbortSignal;
+export interface EtcdCall extends Call {
   /** Undefined if it says nothing of who makes it. */
   readonly credential: Credential | undefined;
   /** The token for another node, that is asked in the caller's name; undefined if it says nothing there. */

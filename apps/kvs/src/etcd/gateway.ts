@@ -8,8 +8,7 @@ import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
-import { writePagedJson } from './paged-encoding.js';
-import { viewOf } from './pages.js';
+import { jsonResponse } from './encode-response.js';
 import type { EtcdService } from './service.js';
 
 const CALL_MS = 30_000;
@@ -61,12 +60,7 @@ async function answer(service: EtcdService, method: EtcdMethod, request: HttpReq
   try {
     const caller = callerOf(request);
     const answered = await service.answer(method, readRequest(method, request.body), caller);
-    const view = viewOf(answered);
-    if (view === undefined) return jsonAnswer(toJson(method.responseName, answered));
-    return {
-      ...{ status: 200, type: 'application/json', body: '' },
-      stream: (to) => void writePagedJson(method.responseName, answered, view, to, (error) => service.failureOf(error)),
-    };
+    return jsonResponse(service, method, answered, caller);
   } catch (error) {
     return failure(service.failureOf(error));
   }
@@ -131,11 +125,11 @@ function openStream(
 }
 
 /** @throws {EtcdError} if a page of another site has a browser ask, whose answer it cannot read. */
-function callerOf({ headers, certificate, signal }: HttpRequest): Caller {
+function callerOf({ headers, certificate, signal, connection }: HttpRequest): Caller {
   if (headers['sec-fetch-site'] === 'cross-site' && headers.authorization === undefined)
     throw refusal('permissionDenied');
   const authorization = bearer(headers.authorization);
-  return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal };
+  return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal, connection };
 }
 
 /** @throws {RaftError} on what is no such message. */

@@ -3,12 +3,9 @@ import { decodeWith, encodeMessage, type MessageType } from '@lolraft/proto-kit'
 import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
 import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
-import { MemoryBudget } from '../http2/memory.js';
-import { bufferBytes } from '../quota.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
+import { grpcResponse } from './encode-response.js';
 import { refusal } from './errors.js';
-import { pagedMessage } from './paged-encoding.js';
-import { viewOf } from './pages.js';
 import { isReadOnly } from './requests.js';
 import type { EtcdService } from './service.js';
 import { standardServices } from './standard-services.js';
@@ -25,8 +22,7 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
   return new GrpcServer({
     methods,
     maxRequestBytes,
-    // A connection's share is a quarter, and must hold the largest request, also as JSON.
-    memory: new MemoryBudget(Math.max(bufferBytes(), 8 * maxRequestBytes)),
+    memory: service.memory.budget,
     failureOf: (error) => (error instanceof GrpcError ? error : service.failureOf(error)),
     stopped: () => refusal('stopped'),
     onFault,
@@ -42,13 +38,12 @@ function decodeRequest(name: string, type: MessageType<object, object>, bytes: U
 }
 
 function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
-  const { request, response, requestName, responseName } = method;
+  const { request, requestName } = method;
   return {
     answer: async (message, caller) => {
       const asked = decodeRequest(requestName, request, message);
       const answered = await service.answer(method, asked, new ServedCaller(caller));
-      const view = viewOf(answered);
-      return view === undefined ? encodeMessage(response, answered) : pagedMessage(responseName, answered, view);
+      return grpcResponse(service, method, answered, caller);
     },
     isRepeatable: (message) =>
       method.name === 'Range' || (method.name === 'Txn' && isReadOnly(decodeRequest(requestName, request, message))),
@@ -95,6 +90,10 @@ class ServedCaller implements Caller {
 
   get certificate(): PeerCertificate | undefined {
     return this.#caller.certificate;
+  }
+
+  get connection(): object {
+    return this.#caller.connection;
   }
 
   get gone(): AbortSignal {

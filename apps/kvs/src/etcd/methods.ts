@@ -366,7 +366,8 @@ function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMe
 }
 
 function ownershipMethods({ store, views, changed }: EtcdSite): EtcdMethod[] {
-  const site = ({ credential, gone }: EtcdCall): QueueSite => ({
+  const site = ({ credential, gone, connection }: EtcdCall): QueueSite => ({
+    connection,
     views,
     store: store(credential),
     changed,

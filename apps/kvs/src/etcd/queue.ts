@@ -2,6 +2,7 @@ import { prefixEnd, type TxnRequest } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
 import { GrpcStatus } from '../grpc/status.js';
 import { boundsOf } from '../state/keys.js';
+import type { Call } from '../api/call.js';
 import type { WatchTerms } from '../watch/watch-sink.js';
 import { refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
@@ -22,7 +23,7 @@ export interface Place {
   readonly lease: number;
 }
 
-export interface QueueSite extends kv.ReadSite {
+export interface QueueSite extends kv.ReadSite, Call {
   /** Waits until this node has seen such a change. */
   readonly changed: (terms: WatchTerms, gone: AbortSignal) => Promise<void>;
   /** Fires if whoever waits gives up. */

@@ -22,6 +22,10 @@ export class ServedCall implements EtcdCall {
     return this.#caller.gone;
   }
 
+  get connection(): object | undefined {
+    return this.#caller.connection;
+  }
+
   get needsLeader(): boolean {
     return this.#caller.needsLeader;
   }

@@ -3,6 +3,7 @@ import { type AppSecurity, connectionLimits } from '@lolraft/node-kit';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
 import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
 import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
+import type { NodeMemory } from '../api/node-memory.js';
 import type { Lessor } from '../http/store-calls.js';
 import { isFull, type QuotaUse } from '../quota-use.js';
 import type { Store } from '../state/store.js';
@@ -25,6 +26,7 @@ export interface EtcdServerOptions {
   /** What this node has of the default group. */
   readonly state: () => Store;
   readonly quotaUse: () => QuotaUse;
+  readonly memory: NodeMemory;
   readonly security: AppSecurity;
   readonly watches: WatchService;
   /** Asks in the name of whoever has this token. */
@@ -61,6 +63,7 @@ export class EtcdServer implements AsyncDisposable {
     host,
     state,
     quotaUse,
+    memory,
     security,
     watches,
     lessor,
@@ -86,6 +89,7 @@ export class EtcdServer implements AsyncDisposable {
     const service = new EtcdService({
       group,
       state,
+      memory,
       isFull: isStoreFull,
       callers,
       store: (credential) => callers.store(credential),

@@ -43,6 +43,10 @@ export class SocketCaller implements GrpcCaller {
     return this.#peer.certificate;
   }
 
+  get connection(): object {
+    return this.#peer;
+  }
+
   get gone(): AbortSignal {
     this.#gone ??= new AbortController();
     if (this.#hasLeft) this.#gone.abort();

@@ -5,6 +5,8 @@ import type { GrpcFailure } from './status.js';
 /** What a call shows beside its messages. */
 export interface GrpcCaller {
   readonly headers: Headers;
+  /** The same object for all calls of a connection. */
+  readonly connection: object;
   /** Only one that was verified; the same object for all calls of a connection. */
   readonly certificate: PeerCertificate | undefined;
   /** Fires if the caller waits no more. Made when it is first asked for. */

@@ -1,5 +1,5 @@
-/** For the requests and responses in flight on all connections of a server. */
-const DEFAULT_BUDGET_BYTES = 512 * 1024 * 1024;
+/** For the requests and responses in flight on all connections of a node, at most. */
+export const MAX_BUDGET_BYTES = 512 * 1024 * 1024;
 /** An account gets this much even if the budget is used up, so that small calls always work. */
 const GUARANTEED_BYTES = 64 * 1024;
 /** What a buffer costs beside its bytes. */
@@ -14,7 +14,7 @@ export class MemoryBudget {
   /** Only accounts change it. */
   free: number;
 
-  constructor(bytes = DEFAULT_BUDGET_BYTES) {
+  constructor(bytes = MAX_BUDGET_BYTES) {
     this.share = bytes / 4;
     this.free = bytes;
   }

@@ -16,16 +16,22 @@ export function changeView(change: Change, show: (bytes: Uint8Array) => unknown 
 }
 
 /** What a transaction did, and at which revision the store is since. */
-export function txnView(revision: number, { succeeded, results }: Pick<TxnResult, 'succeeded' | 'results'>): object {
-  return { revision, succeeded, results: results.map(resultView) };
+export function txnView(
+  revision: number,
+  { succeeded, results }: Pick<TxnResult, 'succeeded' | 'results'>,
+  show: (bytes: Uint8Array) => unknown = bytesToJson,
+): object {
+  return { revision, succeeded, results: results.map((result) => resultView(result, show)) };
 }
 
-const all = (kvs: readonly KeyValue[]): object[] => kvs.map((kv) => keyValueView(kv));
-
-function resultView(result: OperationResult): object {
+function resultView(result: OperationResult, show: (bytes: Uint8Array) => unknown): object {
+  const all = (kvs: readonly KeyValue[]): object[] => kvs.map((kv) => keyValueView(kv, show));
   switch (result.type) {
     case 'put':
-      return { op: 'put', ...(result.prevKv === undefined ? undefined : { prevKv: keyValueView(result.prevKv) }) };
+      return {
+        op: 'put',
+        ...(result.prevKv === undefined ? undefined : { prevKv: keyValueView(result.prevKv, show) }),
+      };
     case 'deleteRange': {
       const { deleted, prevKvs } = result;
       return { op: 'delete', deleted, ...(prevKvs.length === 0 ? undefined : { prevKvs: all(prevKvs) }) };
@@ -33,6 +39,10 @@ function resultView(result: OperationResult): object {
     case 'range':
       return { op: 'get', kvs: all(result.kvs), more: result.more, count: result.count };
     case 'txn':
-      return { op: 'txn', succeeded: result.succeeded, results: result.results.map(resultView) };
+      return {
+        op: 'txn',
+        succeeded: result.succeeded,
+        results: result.results.map((inner) => resultView(inner, show)),
+      };
   }
 }

@@ -11,6 +11,7 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { DIRECTORY, directoryCodec, encodeQuestion, ShardDuties } from '@lolraft/sharding';
+import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
 import { heapWarning } from '../quota.js';
 import { quotaReport } from '../quota-report.js';
@@ -94,6 +95,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
   } = settings;
   const endpoints = members.length === 0 ? join : members.map(({ address }) => address);
   const memory = new Memory();
+  const clientMemory = NodeMemory.forValues(maxValueBytes);
   const history = new Memory();
   const quotaUse = (): QuotaUse => ({ quota: quotaBytes, used: memory.sum, history: history.sum });
   const apps = new Map<string, ShardedKvsApp>();
@@ -159,6 +161,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
     placedGroup: (id) => duties.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
+    clientMemory,
     barrier: (group, options) => group.read(group.id === DIRECTORY ? ANY_MAP : STANDING, options),
     services(host: RaftHost) {
       const watched = watches.mount(host);
@@ -200,7 +203,7 @@ export function composeSharded(settings: ShardedSettings, restore: RestoreSource
           import('../http/shard-store.js'),
         ]);
         const authorize = http.authorize.bind(http);
-        http.mount(kvsRoutes({ authorize, open: shardStores(own), maxValueBytes }));
+        http.mount(kvsRoutes({ authorize, open: shardStores(own), maxValueBytes, memory: clientMemory, warn }));
       }
       return async () => {
         service.close();
