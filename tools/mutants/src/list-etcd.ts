@@ -22,6 +22,20 @@ export const ETCD: readonly Mutant[] = [
     'keys > this.#limits.keys',
   ),
   kvs(
+    'a-connection-takes-all-views',
+    BOUNDED,
+    'etcd/views',
+    'Math.min(views * CONNECTION_SHARE, views - this.#open)',
+    'Math.min(views + CONNECTION_SHARE, views - this.#open)',
+  ),
+  kvs(
+    'a-long-response-is-not-counted',
+    BOUNDED,
+    'api/node-memory',
+    'gone.aborted || !account.allows(bytes)',
+    'gone.aborted',
+  ),
+  kvs(
     'a-range-sees-later-writes-of-its-transaction',
     COMPLETE,
     'etcd/txn-response',

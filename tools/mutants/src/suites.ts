@@ -112,7 +112,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/kvs': [
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
     { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
-    { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\// },
+    { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\/|\/views/ },
+    { project: 'apps/kvs', only: /^api\/chunks/, sources: /\/api\// },
     { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/(http2|grpc)\// },
     { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/node-app/ },

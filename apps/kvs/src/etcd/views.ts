@@ -1,14 +1,18 @@
 import { getHeapStatistics } from 'node:v8';
 import type { Stepwise } from '@lolraft/app-kit';
+import { DeadlineExceededError, OverloadedError } from '@lolraft/raft-core';
 import type { Call } from '../api/call.js';
 import { Turns } from '../api/turns.js';
 import type { Store } from '../state/store.js';
-import { refusal } from './errors.js';
 
 /** Heap that a request takes for each key that it holds: a `Version`, and its place in two arrays. */
 const HELD_KEY_BYTES = 160;
 /** The part of all views that one connection may have. */
 const CONNECTION_SHARE = 1 / 4;
+
+function viewClosed(): DeadlineExceededError {
+  return new DeadlineExceededError('not_applied', 'the request has timed out, or its caller has gone');
+}
 
 export interface ViewLimits {
   /** Views at a time. Each keeps the memory of the keys that change while it is open. */
@@ -44,7 +48,7 @@ export class Views {
     return this.#state().revision;
   }
 
-  /** The view closes if the caller has gone. @throws {EtcdError} if no view becomes free in time. */
+  /** The view closes if the caller has gone. @throws {OverloadedError} if no view becomes free in time. */
   async pin({ gone, connection = gone }: Call): Promise<View> {
     if (this.#mayOpen(connection)) this.#count(connection, 1);
     else await this.#wait(connection);
@@ -54,7 +58,7 @@ export class Views {
     while (this.#state().visibleRevision !== this.revision && !gone.aborted);
     if (gone.aborted) {
       this.#release(connection, 0);
-      throw refusal('timedOut', gone.reason);
+      throw viewClosed();
     }
     return new View(this.#state().clone(), gone, {
       pause: () => turns.pause(),
@@ -92,14 +96,14 @@ export class Views {
       };
       const timer = setTimeout(() => {
         leave();
-        reject(refusal('tooManyRequests'));
+        reject(new OverloadedError('too many requests for large ranges are open'));
       }, this.#limits.timeout).unref();
       queue.add(admit);
     });
   }
 
   #hold(keys: number): void {
-    if (this.#keys + keys > this.#limits.keys) throw refusal('tooManyRequests');
+    if (this.#keys + keys > this.#limits.keys) throw new OverloadedError('too many requests sort keys');
     this.#keys += keys;
   }
 
@@ -138,14 +142,14 @@ export class View {
     gone.addEventListener('abort', this.close);
   }
 
-  /** Counts keys that the request keeps until the view is closed. @throws {EtcdError} above the node's budget. */
+  /** Counts keys that the request keeps until the view is closed. @throws {OverloadedError} above the node's budget. */
   hold(keys: number): void {
     this.#checkOpen();
     this.#budget.hold(keys);
     this.#keys += keys;
   }
 
-  /** Lets other work run if this view has used its slice. @throws {EtcdError} if the view is closed. */
+  /** Lets other work run if this view has used its slice. @throws {DeadlineExceededError} if the view is closed. */
   async pause(): Promise<void> {
     await this.#budget.pause();
     this.#checkOpen();
@@ -161,7 +165,7 @@ export class View {
   }
 
   #checkOpen(): void {
-    if (this.#isClosed) throw refusal('timedOut');
+    if (this.#isClosed) throw viewClosed();
   }
 
   /** Idempotent. */
