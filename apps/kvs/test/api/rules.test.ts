@@ -100,15 +100,17 @@ describe('the rules of all APIs, at a follower', function () {
     });
 
     forEachApi('refuses a large response, and serves small calls', async (client) => {
-      expect(String(await client.get(LARGE).then(() => 'served', String))).to.match(/no memory|too many large/);
+      expect(await client.get(LARGE).then(() => 'served', String)).to.match(/no memory|too many large/);
       await client.put('small', 'value');
       expect(await client.get(['small'])).to.deep.equal(['value']);
     });
   });
 
-  forEachApi('has the memory again when those clients have gone', async (client) => {
-    let values: string[] = [];
-    await until(async () => (values = await client.get(LARGE).catch(() => [])).length > 0, 'a large read is served');
-    expect(LARGE.map((key, i) => values[i] === valueOf(key, 90_000))).to.deep.equal(LARGE.map(() => true));
+  describe('when those clients have gone', () => {
+    forEachApi('has the memory again', async (client) => {
+      let values: string[] = [];
+      await until(async () => (values = await client.get(LARGE).catch(() => [])).length > 0, 'a large read is served');
+      expect(LARGE.map((key, i) => values[i] === valueOf(key, 90_000))).to.deep.equal(LARGE.map(() => true));
+    });
   });
 });

@@ -56,7 +56,7 @@ describe('the routes of keys over HTTP', () => {
         maxValueBytes: 1_000,
         authorize,
         memory: NodeMemory.forValues(1_000),
-        warn: expect.fail,
+        warn: (text) => expect.fail(text),
       }),
     });
   });

@@ -8,7 +8,7 @@ import type { WriteCaller, WriteResult } from './proposals.js';
 export class ApplyWaiters {
   readonly #clock: Clock;
   /** The value is the index that the waiter needs. */
-  readonly #waiters = new Map<Settle<void>, number>();
+  readonly #waiters = new Map<Settle<undefined>, number>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -16,7 +16,7 @@ export class ApplyWaiters {
 
   /** A failure has the outcome `unknown`, so that the caller does not repeat the write outside of a session. */
   add(result: WriteResult<Uint8Array | undefined>, options: CallerOptions, caller: WriteCaller): void {
-    const waiter = bounded<void>(this.#clock, options, 'unknown', {
+    const waiter = bounded<undefined>(this.#clock, options, 'unknown', {
       resolve: () => {
         this.#waiters.delete(waiter);
         caller.resolve(result);
@@ -32,7 +32,7 @@ export class ApplyWaiters {
 
   /** This node has applied all entries up to `index`. */
   applied(index: number): void {
-    for (const [waiter, needed] of this.#waiters) if (needed <= index) waiter.resolve();
+    for (const [waiter, needed] of this.#waiters) if (needed <= index) waiter.resolve(undefined);
   }
 
   failAll(error: () => RaftError): void {

@@ -497,7 +497,7 @@ describe('a follower with readYourWrites', () => {
     const write = (options = {}): Promise<void> => {
       void group.write(payload, options).then(
         () => ends.push('done'),
-        (error: RaftError) => ends.push(error.outcome),
+        (error: unknown) => ends.push((error as RaftError).outcome),
       );
       return clock.settle();
     };
