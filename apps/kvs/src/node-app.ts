@@ -25,7 +25,7 @@ import { DIRECTORY } from '@lolraft/sharding';
 import { NodeMemory } from './api/node-memory.js';
 import type { KvsApp } from './app.js';
 import { EarlyWarnings } from './early-warnings.js';
-import type { Lessor } from './http/store-calls.js';
+import type { Lessor } from './api/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
 import { quotaReport } from './quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './quota-use.js';

@@ -1,5 +1,5 @@
 import type { KeyValue } from '@lolraft/kvs-client';
-import type { Pages } from './pages.js';
+import type { Pages } from './long/pages.js';
 import type { Found } from './range.js';
 import type { proto } from './wire.js';
 

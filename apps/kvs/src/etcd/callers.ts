@@ -11,7 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
 import { GrpcStatus } from '../grpc/status.js';
-import { type KvsGroup, type Lessor, StoreCalls, untilRaised } from '../http/store-calls.js';
+import { type KvsGroup, type Lessor, StoreCalls, untilRaised } from '../api/store-calls.js';
 import { USERS_SINCE } from '../state/commands-since.js';
 import type { Bounds } from '../state/keys.js';
 import type { Store } from '../state/store.js';

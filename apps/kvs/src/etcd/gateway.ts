@@ -8,7 +8,7 @@ import { parseJsonValues } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { fromJson, toJson } from './json.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
-import { jsonResponse } from './encode-response.js';
+import { jsonResponse } from './long/encode-response.js';
 import type { EtcdService } from './service.js';
 
 const CALL_MS = 30_000;

@@ -4,7 +4,7 @@ import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.
 import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
-import { grpcResponse } from './encode-response.js';
+import { grpcResponse } from './long/encode-response.js';
 import { refusal } from './errors.js';
 import { isReadOnly } from './requests.js';
 import type { EtcdService } from './service.js';

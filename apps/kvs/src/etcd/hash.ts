@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { nextKey, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import type { Answered } from './contract.js';
 import { STATS } from './requests.js';
 import type { proto } from './wire.js';

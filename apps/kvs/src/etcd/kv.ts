@@ -2,19 +2,19 @@ import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
 import type { Call } from '../api/call.js';
 import { GrpcStatus } from '../grpc/status.js';
-import type { ChangeTerms, StoreCalls } from '../http/store-calls.js';
+import type { ChangeTerms, StoreCalls } from '../api/store-calls.js';
 import { writes } from '../state/check.js';
 import { boundsOf } from '../state/keys.js';
 import { keyValueOf, previous, rangeAnswer, type RangeBody } from './answers.js';
 import type { Answered } from './contract.js';
 import { EtcdError, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
-import { LongRange } from './long-range.js';
-import { type MaybePaged, Pages, VIEW } from './pages.js';
+import { LongRange } from './long/long-range.js';
+import { type MaybePaged, Pages, VIEW } from './long/pages.js';
 import { EtcdRange } from './range.js';
 import { deletionOf, isSerializable, putOf, txnOf } from './requests.js';
-import { type TxnBody, TxnResponse } from './txn-response.js';
-import type { View, Views } from './views.js';
+import { type TxnBody, TxnResponse } from './long/txn-response.js';
+import type { View, Views } from '../api/views.js';
 import { proto } from './wire.js';
 
 /** Of a change that is told nothing beside. */

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MAX_KEPT_LEASES } from '@lolraft/kvs-client';
 import { RaftError, UnavailableError } from '@lolraft/raft-core';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import type { EtcdConversation, EtcdReader } from './contract.js';
 import { refusal } from './errors.js';
 import type { proto } from './wire.js';

@@ -1,5 +1,5 @@
 import { KvsError, type LeaseResult, PAGE_KEYS } from '@lolraft/kvs-client';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import type { Answered } from './contract.js';
 import { refusal } from './errors.js';
 import { STATS } from './requests.js';

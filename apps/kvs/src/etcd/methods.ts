@@ -1,5 +1,5 @@
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import { checkNotInRepair } from '../repair.js';
 import type { Store } from '../state/store.js';
 import { tellSnapshot } from './backup/tell-snapshot.js';
@@ -20,7 +20,7 @@ import type { QueueSite } from './queue.js';
 import { type RangeStreamSite, tellRange } from './range-stream.js';
 import { isReadOnly, STATS } from './requests.js';
 import { userMethods } from './user-methods.js';
-import type { Views } from './views.js';
+import type { Views } from '../api/views.js';
 import type { proto } from './wire.js';
 
 /**

@@ -1,5 +1,5 @@
 import { nextKey, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import { keyValueOf } from './answers.js';
 import { unsupported } from './errors.js';
 import type { Listener } from './long-answer.js';

@@ -4,7 +4,7 @@ import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-
 import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
 import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
 import type { NodeMemory } from '../api/node-memory.js';
-import type { Lessor } from '../http/store-calls.js';
+import type { Lessor } from '../api/store-calls.js';
 import { isFull, type QuotaUse } from '../quota-use.js';
 import type { Store } from '../state/store.js';
 import type { WatchService } from '../watch/watch-service.js';

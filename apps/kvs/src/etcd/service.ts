@@ -10,7 +10,7 @@ import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdSt
 import { ServedCall } from './served-call.js';
 import { type EtcdSite, methodsOf, streamsOf } from './methods.js';
 import { nextChange } from './next-change.js';
-import { Views } from './views.js';
+import { Views } from '../api/views.js';
 import { watchStreams } from './watching.js';
 import type { proto } from './wire.js';
 

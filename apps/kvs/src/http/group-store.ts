@@ -7,7 +7,7 @@ import {
   type ReadLevel,
 } from '@lolraft/raft-core';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
-import { CALL_MS, type KvsGroup, type Lessor, numberOf, StoreCalls } from './store-calls.js';
+import { CALL_MS, type KvsGroup, type Lessor, numberOf, StoreCalls } from '../api/store-calls.js';
 
 export type SessionGroup = KvsGroup & Pick<RaftGroup, 'session'>;
 

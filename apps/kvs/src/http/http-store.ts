@@ -1,6 +1,6 @@
 import type { RangeRequest, RangeResult } from '@lolraft/kvs-client';
 import type { ReadLevel } from '@lolraft/raft-core';
-import type { StoreCalls } from './store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 
 /** A page of a range, and what to ask for behind it; undefined where no key follows. */
 export interface ListedPage {

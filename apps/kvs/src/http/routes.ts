@@ -33,7 +33,7 @@ import { kvsFailure } from './failures.js';
 import * as leases from './leases.js';
 import type { OpenStore } from './http-store.js';
 import { Responses } from './responses.js';
-import { CALL_MS, type ChangeTerms } from './store-calls.js';
+import { CALL_MS, type ChangeTerms } from '../api/store-calls.js';
 
 export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpAnswer>, 'failureOf'> {
   readonly open: OpenStore;

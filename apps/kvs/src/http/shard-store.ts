@@ -25,7 +25,7 @@ import {
 } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
-import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from './store-calls.js';
+import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from '../api/store-calls.js';
 
 /** A store with shards, by a client that finds them: so every node answers, whatever it leads. */
 export function shardStores(client: KvsClient): OpenStore {

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
 import { CHUNK_BYTES } from '../../src/api/response-size.js';
 import { toJson } from '../../src/etcd/json.js';
-import { jsonChunks as etcdChunks, pagedMessage } from '../../src/etcd/paged-encoding.js';
+import { jsonChunks as etcdChunks, pagedMessage } from '../../src/etcd/long/paged-encoding.js';
 import { proto } from '../../src/etcd/wire.js';
 import { jsonChunks, jsonText } from '../../src/http/json-chunks.js';
 

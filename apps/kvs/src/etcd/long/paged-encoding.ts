@@ -1,13 +1,13 @@
 import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import { InternalError } from '@lolraft/raft-core';
-import type { Reservation } from '../api/node-memory.js';
-import { groupsOf, isLong, slicesOf } from '../api/response-size.js';
-import type { LongMessage } from '../grpc/contract.js';
-import { writeVarint } from '../state/bytes.js';
-import { toJson } from './json.js';
-import type { MessageName } from './method.js';
+import type { Reservation } from '../../api/node-memory.js';
+import { groupsOf, isLong, slicesOf } from '../../api/response-size.js';
+import type { LongMessage } from '../../grpc/contract.js';
+import { writeVarint } from '../../state/bytes.js';
+import { toJson } from '../json.js';
+import type { MessageName } from '../method.js';
 import { Pages } from './pages.js';
-import { proto, shapes } from './wire.js';
+import { proto, shapes } from '../wire.js';
 
 /** The wire type of Protocol Buffers for a field that begins with its length. */
 const LENGTH_DELIMITED = 2;

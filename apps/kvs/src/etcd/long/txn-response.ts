@@ -1,13 +1,13 @@
 import type { OperationResult, RangeResult, TxnResult } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
-import { segmentsOf } from '../state/key-view.js';
-import { type Bounds, boundsOf } from '../state/keys.js';
-import { keyValueOf, previous, rangeAnswer, type RangeBody } from './answers.js';
+import { segmentsOf } from '../../state/key-view.js';
+import { type Bounds, boundsOf } from '../../state/keys.js';
+import { keyValueOf, previous, rangeAnswer, type RangeBody } from '../answers.js';
 import { LongRange } from './long-range.js';
-import { EtcdRange } from './range.js';
-import { deletionOf, putOf } from './requests.js';
-import type { View } from './views.js';
-import type { proto } from './wire.js';
+import { EtcdRange } from '../range.js';
+import { deletionOf, putOf } from '../requests.js';
+import type { View } from '../../api/views.js';
+import type { proto } from '../wire.js';
 
 type RangeResponse = { -readonly [K in keyof RangeBody]: RangeBody[K] } & Pick<
   proto.RangeResponse.$Properties,

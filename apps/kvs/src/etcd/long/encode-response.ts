@@ -1,17 +1,17 @@
 import { encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, jsonAnswer } from '@lolraft/service-kit';
-import type { Call } from '../api/call.js';
-import type { NodeMemory, Reservation } from '../api/node-memory.js';
-import { isLong, sizeOf } from '../api/response-size.js';
-import { writeChunks } from '../api/write-chunks.js';
-import type { LongMessage } from '../grpc/contract.js';
-import { GrpcStatus } from '../grpc/status.js';
-import type { EtcdMethod } from './contract.js';
-import { EtcdError } from './errors.js';
-import { toJson } from './json.js';
+import type { Call } from '../../api/call.js';
+import type { NodeMemory, Reservation } from '../../api/node-memory.js';
+import { isLong, sizeOf } from '../../api/response-size.js';
+import { writeChunks } from '../../api/write-chunks.js';
+import type { LongMessage } from '../../grpc/contract.js';
+import { GrpcStatus } from '../../grpc/status.js';
+import type { EtcdMethod } from '../contract.js';
+import { EtcdError } from '../errors.js';
+import { toJson } from '../json.js';
 import { jsonChunks, pagedMessage } from './paged-encoding.js';
 import { viewOf } from './pages.js';
-import type { EtcdService } from './service.js';
+import type { EtcdService } from '../service.js';
 
 /** Protocol Buffers encode so much within a slice, and a paged message is encoded twice (bytes). */
 const MAX_WHOLE_BYTES = 4 * 1024 * 1024;

@@ -1,8 +1,8 @@
 import { getHeapStatistics } from 'node:v8';
 import type { Stepwise } from '@lolraft/app-kit';
 import { DeadlineExceededError, OverloadedError } from '@lolraft/raft-core';
-import type { Call } from '../api/call.js';
-import { Turns } from '../api/turns.js';
+import type { Call } from './call.js';
+import { Turns } from './turns.js';
 import type { Store } from '../state/store.js';
 
 /** Heap that a request takes for each key that it holds: a `Version`, and its place in two arrays. */

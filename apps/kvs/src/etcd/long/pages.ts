@@ -1,4 +1,4 @@
-import type { View } from './views.js';
+import type { View } from '../../api/views.js';
 
 /** A repeated field that is too large to build whole. Each iteration gives the same pages; none of them is empty. */
 export class Pages<T> implements AsyncIterable<readonly T[]> {

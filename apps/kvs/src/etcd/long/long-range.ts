@@ -1,15 +1,15 @@
 import { Effort, type Stepwise } from '@lolraft/app-kit';
 import { PAGE_BYTES } from '@lolraft/kvs-client';
-import { responseBytes, toKeyValue, viewOf } from '../state/key-value.js';
-import { type Batches, KeyView, type Segment } from '../state/key-view.js';
-import type { Version } from '../state/version.js';
-import { keyValueOf, type RangeBody } from './answers.js';
+import { responseBytes, toKeyValue, viewOf } from '../../state/key-value.js';
+import { type Batches, KeyView, type Segment } from '../../state/key-view.js';
+import type { Version } from '../../state/version.js';
+import { keyValueOf, type RangeBody } from '../answers.js';
 import { Best } from './best.js';
-import { refusal } from './errors.js';
+import { refusal } from '../errors.js';
 import { Pages } from './pages.js';
-import type { EtcdRange } from './range.js';
-import type { View } from './views.js';
-import type { proto } from './wire.js';
+import type { EtcdRange } from '../range.js';
+import type { View } from '../../api/views.js';
+import type { proto } from '../wire.js';
 
 /** A result of up to so many keys is kept from the first walk, so that a filter does not walk the range again. */
 const FEW_KEYS = 256;
