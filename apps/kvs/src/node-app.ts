@@ -22,9 +22,10 @@ import {
   invariant,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
+import { NodeMemory } from './api/node-memory.js';
 import type { KvsApp } from './app.js';
 import { EarlyWarnings } from './early-warnings.js';
-import type { Lessor } from './http/store-calls.js';
+import type { Lessor } from './api/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
 import { quotaReport } from './quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
@@ -226,6 +227,7 @@ export const KVS: NodeApp<KvsSettings> = {
     ]);
     const watches = new WatchService();
     const quota = Math.ceil(quotaBytes / groups.length);
+    const memory = NodeMemory.forValues(maxValueBytes);
     const warnings = new EarlyWarnings();
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
@@ -248,6 +250,8 @@ export const KVS: NodeApp<KvsSettings> = {
       },
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
+      readYourWrites: true,
+      clientMemory: memory,
       barrier: (group, options) => group.read(STATS_QUERY, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
@@ -267,7 +271,9 @@ export const KVS: NodeApp<KvsSettings> = {
             import('./http/group-store.js'),
           ]);
           const open = groupStores(host.groups, lessor());
-          http.mount(kvsRoutes({ ...leaderAccess(http, httpMembers), open, maxValueBytes }));
+          http.mount(
+            kvsRoutes({ ...leaderAccess(http, httpMembers), open, maxValueBytes, memory, warn: warnings.warn }),
+          );
         }
         let etcd: AsyncDisposable | undefined;
         if (etcdListen !== undefined) {
@@ -277,6 +283,7 @@ export const KVS: NodeApp<KvsSettings> = {
           const own = {
             host,
             state: () => app.store,
+            memory,
             security,
             watches,
             lessor,

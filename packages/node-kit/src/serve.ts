@@ -86,7 +86,7 @@ export async function serve<Own extends object>(
     storage = isManual(given) ? await storageOf(given, log) : undefined;
     const settings = storage === undefined ? given : await initialize(app, given, { storage, secrets }, log, signal);
     const composition = await app.compose(settings);
-    const opened = await openTransport(settings, secrets, (warning) => log.warn(warning));
+    const opened = await openTransport(settings, secrets, (warning) => log.warn(warning), composition.clientMemory);
     const transport = tellInStatus(abortStartOn(signal, opened), problems, composition.notes);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
@@ -197,7 +197,8 @@ async function startHost(
     throw error;
   }
   const { heartbeatInterval, electionTimeoutMin, electionTimeoutMax } = settings;
-  const { maxEntryBytes } = composition;
+  const { maxEntryBytes, readYourWrites = false } = composition;
+  const forward = forwarding && { transport: forwarding, clients: settings.forward, readYourWrites };
   return RaftHost.start({
     id: settings.id,
     cluster,
@@ -215,7 +216,7 @@ async function startHost(
       keep: settings.snapshotKeep,
     },
     ...(settings.leases ? { settings: { leases: true } } : undefined),
-    ...(forwarding === undefined ? undefined : { forward: { transport: forwarding, clients: settings.forward } }),
+    ...(forward === undefined ? undefined : { forward }),
     // An app that places groups here may place many, of which most have nothing to do at a time.
     consensus: { heartbeatInterval, electionTimeoutMin, electionTimeoutMax, rest: placed !== undefined },
     ...(maxEntryBytes === undefined ? undefined : { limits: { maxEntryBytes } }),

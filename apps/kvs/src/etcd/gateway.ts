@@ -10,8 +10,7 @@ import { grpcStatusOf, httpStatusOf } from './http-status.js';
 import { fromJson, toJson } from './json.js';
 import { JsonStream } from './json-stream.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
-import { writePagedJson } from './paged-encoding.js';
-import { viewOf } from './pages.js';
+import { jsonResponse } from './long/encode-response.js';
 import { responseBound } from './response-bound.js';
 import type { EtcdService } from './service.js';
 
@@ -59,12 +58,7 @@ async function answer(
     const bytes = Math.ceil((responseBound(method.name, message, maxRequestBytes) * 4) / 3);
     if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw refusal('tooManyRequests');
     const answered = await service.answer(method, message, caller);
-    const view = viewOf(answered);
-    if (view === undefined) return jsonAnswer(toJson(method.responseName, answered));
-    return {
-      ...{ status: 200, type: 'application/json', body: '' },
-      stream: (to) => void writePagedJson(method.responseName, answered, view, to, (error) => service.failureOf(error)),
-    };
+    return jsonResponse(service, method, answered, caller);
   } catch (error) {
     return failure(service.failureOf(error));
   }
@@ -98,9 +92,9 @@ function writeLines(call: JsonStream, to: Writable): void {
   });
 }
 
-function callerOf({ headers, certificate, signal }: HttpRequest): Caller {
+function callerOf({ headers, certificate, signal, connection }: HttpRequest): Caller {
   const authorization = bearer(headers.authorization);
-  return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal };
+  return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal, connection };
 }
 
 /** @throws {RaftError} on what is no such message. */

@@ -1,19 +1,20 @@
 import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
+import type { Call } from '../api/call.js';
 import { GrpcStatus } from '../grpc/status.js';
-import type { ChangeTerms, StoreCalls } from '../http/store-calls.js';
+import type { ChangeTerms, StoreCalls } from '../api/store-calls.js';
 import { writes } from '../state/check.js';
 import { boundsOf } from '../state/keys.js';
 import { keyValueOf, previous, rangeAnswer, type RangeBody } from './answers.js';
 import type { Answered } from './contract.js';
 import { EtcdError, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
-import { LongRange } from './long-range.js';
-import { type MaybePaged, Pages, VIEW } from './pages.js';
+import { LongRange } from './long/long-range.js';
+import { type MaybePaged, Pages, VIEW } from './long/pages.js';
 import { EtcdRange } from './range.js';
-import { deletionOf, isSerializable, putOf, STATS, txnOf } from './requests.js';
-import { type TxnBody, TxnResponse } from './txn-response.js';
-import type { View, Views } from './views.js';
+import { deletionOf, isSerializable, putOf, txnOf } from './requests.js';
+import { type TxnBody, TxnResponse } from './long/txn-response.js';
+import type { View, Views } from '../api/views.js';
 import { proto } from './wire.js';
 
 /** Of a change that is told nothing beside. */
@@ -27,11 +28,6 @@ const PROBE_KEYS = 256;
 export interface ReadSite {
   readonly store: StoreCalls;
   readonly views: Views;
-}
-
-/** Only a long response asks for the signal, which is made on demand. */
-interface Call {
-  readonly gone: AbortSignal;
 }
 
 /**
@@ -50,7 +46,7 @@ export async function range(
     if (wanted.isAnsweredBy(result)) return { revision, answer: rangeAnswer(wanted.answer(result)) };
     // The closure below must not keep the first page in memory.
     const { count } = result;
-    const view = await views.pin(call.gone);
+    const view = await views.pin(call);
     if (query.revision === 0 && mayRetry(view, revision, tries)) continue;
     const segment = { bounds: boundsOf(query), revision: query.revision || revision };
     const body = await closeOnFailure(view, () => new LongRange(view, wanted, [segment]).evaluate(count, true));
@@ -118,7 +114,7 @@ export async function txn(
     const { revision, result } = await site.store.read(wanted, isSerializable(request) ? 'local' : 'linearizable');
     const response = new TxnResponse(request, result, revision);
     if (!response.isCut) return { revision, answer: response.body };
-    const view = await site.views.pin(call.gone);
+    const view = await site.views.pin(call);
     if (!mayRetry(view, revision, tries)) return { revision, answer: await completed(response, view) };
   }
 }
@@ -133,9 +129,7 @@ async function writingTxn(
   const response = new TxnResponse(request, result, revision);
   if (!response.isCut) return { revision, answer: response.body };
   try {
-    // A follower may have the leader's response before it has applied the transaction.
-    if (views.revision < revision) await store.read(STATS);
-    return { revision, answer: await completed(response, await views.pin(call.gone)) };
+    return { revision, answer: await completed(response, await views.pin(call)) };
   } catch (error) {
     // The original error could make this node or the client repeat a transaction that is applied.
     const { code, message } = asEtcdError(error);

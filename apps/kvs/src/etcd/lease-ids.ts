@@ -1,5 +1,5 @@
 import { GrpcStatus } from '../grpc/status.js';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import { FIRST_ALIASED_ID, leaseIdOf } from '../state/lease-aliases.js';
 import type { Store } from '../state/store.js';
 import { EtcdError, unsupported } from './errors.js';

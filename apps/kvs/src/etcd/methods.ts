@@ -1,5 +1,5 @@
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
-import type { StoreCalls } from '../http/store-calls.js';
+import type { StoreCalls } from '../api/store-calls.js';
 import { checkNotInRepair } from '../repair.js';
 import type { Store } from '../state/store.js';
 import { tellSnapshot } from './backup/tell-snapshot.js';
@@ -22,7 +22,7 @@ import { type RangeStreamSite, tellRange } from './range-stream.js';
 import { isReadOnly, STATS } from './requests.js';
 import { ShownLeases } from './shown-leases.js';
 import { userMethods } from './user-methods.js';
-import type { Views } from './views.js';
+import type { Views } from '../api/views.js';
 import type { Int64, proto } from './wire.js';
 
 /**
@@ -397,7 +397,8 @@ function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMe
 }
 
 function ownershipMethods({ state, store, views, changed }: EtcdSite): EtcdMethod[] {
-  const site = ({ credential, gone }: EtcdCall): QueueSite => ({
+  const site = ({ credential, gone, connection }: EtcdCall): QueueSite => ({
+    connection,
     views,
     store: store(credential),
     ids: new LeaseIds(state, store(credential)),

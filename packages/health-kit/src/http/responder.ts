@@ -111,6 +111,7 @@ export class Responder {
       headers,
       body: NO_BODY,
       signal: ended.signal,
+      connection: socket,
       remote: socket.remoteAddress ?? '',
       certificate: certificateOf(socket),
       ...(raw.reserve && { reserve: raw.reserve }),
