@@ -19,8 +19,8 @@ export const HTTP: readonly Mutant[] = [
     'a-page-of-another-site-changes-what-it-likes',
     ROLES,
     'app-call',
-    "if (role !== 'read' && site === 'cross-site' && authorization === undefined)",
-    "if (role !== 'read' && site === 'cross-site' && authorization === '')",
+    "if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === undefined)",
+    "if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === '')",
   ),
   kit(
     'large-bodies-of-strangers-are-read',

@@ -117,7 +117,8 @@ export const KVS_LEASES: readonly Mutant[] = [
     'leases.get(id)?.epoch === epoch',
     'leases.has(id) && epoch >= 0',
   ),
-  kvs('a-restored-lease-keeps-its-checkpoint', EARLY, 'state/leases', 'copy.#checkpoints = Checkpoints.empty();', ''),
+  kvs('a-restored-lease-keeps-its-checkpoint', EARLY, 'state/leases', 'copy.dropCheckpoints();', ''),
+  kvs('a-recovered-lease-keeps-its-checkpoint', EARLY, 'state/store', 'this.#leases.dropCheckpoints();', ''),
   kvs('a-checkpoint-raises-the-cluster-version', WAY_BACK, 'app', " && command?.type !== 'leaseCheckpoint'", ''),
   kvs(
     'a-used-store-gets-the-version-of-a-new-one',

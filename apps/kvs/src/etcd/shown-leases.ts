@@ -1,7 +1,7 @@
 import type { LeaseAliases } from '../state/lease-aliases.js';
 import type { Store } from '../state/store.js';
 import type { Answered } from './contract.js';
-import { Pages, viewOf } from './pages.js';
+import { Pages, viewOf } from './long/pages.js';
 import type { proto } from './wire.js';
 
 type KeyValue = proto.KeyValue.$Properties;

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LeaseIds } from '../../src/etcd/lease-ids.js';
-import type { StoreCalls } from '../../src/http/store-calls.js';
+import type { StoreCalls } from '../../src/api/store-calls.js';
 import { leaseIdOf } from '../../src/state/lease-aliases.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';

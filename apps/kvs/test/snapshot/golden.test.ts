@@ -3,6 +3,7 @@ import type { Command } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { digest } from '../../src/state/digest.js';
+import { leaseIdOf } from '../../src/state/lease-aliases.js';
 import { answer, execute } from '../../src/state/machine.js';
 import { compact, del, listing, put, range, text, txn } from '../support/requests.js';
 import type { Store } from '../../src/state/store.js';
@@ -111,7 +112,7 @@ describe('the bytes of a state, version 2', () => {
   });
 });
 
-/** With checkpoints: one has passed, one is beyond 32 bits, one is cleared, and one lease has ended. */
+/** With checkpoints: one has passed, one is beyond 32 bits, one is cleared, and one lease has ended. With an alias. */
 const CHECKPOINTED: readonly Command[] = [
   ...LEASED,
   { type: 'leaseGrant', id: 10, ttl: 1_000 },
@@ -125,6 +126,7 @@ const CHECKPOINTED: readonly Command[] = [
   },
   { type: 'leaseCheckpoint', term: 1, clock: 1_000, leases: [], cleared: [10] },
   { type: 'leaseRevoke', id: 11 },
+  { type: 'leaseGrant', id: leaseIdOf(-2n), ttl: 5_000, alias: '-2' },
 ];
 
 describe('the bytes of a state, version 7', () => {
@@ -138,6 +140,7 @@ describe('the bytes of a state, version 7', () => {
     const store = await stateOf(bytes);
     expect(digest(store)).to.equal(digest(storeAfter(CHECKPOINTED)));
     const { checkpoints } = store.leases;
+    expect(store.leases.aliases.get(leaseIdOf(-2n))).to.equal(-2n);
     expect(checkpoints.clock).to.equal(1_000);
     expect([...checkpoints.entries()]).to.deep.equal([
       [9, 2 ** 42],
