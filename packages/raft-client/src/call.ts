@@ -15,6 +15,7 @@ import {
 import { Attempt, type AttemptOwner } from './attempt.js';
 import type { Link } from './link.js';
 import type { Session } from './session.js';
+import type { LeaderRequest } from './stand-in.js';
 
 export interface CallTerms {
   readonly repeatable: boolean;
@@ -66,6 +67,8 @@ export class Call implements AttemptOwner {
   readonly #keeper: CallKeeper;
   /** Among the deadlines of its keeper. */
   place = 0;
+  /** Decides whether a stand-in of the leader may get it. By default its own request. */
+  routedAs: LeaderRequest;
   failures = 0;
   lastError: RaftError | undefined;
   /** If a node failed for reasons of its own. */
@@ -92,6 +95,7 @@ export class Call implements AttemptOwner {
     keeper: CallKeeper,
   ) {
     this.request = request;
+    this.routedAs = request;
     this.bytes = 'payload' in request ? request.payload.length : 0;
     this.number = number;
     this.deadline = deadline;

@@ -1,12 +1,13 @@
 import { InvalidArgumentError, NotLeaderError, type RaftError } from '@lolraft/raft-core';
 import { backoff } from './backoff.js';
 import { CallQueue } from './call-queue.js';
-import type { Call } from './call.js';
+import type { Call, Dispatcher } from './call.js';
 import type { LeaderSearch } from './leader-search.js';
 import type { Link } from './link.js';
 import type { CheckedOptions } from './options.js';
 import { decide, isOfTheNode } from './retry.js';
 import { send } from './send.js';
+import type { LeaderRequest } from './stand-in.js';
 
 type LeaderCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff' | 'maxInFlight'>;
 
@@ -42,6 +43,16 @@ export class LeaderCalls {
     }
   }
 
+  /** Takes calls to the node that would get `request`: the leader, or its stand-in. */
+  as(request: LeaderRequest): Dispatcher {
+    return {
+      dispatch: (call) => {
+        call.routedAs = request;
+        this.dispatch(call);
+      },
+    };
+  }
+
   /** Who takes calls may have changed: sends what waits, as far as somebody does and there is room. */
   resume(): void {
     if (!this.#forLeader.isEmpty) for (const call of this.#forLeader.drain()) this.#queue.add(call);
@@ -59,7 +70,7 @@ export class LeaderCalls {
       if (this.#inFlight >= this.#options.maxInFlight) return;
       const call = this.#queue.shift();
       if (call === undefined) return;
-      const link = leader ?? search.standInFor(call.request.type);
+      const link = leader ?? search.standInFor(call.routedAs);
       if (link !== undefined) this.#send(call, link);
       else {
         this.#forLeader.add(call);
@@ -89,7 +100,7 @@ export class LeaderCalls {
       this.#expired(call, error);
       return;
     }
-    if (error instanceof NotLeaderError && error.leader !== undefined && this.#search.refused(link)) {
+    if (error instanceof NotLeaderError && error.leader !== undefined && this.#search.refused(link, call.routedAs)) {
       this.#queue.add(call);
       return;
     }

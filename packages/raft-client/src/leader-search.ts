@@ -4,7 +4,6 @@ import {
   IdentityMismatchError,
   type NodeStatus,
   type RaftError,
-  type ServiceRequest,
   type Timer,
   UnavailableError,
 } from '@lolraft/raft-core';
@@ -13,7 +12,7 @@ import { backoff, type BackoffOptions } from './backoff.js';
 import { asRaftError, type Link } from './link.js';
 import type { Links } from './links.js';
 import { decide } from './retry.js';
-import { StandIn } from './stand-in.js';
+import { type LeaderRequest, StandIn } from './stand-in.js';
 
 /** Milliseconds after which the leader says its status, whether it has changed or not; and before it is asked to again. */
 const FOLLOW_INTERVAL = 30_000;
@@ -81,14 +80,14 @@ export class LeaderSearch {
     return this.#standIn.exists;
   }
 
-  /** Where requests of a type can go while the leader cannot be reached. */
-  standInFor(type: ServiceRequest['type']): Link | undefined {
-    return this.#standIn.for(type);
+  /** Where a request can go while the leader cannot be reached. */
+  standInFor(request: LeaderRequest): Link | undefined {
+    return this.#standIn.for(request);
   }
 
   /** A node knows who leads, and that it is not this one. @returns whether it was only to stand in, so that nothing has failed yet. */
-  refused(link: Link): boolean {
-    return this.#leader !== link && this.#standIn.refused(link);
+  refused(link: Link, request: LeaderRequest): boolean {
+    return this.#leader !== link && this.#standIn.refused(link, request);
   }
 
   /** Why there is no leader, for people. */

@@ -20,6 +20,7 @@ import {
   type StreamRequest,
   type TakenSnapshot,
   type TransferredLeadership,
+  waitFor,
   type WriteRequest,
   type WriteResponse,
 } from '@lolraft/raft-core';
@@ -41,6 +42,9 @@ import { checkedOptions, type CheckedOptions, type RaftClientOptions } from './o
 import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from './service-calls.js';
 import { Sessions } from './sessions.js';
 import { wholeSnapshot } from './whole-snapshot.js';
+
+/** Milliseconds between two looks whether a follower has caught up. */
+const CATCH_UP_POLL = 20;
 
 export interface WriteOptions extends CallerOptions {
   /**
@@ -388,6 +392,30 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
+   * The address of a node that this client can dial, and that has all writes acknowledged before the call: the node to
+   * take a backup from. It is the leader. If that cannot be dialled, it is a follower that forwards writes, once it has
+   * caught up.
+   * @throws {RaftError}
+   */
+  async upToDateNode({ timeout = this.#options.timeout, ...caller }: CallerOptions = {}): Promise<string> {
+    const { clock, group } = this.#options;
+    const deadline = clock.now() + timeout;
+    const rest = (): CallerOptions => ({ ...caller, timeout: deadline - clock.now() });
+    const session = { type: 'session' } as const;
+    await this.#calls.make({ type: 'status', group }, rest(), true, this.#leader.as(session));
+    if (this.#search.leader !== undefined) return this.#search.leader.address;
+    // A session is the one entry that can be written without knowing the app. All acknowledged writes are before it.
+    const opened = await this.operateSession('open', 0, rest());
+    await this.operateSession('close', opened.session, rest());
+    for (;;) {
+      const { status } = await this.#calls.make({ type: 'status', group }, rest(), true, this.#leader.as(session));
+      const link = this.#search.leader ?? this.#search.standInFor(session);
+      if (link !== undefined && status.appliedIndex >= opened.index) return link.address;
+      await waitFor(clock, CATCH_UP_POLL, caller.signal);
+    }
+  }
+
+  /**
    * Makes the node at `endpoint` take a snapshot of all that it has applied. Without `endpoint`: the leader. Resolves
    * when the snapshot is stored. A large state takes long, so give a `timeout` to match. If you give up, the node goes
    * on. To ask again does no harm.
@@ -447,7 +475,7 @@ export class RaftClient implements AsyncDisposable {
   }
 
   async #close(): Promise<void> {
-    const parting = this.#sessions.close(this.#search.leader ?? this.#search.standInFor('session'));
+    const parting = this.#sessions.close(this.#search.leader ?? this.#search.standInFor({ type: 'session' }));
     this.#search.stop();
     this.#services.close();
     this.#calls.close();

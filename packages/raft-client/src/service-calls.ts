@@ -26,10 +26,14 @@ import type { Links } from './links.js';
 import type { NodeCalls } from './node-calls.js';
 import type { CheckedOptions } from './options.js';
 import { decide } from './retry.js';
+import type { LeaderRequest } from './stand-in.js';
 
 /** The node that a service call goes to, and how often it is tried. */
 export interface ServiceCallOptions extends CallerOptions {
-  /** True (default): ask the leader. False: ask one node after the other until one answers. */
+  /**
+   * True (default): ask the leader, or a node that is connected with it if the leader cannot be dialled. False: ask one
+   * node after the other until one answers.
+   */
   readonly leader?: boolean;
   /** Address of the one node to ask. It is asked once, whether it leads or not. */
   readonly node?: string;
@@ -47,8 +51,11 @@ export interface ServiceCallOptions extends CallerOptions {
 /** `timeout` is for the whole stream; by default it has none. Its first item has as much time as a call. */
 export type ServiceStreamOptions = Omit<ServiceCallOptions, 'waits'>;
 
-/** Begins a stream at a node. */
-type Begin = (link: Link, options: CallOptions) => AsyncIterable<StreamItem>;
+interface Opening {
+  readonly request: InvokeStreamRequest | InvokeDuplexRequest;
+  /** Begins the stream at a node. */
+  readonly begin: (link: Link, options: CallOptions) => AsyncIterable<StreamItem>;
+}
 
 interface Parts {
   readonly links: Links;
@@ -107,7 +114,7 @@ export class ServiceCalls {
   }
 
   stream(request: InvokeStreamRequest, options: ServiceStreamOptions): AsyncGenerator<Uint8Array, void, undefined> {
-    return this.#open((link, caller) => link.stream(request, caller), undefined, options);
+    return this.#open({ request, begin: (link, caller) => link.stream(request, caller) }, undefined, options);
   }
 
   duplex(
@@ -116,22 +123,22 @@ export class ServiceCalls {
     options: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const given = new GivenMessages(messages);
-    return this.#open((link, caller) => link.duplex(request, given, caller), given, options);
+    return this.#open({ request, begin: (link, caller) => link.duplex(request, given, caller) }, given, options);
   }
 
-  #open(begin: Begin, given: GivenMessages | undefined, options: ServiceStreamOptions): Leavable<Uint8Array> {
-    return new Leavable((signal) => this.#counted(begin, given, { ...options, signal }), options.signal);
+  #open(opening: Opening, given: GivenMessages | undefined, options: ServiceStreamOptions): Leavable<Uint8Array> {
+    return new Leavable((signal) => this.#counted(opening, given, { ...options, signal }), options.signal);
   }
 
   async *#counted(
-    begin: Begin,
+    opening: Opening,
     given: GivenMessages | undefined,
     options: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     if (this.#closed) throw new ClosedError('the client');
     const leave = this.#enter();
     try {
-      yield* this.#stream(begin, given, options);
+      yield* this.#stream(opening, given, options);
     } finally {
       leave();
     }
@@ -142,7 +149,7 @@ export class ServiceCalls {
    * where it goes on.
    */
   async *#stream(
-    begin: Begin,
+    { request, begin }: Opening,
     given: GivenMessages | undefined,
     { leader = true, node, idempotent = false, ...caller }: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -150,8 +157,9 @@ export class ServiceCalls {
     const isOfLeader = leader && node === undefined;
     const end = caller.timeout === undefined ? Infinity : clock.now() + caller.timeout;
     const beginBy = Math.min(end, clock.now() + timeout);
+    const method = { type: 'invoke', service: request.service, method: request.method } as const;
     for (let failures = 1; ; failures++) {
-      const link = await this.#link(node, leader, { ...caller, timeout: beginBy - clock.now() });
+      const link = await this.#link(node, leader ? method : undefined, { ...caller, timeout: beginBy - clock.now() });
       let hasBegun = false;
       try {
         const left = end === Infinity ? undefined : { timeout: end - clock.now() };
@@ -165,7 +173,7 @@ export class ServiceCalls {
         if (given?.failure !== undefined) throw given.failure.error;
         const error = asRaftError(thrown);
         const decision = decide(error, idempotent);
-        if (isOfLeader && decision === 'elsewhere') this.#misled(link, error);
+        if (isOfLeader && decision === 'elsewhere') this.#misled(link, method, error);
         if (given?.hasBegun === true) throw error;
         if (hasBegun || node !== undefined || decision === 'fail') throw error;
         const delay = backoff(this.#options.backoff, failures, () => clock.random());
@@ -175,20 +183,20 @@ export class ServiceCalls {
     }
   }
 
-  #misled(link: Link, error: RaftError): void {
+  #misled(link: Link, method: LeaderRequest, error: RaftError): void {
     const { search, addresses } = this.#parts;
-    search.lost(link);
     const hint = error instanceof NotLeaderError ? error.leader?.address : undefined;
+    if (hint === undefined || !search.refused(link, method)) search.lost(link);
     if (hint !== undefined) addresses.learn(hint);
   }
 
-  /** Where a stream is to come from. */
-  async #link(node: string | undefined, leader: boolean, caller: CallerOptions): Promise<Link> {
+  /** Where a stream is to come from. @param ofLeader its method, if it is meant for the leader. */
+  async #link(node: string | undefined, ofLeader: LeaderRequest | undefined, caller: CallerOptions): Promise<Link> {
     const { calls, links, nodes, search, prompt } = this.#parts;
     if (caller.signal?.aborted === true) throw new AbortedError('not_applied', caller.signal.reason);
     if (node !== undefined) return links.connect(node);
     const request = { type: 'status', group: this.#options.group } as const;
-    if (!leader) {
+    if (ofLeader === undefined) {
       let answered: Link | undefined;
       await calls.make(request, caller, true, {
         dispatch: (call) => nodes.askAnybody(call, (link) => (answered = link)),
@@ -196,9 +204,10 @@ export class ServiceCalls {
       if (answered !== undefined) return answered;
     } else {
       search.keepUp();
-      // Whoever answers this leads.
-      await calls.make(request, caller, true, prompt);
-      if (search.leader !== undefined) return search.leader;
+      // Whoever answers this leads, or stands in for the leader.
+      await calls.make(request, caller, true, prompt.as(ofLeader));
+      const link = search.leader ?? search.standInFor(ofLeader);
+      if (link !== undefined) return link;
     }
     throw new UnavailableError('the node that was found has gone again', 'not_applied');
   }

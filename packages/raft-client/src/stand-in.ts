@@ -1,4 +1,4 @@
-import type { Clock, NodeStatus, ServiceRequest } from '@lolraft/raft-core';
+import type { Clock, InvokeRequest, NodeStatus, ServiceRequest } from '@lolraft/raft-core';
 import type { Link } from './link.js';
 
 /** What a node passes on to the leader, if it is told to (`forward`). */
@@ -8,12 +8,25 @@ const PASSED_ON: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequest['t
   'changeMembership',
   'transferLeadership',
 ]);
+/** Stands for all types of `PASSED_ON`: a node forwards all of them or none. */
+const FORWARDED = '';
 /** Milliseconds until somebody is asked again to pass calls on, after a node has refused to. */
 const REFUSAL_TIME = 3_000;
+
+/** As much of a request as decides whether the stand-in may get it. */
+export type LeaderRequest = Pick<InvokeRequest, 'type' | 'service' | 'method'> | { readonly type: OtherType };
+type OtherType = Exclude<ServiceRequest['type'], 'invoke'>;
+
+/** Requests of one kind are all taken by a stand-in, or all refused. Undefined: only the leader takes it. */
+function kindOf(request: LeaderRequest): string | undefined {
+  if (request.type === 'invoke') return `${request.service}/${request.method}`;
+  return PASSED_ON.has(request.type) ? FORWARDED : undefined;
+}
 
 /**
  * The node that takes calls in place of a leader whose own address is out of reach, as names of a cluster are outside of it: one that
  * is connected with the leader. It answers reads by itself, and passes writes on if it is told to.
+ * Each method of a service is tried there too: the node may serve it, forward it, or refuse it.
  */
 export class StandIn {
   readonly #clock: Clock;
@@ -21,8 +34,8 @@ export class StandIn {
   readonly #outOfReach = new Set<string>();
   /** Nodes that are connected with the leader, and its address, as far as this search knows. */
   readonly #candidates = new Map<Link, string>();
-  /** When a node passed nothing on: the others are set up alike. */
-  #refusedAt: number | undefined;
+  /** When a node refused each kind of request: the others are set up alike. */
+  readonly #refusedAt = new Map<string, number>();
   #link: Link | undefined;
 
   constructor(clock: Clock) {
@@ -39,16 +52,19 @@ export class StandIn {
   }
 
   /** Where a request can go that is meant for the leader. */
-  for(type: ServiceRequest['type']): Link | undefined {
+  for(request: LeaderRequest): Link | undefined {
     const link = this.#link;
     if (link?.isGood !== true) return undefined;
-    return type === 'query' || (PASSED_ON.has(type) && this.#refusedAt === undefined) ? link : undefined;
+    if (request.type === 'query') return link;
+    const kind = kindOf(request);
+    return kind === undefined || this.#refusedAt.has(kind) ? undefined : link;
   }
 
   /** A node knows who leads, and did not pass a call on. @returns whether it was asked to as the stand-in. */
-  refused(link: Link): boolean {
-    if (link !== this.#link) return false;
-    this.#refusedAt = this.#clock.now();
+  refused(link: Link, request: LeaderRequest): boolean {
+    const kind = kindOf(request);
+    if (link !== this.#link || kind === undefined) return false;
+    this.#refusedAt.set(kind, this.#clock.now());
     return true;
   }
 
@@ -72,9 +88,9 @@ export class StandIn {
 
   /** Chooses a node if there is none. @returns whether more can be sent than before. */
   choose(): boolean {
-    const isForgiven = this.#refusedAt !== undefined && this.#clock.now() - this.#refusedAt >= REFUSAL_TIME;
-    if (isForgiven) this.#refusedAt = undefined;
-    if (this.exists) return isForgiven;
+    const { size } = this.#refusedAt;
+    for (const [kind, at] of this.#refusedAt) if (this.#clock.now() - at >= REFUSAL_TIME) this.#refusedAt.delete(kind);
+    if (this.exists) return this.#refusedAt.size < size;
     this.#link = [...this.#candidates].find(([link, leader]) => link.isGood && this.#outOfReach.has(leader))?.[0];
     return this.#link !== undefined;
   }

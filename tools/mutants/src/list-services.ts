@@ -107,6 +107,13 @@ export const SERVICES: readonly Mutant[] = [
     "if (node !== undefined || decision === 'fail') throw error;",
   ),
   client(
+    'a-backup-is-taken-from-a-follower-that-is-behind',
+    'a backup has all writes that were acknowledged before it',
+    'raft-client',
+    'status.appliedIndex >= opened.index',
+    'status.appliedIndex >= 0',
+  ),
+  client(
     'calls-that-wait-are-in-the-way',
     'rule 18',
     'service-calls',

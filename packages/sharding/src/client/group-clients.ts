@@ -9,6 +9,8 @@ export type GroupClientOptions = Omit<RaftClientOptions, 'endpoints' | 'group'>;
 
 interface Entry {
   readonly client: RaftClient;
+  /** The group's hosts when the client was made. */
+  readonly hosts: readonly string[];
   /** Calls that are under way. */
   calls: number;
   isRetired: boolean;
@@ -20,11 +22,14 @@ const GONE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UN
 /** A client for each group that is called, made when it is needed. Each keeps a session of its own with its group. */
 export class GroupClients {
   readonly #options: GroupClientOptions;
+  readonly #endpoints: readonly string[];
   readonly #entries = new Map<string, Entry>();
   readonly #ends = new Set<Promise<void>>();
   #isClosed = false;
 
-  constructor(options: GroupClientOptions) {
+  /** @param endpoints that the caller gave. They may be tunnels or balancers, and the only addresses it can dial. */
+  constructor(options: GroupClientOptions, endpoints: readonly string[] = []) {
+    this.#endpoints = endpoints;
     this.#options = { ...options, transport: new SharedConnections(options.transport) };
   }
 
@@ -47,17 +52,26 @@ export class GroupClients {
     }
   }
 
-  /** Ends the clients of groups that the map does not have any more, and with them their sessions. */
+  /**
+   * Ends the clients of groups that the map does not have any more, and with them their sessions. The same if a group
+   * has left all its first hosts: its client might wait for a dead address.
+   */
   retain({ groups }: ShardMap): void {
-    for (const [group, entry] of this.#entries) if (!Object.hasOwn(groups, group)) this.#retire(group, entry);
+    for (const [group, entry] of this.#entries) {
+      const found = Object.hasOwn(groups, group) ? groups[group] : undefined;
+      if (found === undefined || !hostsOf(found).some((id) => entry.hosts.includes(id))) this.#retire(group, entry);
+    }
   }
 
   #open(group: string, map: ShardMap): Entry {
     if (this.#isClosed) throw new ClosedError('the client');
     const found = Object.hasOwn(map.groups, group) ? map.groups[group] : undefined;
-    const endpoints = found === undefined ? [] : hostsOf(found).flatMap((id) => map.hosts[id]?.address ?? []);
-    if (endpoints.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
-    const entry = { client: new RaftClient({ ...this.#options, endpoints, group }), calls: 0, isRetired: false };
+    const hosts = found === undefined ? [] : hostsOf(found);
+    const addresses = hosts.flatMap((id) => map.hosts[id]?.address ?? []);
+    if (addresses.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
+    const ofHosts = new Set(Object.values(map.hosts).map(({ address }) => address));
+    const endpoints = [...addresses, ...this.#endpoints.filter((address) => !ofHosts.has(address))];
+    const entry = { client: new RaftClient({ ...this.#options, endpoints, group }), hosts, calls: 0, isRetired: false };
     this.#entries.set(group, entry);
     return entry;
   }

@@ -85,7 +85,7 @@ export class ShardClient implements AsyncDisposable {
     const { transport, timeout = 10_000, credential, clock = systemClock() } = options;
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
     this.#hosts = new MovedHosts(transport, () => this.#refreshAfterFailure());
-    this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock });
+    this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock }, endpoints);
     this.#clock = clock;
     this.#timeout = timeout;
   }

@@ -61,6 +61,17 @@ describe('a client of shards', function () {
     expect(await service.get('a')).to.equal('xx');
   });
 
+  it('reaches the groups through a tunnel, if no address of the map can be dialled', async () => {
+    await using service = await new MapService(['h1']).start();
+    const inner = service.network.client();
+    const transport: ClientTransport = {
+      connect: (address, options) => inner.connect(address === 'mem:tunnel' ? 'mem:h1' : 'mem:nobody', options),
+    };
+    await using client = new ShardClient({ transport, endpoints: ['mem:tunnel'] });
+    await client.write('a', append);
+    expect(await service.get('a')).to.equal('x');
+  });
+
   it('follows a host to its new address if the map has had a dead one', async () => {
     await using service = await new MapService(['h1']).start();
     const inner = service.network.client();
