@@ -102,10 +102,9 @@ async function saveShard(
   try {
     const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
     rangeAround(decodeAnswer<Standing>(value).value.held, key);
-    const { leaderAddress } = await group.status(undefined, options);
-    if (leaderAddress === undefined) throw new UnavailableError('no leader is known', 'not_applied');
-    await group.takeSnapshot(leaderAddress, options);
-    const { header, state } = await openResource(bytesOf(group.readSnapshot(leaderAddress, options)));
+    const node = await group.upToDateNode(options);
+    await group.takeSnapshot(node, options);
+    const { header, state } = await openResource(bytesOf(group.readSnapshot(node, options)));
     const { shard, app } = await openShardState(state);
     const store = await decodeState(app);
     if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');

@@ -1,15 +1,12 @@
 import process from 'node:process';
 import { processTerminal } from '@lolraft/cli-kit';
 import type { RaftClient } from '@lolraft/raft-client';
-import { type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import type { SnapshotPart } from '@lolraft/raft-core';
 import type { GatheringOptions } from './app-backup.js';
 
-/** The node that was named, or whoever leads. */
+/** The node that was named, or else one that has all acknowledged writes: the leader, if it can be dialled. */
 export async function nodeOf(client: RaftClient, { node }: { readonly node?: string }): Promise<string> {
-  if (node !== undefined) return node;
-  const { leaderAddress } = await client.status();
-  if (leaderAddress === undefined) throw new UnavailableError('no leader is known', 'not_applied');
-  return leaderAddress;
+  return node ?? (await client.upToDateNode());
 }
 
 /** How far it is, on a terminal. */

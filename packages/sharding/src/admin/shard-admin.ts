@@ -56,7 +56,10 @@ export class ShardAdmin implements AsyncDisposable {
   constructor(options: DirectoryClientOptions) {
     const { transport, clock = systemClock(), credential } = options;
     this.#directory = new DirectoryClient(options);
-    this.#groups = new GroupClients({ transport, clock, ...(credential === undefined ? undefined : { credential }) });
+    this.#groups = new GroupClients(
+      { transport, clock, ...(credential === undefined ? undefined : { credential }) },
+      options.endpoints,
+    );
     this.#clock = clock;
   }
 
