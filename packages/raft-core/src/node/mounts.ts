@@ -19,12 +19,15 @@ import { abortable } from './abortable.js';
 import type { Forwarder } from './forwarder.js';
 
 const DEFAULT_MAX_CALLS = 16_384;
+/** Forwarded calls of one method. Those that wait for long must leave room for others, such as renewals. */
+const MAX_FORWARDED = 4_096;
 
 /** The services of the app on one host: finds the method that a call is for, and bounds the calls that are under way. */
 export class Mounts {
   readonly services: readonly MountedService[];
   readonly #forwarder: Pick<Forwarder, 'target'> | undefined;
   readonly #open = new Map<string, Set<MethodCall>>();
+  readonly #forwarded = new Map<object, number>();
   #closed = false;
 
   /** @throws {InvalidArgumentError} where a service cannot be called by its name. */
@@ -45,8 +48,14 @@ export class Mounts {
       return { type: 'invoke', value: await method.handle(request.payload, call) };
     } catch (error) {
       const passOn = method.passedOn === true ? this.#forwarder?.target(error, call) : undefined;
-      if (passOn === undefined) throw error;
-      return await passOn(request, {});
+      const count = this.#forwarded.get(method) ?? 0;
+      if (passOn === undefined || count >= MAX_FORWARDED) throw error;
+      this.#forwarded.set(method, count + 1);
+      try {
+        return await passOn(request, {});
+      } finally {
+        this.#forwarded.set(method, (this.#forwarded.get(method) ?? 1) - 1);
+      }
     } finally {
       this.#end(request.service, call);
     }

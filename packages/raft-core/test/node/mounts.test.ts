@@ -113,6 +113,22 @@ describe('services of the app', () => {
     expect(asked).to.have.length(1);
   });
 
+  it('are forwarded up to a limit for each method, above which the caller is told who leads', async () => {
+    const refuse = () => ({ ...unary(() => Promise.reject(new NotLeaderError(undefined))), passedOn: true });
+    const waiting: (() => void)[] = [];
+    const target = () => () => new Promise<never>((resolve) => waiting.push(resolve as () => void));
+    const mounts = new Mounts([service({ Wait: refuse(), Keep: refuse() })], { target });
+    const calls = Array.from({ length: 4_096 }, () => mounts.call(invoke('Wait'), context()));
+    calls.push(mounts.call(invoke('Keep'), context()));
+    expect(await rejection(mounts.call(invoke('Wait'), context()))).to.be.instanceOf(NotLeaderError);
+    expect(waiting).to.have.length(4_097);
+    for (const end of waiting.splice(0)) end();
+    await Promise.all(calls);
+    void mounts.call(invoke('Wait'), context());
+    await new Promise(setImmediate);
+    expect(waiting).to.have.length(1);
+  });
+
   it('are not found under another name, nor a method of the other kind, nor what every object has', async () => {
     const mounts = new Mounts([
       service({
