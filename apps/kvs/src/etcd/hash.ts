@@ -40,5 +40,6 @@ export async function hashKv(
     key = result.more && last !== undefined ? nextKey(last.key) : undefined;
   }
   const answer = { hash: hash.digest().readUInt32BE(), hash_revision: revision };
-  return { revision: now, answer: { ...answer, compact_revision: stats.compactRevision } };
+  // etcd has -1 until the first compaction.
+  return { revision: now, answer: { ...answer, compact_revision: stats.compactRevision || -1 } };
 }

@@ -64,7 +64,7 @@ export function methodsOf(site: EtcdSite): readonly EtcdMethod[] {
     ...leaseMethods(site),
     ...clusterMethods(site),
     ...maintenanceMethods(site),
-    ...userMethods(site.callers),
+    ...userMethods(site.callers, () => site.state().revision),
     ...ownershipMethods(site),
   ];
 }
@@ -283,7 +283,7 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
   ];
 }
 
-function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMethod[] {
+function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite): EtcdMethod[] {
   return [
     method(
       ['Maintenance', 'Status'],
@@ -319,7 +319,7 @@ function maintenanceMethods({ group, store, isFull, callers }: EtcdSite): EtcdMe
         const type: number = request.alarm ?? ALARM.any;
         const isListed = action === ALARM.get && (type === ALARM.any || type === ALARM.noSpace) && isFull();
         const alarms = isListed ? [{ memberID: numberOf(group.status().id), alarm: ALARM.noSpace }] : [];
-        return Promise.resolve({ revision: 0, answer: { alarms } });
+        return Promise.resolve({ revision: state().revision, answer: { alarms } });
       },
     ),
     // etcd 3.5 serves HashKV at the first path, and later ones Hash, whose answer is a part of that of HashKV.

@@ -29,7 +29,7 @@ const EVERYTHING: Permission = { access: 'readwrite', key: '', rangeEnd: '\0' };
 type Stem<N = MessageName> = N extends `Auth${infer S}Request` ? `Auth${S}` : never;
 
 /** The methods of the service Auth. Who manages users needs the role `admin`, or to be root once they are enabled. */
-export function userMethods(callers: Callers): EtcdMethod[] {
+export function userMethods(callers: Callers, revisionOf: () => number): EtcdMethod[] {
   const named = <Q extends object, A extends object>(
     stem: Stem,
     path: string,
@@ -73,14 +73,15 @@ export function userMethods(callers: Callers): EtcdMethod[] {
     changing('AuthDisable', 'disable', () => ({ type: 'disable' })),
     named('AuthStatus', 'status', undefined, () => {
       const { haveNames: enabled, users } = callers;
-      return Promise.resolve({ revision: 0, answer: { enabled, authRevision: users.revision } });
+      return Promise.resolve({ revision: revisionOf(), answer: { enabled, authRevision: users.revision } });
     }),
     named(
       'Authenticate',
       'authenticate',
       undefined,
       async ({ name, password }: proto.AuthenticateRequest.$Properties, call) => {
-        return { revision: 0, answer: { token: await call.logIn(name ?? '', password ?? '') } };
+        const token = await call.logIn(name ?? '', password ?? '');
+        return { revision: revisionOf(), answer: { token } };
       },
     ),
     changing('AuthUserAdd', 'user/add', async (request: proto.AuthUserAddRequest.$Properties) => {
@@ -123,6 +124,7 @@ export function userMethods(callers: Callers): EtcdMethod[] {
         if (!perm) throw refusal('permissionNotGiven');
         const { permType, key, range_end } = scalars(perm);
         const permission = { access: ACCESS[permType], key: toKey(key), rangeEnd: toKey(range_end) };
+        if (!coversKeys(permission)) throw refusal('invalidManagement');
         return { type: 'grantPermission', role: name ?? '', permission };
       },
     ),
@@ -158,6 +160,11 @@ export function userMethods(callers: Callers): EtcdMethod[] {
 
 export function permissionMessage({ access, key, rangeEnd }: Permission): proto.Permission.$Properties {
   return { permType: TYPE_OF[access], key: keyBytes(key), range_end: keyBytes(rangeEnd) };
+}
+
+/** A permission for no key at all is a mistake of the caller. */
+function coversKeys({ key, rangeEnd }: Permission): boolean {
+  return key !== '' && (rangeEnd === '' || rangeEnd === '\0' || key < rangeEnd);
 }
 
 /** An empty password lets nobody in. */
