@@ -98,7 +98,7 @@ export class EtcdWatches {
       this.#site.permit?.(bounds);
       if (start_revision < 0) throw refusal('compacted');
       if (bounds.to !== undefined && bounds.from >= bounds.to) throw new Error('mvcc: watcher range is empty');
-      if (this.#watches.has(watch_id) && watch_id !== 0)
+      if (watch_id !== 0 && (this.#watches.has(watch_id) || this.#compactedIds.has(watch_id)))
         throw new Error('mvcc: duplicate watch ID provided on the WatchStream');
       this.#reserve(bytes);
     } catch (error) {
@@ -112,7 +112,6 @@ export class EtcdWatches {
     this.#send({ watch_id: id, created: true, header: this.#site.header(hub.revision) });
     const watch = new EtcdWatch(id, bytes, request, this.#output);
     this.#watches.set(id, watch);
-    this.#compactedIds.delete(id);
     watch.begin(hub, { bounds, from: start_revision === 0 ? hub.revision + 1 : start_revision });
   }
 

@@ -132,6 +132,20 @@ describe("a stream of watches of etcd's API", () => {
     expect(await stream.next(0)).to.deep.equal([[0, 3, 'canceled']]);
   });
 
+  it('keeps the id of a compacted watch until it is cancelled', async () => {
+    const stream = new Stream();
+    stream.run(put('a', '1'), put('a', '2'), compact(3));
+    stream.watch('a', { start_revision: 1, watch_id: 7 });
+    await stream.next(1);
+    const isRefused = (): boolean => {
+      stream.watches.receive({ create_request: { key: bytes('a'), range_end: bytes(''), start_revision: 0, watch_id: 7 } });
+      return stream.responses.pop()?.canceled === true;
+    };
+    expect(isRefused()).to.equal(true);
+    stream.watches.receive({ cancel_request: { watch_id: 7 } });
+    expect(isRefused()).to.equal(false);
+  });
+
   it("sends a watch that catches up many revisions at once, with the store's revision, and then each alone", async () => {
     const stream = new Stream();
     stream.run(put('a', '1'), put('a', '2'), put('a', '3'), put('b', '4'));
