@@ -39,6 +39,7 @@ export function mountedService(
     handle: (message: Q, context: MethodContext) => Promise<A>,
   ): MountedMethod => ({
     ...LOCK_METHODS[name],
+    passedOn: true,
     handle: async (bytes, context) => encodeMessage(response, await handle(decoded(request, bytes), context)),
   });
   const { lookUps } = methods;

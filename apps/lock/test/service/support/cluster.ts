@@ -57,6 +57,8 @@ export class Cluster {
   readonly disks = new Map<string, MemoryStorage>();
   readonly nodes = new Map<string, Node>();
   readonly ids: readonly string[];
+  /** Whether nodes that start from now on forward calls to the leader. */
+  forwards = false;
   readonly #options: Partial<LockServiceOptions>;
 
   readonly #restore: RestoreSource | undefined;
@@ -65,6 +67,13 @@ export class Cluster {
     this.#restore = restore;
     this.ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     this.#options = options;
+  }
+
+  static async forwarding(): Promise<Cluster> {
+    const cluster = new Cluster(3, {}, undefined);
+    cluster.forwards = true;
+    for (const id of cluster.ids) await cluster.startNode(id);
+    return cluster;
   }
 
   /** @param restore what it is founded from. */
@@ -92,6 +101,7 @@ export class Cluster {
       storage,
       snapshots: new MemorySnapshots(),
       clock,
+      ...(this.forwards && { forward: { transport: this.network.client() } }),
       limits: { maxPendingWrites: 200_000, maxPendingReads: 200_000 },
       services: (host) => {
         service = new LockService({ group: host.group('main'), events: host.events, app, feed, clock }, this.#options);
