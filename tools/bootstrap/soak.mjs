@@ -145,10 +145,14 @@ function steps(scale) {
     },
     {
       name: 'etcd-differential',
-      what: 'random requests to etcd and to a follower of kvs, whose responses and events are compared (needs etcd)',
+      what: 'random requests to etcd 3.7.1 and to a follower of kvs, whose responses and events are compared (needs etcdctl, Go, and its module proxy)',
       command: npm('apps/kvs', '--grep', 'random requests to etcd', '--timeout', '3600000'),
-      env: { LOL_DIFFERENTIAL_REQUESTS: count(20_000), LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9) },
-      tells: /with seed|passing|failing/,
+      env: {
+        LOL_DIFFERENTIAL_ETCD: '3.7.1',
+        LOL_DIFFERENTIAL_REQUESTS: count(20_000),
+        LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9),
+      },
+      tells: /skipped|methods|with seed|passing|failing/,
     },
     {
       name: 'kubernetes',

@@ -120,10 +120,12 @@ export function serveKvs(nodes: number, more: readonly string[] = [], terms: Ser
 interface EtcdTerms extends ServeTerms {
   /** That there is already; left out: a new one. */
   readonly dataDir?: string;
+  /** By default the one that is installed. */
+  readonly program?: string;
 }
 
 export function serveEtcd(more: readonly string[] = [], terms: EtcdTerms = {}): Promise<Served> {
-  const { scheme = 'http', ready, dataDir } = terms;
+  const { scheme = 'http', ready, dataDir, program = 'etcd' } = terms;
   const make = async (folder: string): Promise<readonly Launched[]> => {
     const [client = 0, peer = 0] = await freePorts(2);
     const endpoint = `127.0.0.1:${String(client)}`;
@@ -132,7 +134,7 @@ export function serveEtcd(more: readonly string[] = [], terms: EtcdTerms = {}): 
       ...['--listen-peer-urls', `http://127.0.0.1:${String(peer)}`, '--log-level', 'error'],
     ];
     const args = ['--data-dir', dataDir ?? path.join(folder, 'data'), ...urls, ...more];
-    return [{ endpoint, command: 'etcd', args }];
+    return [{ endpoint, command: program, args }];
   };
   return serve('etcd', make, ready);
 }
