@@ -9,7 +9,7 @@ import { MANY, type Message, RandomRequests, ROLES, USERS } from './random-reque
 import { leaderOf, serveEtcd, serveKvs, skipWithout } from './support.js';
 
 const SEED = Number(process.env['LOL_DIFFERENTIAL_SEED'] ?? 1);
-const REQUESTS = Number(process.env['LOL_DIFFERENTIAL_REQUESTS'] ?? 300);
+const REQUESTS = Number(process.env['LOL_DIFFERENTIAL_REQUESTS'] ?? 900);
 /** The release of etcd to build with Go, such as 3.7.1, or the path of a program. By default the installed one. */
 const ETCD = process.env['LOL_DIFFERENTIAL_ETCD'] ?? 'etcd';
 const IS_BUILT = /^[\d.]+$/.test(ETCD);
