@@ -403,7 +403,8 @@ export class RaftClient implements AsyncDisposable {
     const rest = (): CallerOptions => ({ ...caller, timeout: deadline - clock.now() });
     const session = { type: 'session' } as const;
     await this.#calls.make({ type: 'status', group }, rest(), true, this.#leader.as(session));
-    if (this.#search.leader !== undefined) return this.#search.leader.address;
+    const { leader } = this.#search;
+    if (leader !== undefined) return leader.address;
     // A session is the one entry that can be written without knowing the app. All acknowledged writes are before it.
     const opened = await this.operateSession('open', 0, rest());
     await this.operateSession('close', opened.session, rest());

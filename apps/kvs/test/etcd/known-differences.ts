@@ -70,6 +70,7 @@ export const KNOWN: readonly Difference[] = [
   },
   {
     listed: '**Hashes**',
+    skips: (request) => is(request, 'HashKV') && request.message['revision'] < 0,
     masks: (response, request) =>
       is(request, 'Hash') ? without(response, 'hash', 'compact_revision', 'hash_revision') : { ...response, hash: 0 },
   },

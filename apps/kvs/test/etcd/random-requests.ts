@@ -177,7 +177,7 @@ export class RandomRequests {
     if (draw < 3) return { key: this.#key() };
     if (draw >= 8) return { key: this.#key(), range_end: Buffer.of(0) };
     const ends = [this.#key(), this.#key()];
-    const [key, range_end] = this.#chance(0.9) ? ends.sort(Buffer.compare) : ends;
+    const [key, range_end] = this.#chance(0.9) ? ends.sort((a, b) => a.compare(b)) : ends;
     return { key, range_end };
   }
 
