@@ -18,9 +18,9 @@ export function comparable(method: string, request: Message, response: Message):
   if (response['error'] !== undefined) return response;
   switch (method) {
     case 'KV.Range':
-      return { ...response, kvs: withoutTies(request, response) };
+      return { ...withoutOptionalFields(response), kvs: withoutTies(request, response) };
     case 'KV.Txn':
-      return comparableTxn(request, response);
+      return comparableTxn(request, withoutOptionalFields(response));
     case 'Lease.LeaseTimeToLive':
       return { ...response, TTL: Math.sign(response['TTL']), keys: response['keys'].sort() };
     case 'Auth.Authenticate':
@@ -34,6 +34,12 @@ export function comparable(method: string, request: Message, response: Message):
     default:
       return response;
   }
+}
+
+/** JSON leaves out empty values and leases. Whether a range has any depends on which of the keys that tie it has. */
+function withoutOptionalFields(response: Message): Message {
+  const fields = response['fields']?.filter((field: string) => !/\.kvs\.(value|lease):/.test(field));
+  return { ...response, fields };
 }
 
 function describeMember({ ID, name, peerURLs, clientURLs, isLearner }: Message): Message {
