@@ -98,6 +98,7 @@ export class KvsApp implements RaftApp {
   readonly #othersBytes: () => number;
   readonly #onChange: () => void;
   readonly #onCompaction: () => void;
+  readonly #own = new WeakSet<Uint8Array>();
   #store = Store.empty();
   #node: KvsAppNode | undefined;
 
@@ -147,7 +148,14 @@ export class KvsApp implements RaftApp {
 
   /** A command that this node writes by itself, as its leader. */
   ownCommand(command: Command): Uint8Array {
-    return ownCommand(this.#store.users, command);
+    const payload = ownCommand(this.#store.users, command);
+    this.#own.add(payload);
+    return payload;
+  }
+
+  /** Whether the very array is from `ownCommand`. A client can send the same bytes, but not the same array. */
+  protected isOwn(payload: Uint8Array): boolean {
+    return this.#own.has(payload);
   }
 
   /** Clients may know revisions that were lost, so the store goes on above all of them. */
@@ -270,6 +278,8 @@ export class KvsApp implements RaftApp {
     requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);
     checkOpen(this.#store, asked);
     if (command === undefined) return;
+    if (command.type === 'leaseCheckpoint' && !this.isOwn(payload))
+      throw new InvalidArgumentError('only the leader writes checkpoints of leases');
     const fault = findFault(command);
     if (fault !== undefined) throw new InvalidArgumentError(fault);
     const change = command.type === 'guarded' ? command.change : command;

@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
+const kit = mutantsOf('packages/app-kit/src');
 const EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
 const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';
@@ -118,6 +119,8 @@ export const KVS_LEASES: readonly Mutant[] = [
     'leases.has(id) && epoch >= 0',
   ),
   kvs('a-restored-lease-keeps-its-checkpoint', EARLY, 'state/leases', 'copy.dropCheckpoints();', ''),
+  kit('a-stall-shortens-a-checkpoint', EARLY, 'leases/checkpointer', 'clock + at - now', 'at + this.#offset'),
+  kvs('a-client-writes-checkpoints', EARLY, 'app', '&& !this.isOwn(payload)', '&& payload.length === 0'),
   kvs('a-recovered-lease-keeps-its-checkpoint', EARLY, 'state/store', 'this.#leases.dropCheckpoints();', ''),
   kvs('a-checkpoint-raises-the-cluster-version', WAY_BACK, 'app', " && command?.type !== 'leaseCheckpoint'", ''),
   kvs(

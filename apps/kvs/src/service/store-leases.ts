@@ -1,14 +1,15 @@
 import { type KeeperOptions, LeaseKeeper, NOT_PASSED_ON } from '@lolraft/app-kit';
 import {
+  decodeResponse,
   type LeaseCheckpointRequest,
   type LeaseExpireRequest,
   type LeaseTime,
   MAX_KEPT_LEASES,
-  resultOf,
 } from '@lolraft/kvs-client';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import type { LeaseListener } from '../app.js';
 import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
+import { decodeUserAnswer } from '../users/envelope.js';
 import type { StoreSite } from './site.js';
 
 /** Keeps the leases of one store while this node leads: see `LeaseKeeper` for what it promises, and why that holds. */
@@ -45,7 +46,9 @@ export class StoreLeases implements LeaseListener {
   async #write(request: LeaseExpireRequest | LeaseCheckpointRequest): Promise<void> {
     const command = this.#site.app.ownCommand(request);
     const { value } = await this.#site.group.write(command, { acknowledge: 'apply' }, NOT_PASSED_ON);
-    resultOf(request.type, value ?? new Uint8Array());
+    const response = value ?? new Uint8Array();
+    if (decodeUserAnswer(response) !== undefined || decodeResponse(response).result.type === 'failure')
+      throw new UnavailableError(`users were changed while a ${request.type} was written: try again`, 'not_applied');
   }
 
   /** See `LeaseKeeper.checkpoint`. */

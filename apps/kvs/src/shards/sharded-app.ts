@@ -1,5 +1,5 @@
 import { complete, Effort } from '@lolraft/app-kit';
-import { type Command, keysOf, type KeyRange as WatchedRange, placeOfLease } from '@lolraft/kvs-client';
+import { keysOf, type KeyRange as WatchedRange, placeOfLease } from '@lolraft/kvs-client';
 import type { CommandTerms, StoredSnapshot } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
@@ -36,8 +36,6 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   /** In keys of bytes. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
-  /** What this node writes as the leader of the shard: no caller has the same bytes in hand. */
-  readonly #own = new WeakSet<Uint8Array>();
 
   constructor({ onServing, ...options }: ShardedKvsAppOptions) {
     super(options);
@@ -87,16 +85,10 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     return keysOf(request);
   }
 
-  override ownCommand(command: Command): Uint8Array {
-    const payload = super.ownCommand(command);
-    this.#own.add(payload);
-    return payload;
-  }
-
   override validate(payload: Uint8Array, terms: CommandTerms): void {
     const { request } = readCommand(payload);
     // Callers mean the store as a whole, and the leader this shard.
-    if (request !== undefined && !this.#own.has(payload)) refuseOnShards(request);
+    if (request !== undefined && !this.isOwn(payload)) refuseOnShards(request);
     super.validate(payload, terms);
   }
 

@@ -3,7 +3,7 @@ import { type Effort, newTree, type Stepwise, type Tree } from '@lolraft/app-kit
 /** Memory that an alias takes, about. */
 export const ALIAS_BYTES = 192;
 
-/** No lease with a smaller id has an alias. The ids that kvs chooses are smaller, so they never collide with one. */
+/** No lease with a smaller id has an alias. The ids that a node chooses are smaller, so they never collide. */
 export const FIRST_ALIASED_ID = 2 ** 52;
 
 const MAX_ID = BigInt(Number.MAX_SAFE_INTEGER);

@@ -27,31 +27,42 @@ export interface LeaseTerms {
 /** The leases, and which keys are attached to each. */
 export class Leases {
   readonly #terms: Tree<number, LeaseTerms>;
-  #checkpoints = Checkpoints.empty();
+  #checkpoints: Checkpoints;
   /**
    * The attached keys, each behind the id of its lease: in pages of bytes, as the keys themselves, so that millions of
    * them cost the garbage collector nothing.
    */
   readonly #keys: VersionTree;
   #keyBytes: number;
-  #aliases = LeaseAliases.empty();
+  readonly #aliases: LeaseAliases;
 
-  private constructor(terms: Tree<number, LeaseTerms>, keys: VersionTree, keyBytes: number) {
+  private constructor(
+    terms: Tree<number, LeaseTerms>,
+    keys: VersionTree,
+    keyBytes: number,
+    aliases: LeaseAliases,
+    checkpoints: Checkpoints,
+  ) {
+    this.#aliases = aliases;
+    this.#checkpoints = checkpoints;
     this.#terms = terms;
     this.#keys = keys;
     this.#keyBytes = keyBytes;
   }
 
   static empty(): Leases {
-    return new Leases(newTree(compareIds), new VersionTree(), 0);
+    return new Leases(newTree(compareIds), new VersionTree(), 0, LeaseAliases.empty(), Checkpoints.empty());
   }
 
   /** Takes the same short time for every size; neither of the two sees the other change. */
   clone(): Leases {
-    const copy = new Leases(this.#terms.clone(), this.#keys.clone(), this.#keyBytes);
-    copy.#aliases = this.#aliases.clone();
-    copy.#checkpoints = this.#checkpoints.clone();
-    return copy;
+    return new Leases(
+      this.#terms.clone(),
+      this.#keys.clone(),
+      this.#keyBytes,
+      this.#aliases.clone(),
+      this.#checkpoints.clone(),
+    );
   }
 
   /** The same leases in another log, whose indexes say nothing of their grants. */

@@ -85,6 +85,11 @@ function protectedStore(changes = PEOPLE): Store {
 }
 
 describe('the import of a database of etcd', () => {
+  it('takes the empty change of --bump-revision for its revision', async () => {
+    const { store } = await imported(ofEtcd({ key: [created(2, 'a'), [nameOf(1_000), Buffer.alloc(0)]] }));
+    expect([store.size, store.revision]).to.deep.equal([1, 1_000]);
+  });
+
   for (const name of ['finishedCompactRev', 'scheduledCompactRev'])
     it(`begins at ${name} if a compaction has removed the last changes`, async () => {
       const { store } = await imported(ofEtcd({ key: [created(2, 'a')], meta: [[name, nameOf(9)]] }));

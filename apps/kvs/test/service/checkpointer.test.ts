@@ -26,6 +26,7 @@ class Leader {
   readonly held: Entry[] = [];
   isHolding = false;
   isHome = true;
+  isDiskFull = false;
   #term = 0;
   readonly keeper = new LeaseKeeper<number>({
     clock: this.clock,
@@ -59,6 +60,7 @@ class Leader {
   }
 
   #write(command: Command): Promise<void> {
+    if (this.isDiskFull) return Promise.reject(new RaftError('STORAGE_FULL', 'full', { outcome: 'not_applied' }));
     return new Promise((resolve, reject) => {
       this.held.push({ command, term: this.#term, resolve, reject });
       if (!this.isHolding) this.apply();
@@ -101,6 +103,31 @@ describe('the checkpoints of a keeper', () => {
       await leader.keeper.keepAlive([1]);
     }
     expect(leader.written).to.deep.equal([]);
+  });
+
+  it('do not stop renewals if the log refuses them', async () => {
+    const leader = await Leader.with([TTL]);
+    leader.isDiskFull = true;
+    await leader.clock.advance(TTL * 0.9);
+    expect(leader.written).to.not.be.empty;
+    expect(await leader.keeper.keepAlive([1])).to.deep.equal([TTL]);
+  });
+
+  it('keep the time that is left if a stall at the start of the term is noticed later', async () => {
+    const leader = await Leader.with([TTL]);
+    const { clock } = leader;
+    const now = clock.now.bind(clock);
+    let stall = 0;
+    clock.now = () => now() + stall;
+    const elected = leader.elect();
+    stall = 8_000;
+    await elected;
+    await clock.advance(300);
+    expect(leader.keeper.stoodStill).to.be.at.least(7_000);
+    await leader.keeper.keepAlive([1]);
+    await leader.keeper.checkpoint();
+    await leader.elect();
+    expect(await leader.left()).to.be.at.least(TTL - 1);
   });
 
   it('give the next leader the time that is left, and the full time after a renewal', async () => {

@@ -45,6 +45,10 @@ describe('the checkpoint of a lease', () => {
     const leases = { granted: ignore, ended: ignore, replaced: ignore };
     app.attach({ leases, refusal: () => new ChangeInProgressError('the version is being raised') });
     expect(() => app.validate(encodeCommand(CHECKPOINT), { clusterVersion: 4 })).to.throw(ClusterVersionError);
-    app.validate(encodeCommand(CHECKPOINT), { clusterVersion: 5 });
+    app.validate(app.ownCommand(CHECKPOINT), { clusterVersion: 5 });
+  });
+
+  it('are refused from a client', () => {
+    expect(() => new KvsApp().validate(encodeCommand(CHECKPOINT), { clusterVersion: 5 })).to.throw('only the leader');
   });
 });

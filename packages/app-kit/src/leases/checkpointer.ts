@@ -1,3 +1,5 @@
+import { RaftError } from '@lolraft/raft-core';
+
 /** A lease gets a checkpoint after this part of its time to live without a renewal. Clients renew after a third. */
 const IDLE_PART = 0.6;
 /** Milliseconds that a new leader gives the owner of a lease to find it, if the time to live is not shorter. */
@@ -104,7 +106,7 @@ export class Checkpointer<Id> {
     if (recorded === undefined) return now + ttl;
     const deadline = recorded - this.#offset;
     const grace = Math.min(ttl, GRACE_MS);
-    return Math.max(deadline, Math.min(now, deadline) + grace);
+    return Math.min(now + ttl, Math.max(deadline, Math.min(now, deadline) + grace));
   }
 
   /** When a lease that is renewed now needs a checkpoint. Within the grace period, one would gain nothing. */
@@ -185,17 +187,27 @@ export class Checkpointer<Id> {
       this.#toClear.delete(id);
       if (this.mustClear(id)) cleared.push(id);
     }
+    // `now` goes back after a stall, and the clock cannot go below 0. The time that is left must stay the same.
+    const clock = Math.max(0, now + this.#offset);
     // Both are rounded in favour of the lease.
-    const clock = Math.max(0, Math.floor(now + this.#offset));
-    const leases = due.map(({ id, epoch, at }) => ({ id, epoch, deadline: Math.max(0, Math.ceil(at + this.#offset)) }));
-    for (const { id } of due) this.#undecided.add(id);
+    const leases = due.map(({ id, epoch, at }) => ({ id, epoch, deadline: Math.max(0, Math.ceil(clock + at - now)) }));
+    const added = due.flatMap(({ id }) => (this.#undecided.has(id) ? [] : id));
+    for (const id of added) this.#undecided.add(id);
     this.#writing = this.#site
-      .write({ term: this.#term.term, clock, leases, cleared })
-      .then(() => {
-        // The log is in order, so all former commands are decided too.
-        this.#undecided.clear();
-        this.#clockWrittenAt = now;
-      })
+      .write({ term: this.#term.term, clock: Math.floor(clock), leases, cleared })
+      .then(
+        () => {
+          // The log is in order, so all former commands are decided too.
+          this.#undecided.clear();
+          this.#clockWrittenAt = now;
+        },
+        (error: unknown) => {
+          // Otherwise renewals would need the log too, which may refuse them as well: its disk may be full.
+          if (error instanceof RaftError && error.outcome === 'not_applied')
+            for (const id of added) this.#undecided.delete(id);
+          throw error;
+        },
+      )
       .finally(() => {
         this.#writing = undefined;
       });

@@ -38,6 +38,8 @@ export class KeyImport {
     if (name.length !== PUT_NAME_BYTES && name.length !== DELETION_NAME_BYTES)
       throw damaged('a change is not named by a revision');
     this.revision = leadingCount(name);
+    // `etcdutl snapshot restore --bump-revision` stores an empty change at the new revision.
+    if (encoded.length === 0) return;
     const change = new StoredMessage(encoded);
     const key = change.bytes(Field.Key);
     if (key.length === 0) throw damaged('a change has no key');
