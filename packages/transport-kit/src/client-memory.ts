@@ -1,7 +1,10 @@
 /** A budget for what a node holds for all its clients. Other servers of the process may use it too. */
 export interface ClientMemory {
   /** Each connection has three: for unfinished messages, for requests, and for responses. */
-  openAccount(): {
+  openAccount(
+    kind?: 'requests' | 'responses',
+    evict?: () => void,
+  ): {
     /** Whether the account may grow by so many bytes. */
     allows(bytes: number): boolean;
     /** @param bytes Negative to release them. */
@@ -14,8 +17,9 @@ export class HeldBytes {
   #account: ReturnType<ClientMemory['openAccount']> | undefined;
   #bytes = 0;
 
-  constructor(memory: ClientMemory | undefined) {
-    this.#account = memory?.openAccount();
+  /** @param evict Closes the connection. The budget may call it if the account stalls while others need memory. */
+  constructor(memory: ClientMemory | undefined, kind?: 'requests' | 'responses', evict?: () => void) {
+    this.#account = memory?.openAccount(kind, evict);
   }
 
   /** What is counted against the budget. */

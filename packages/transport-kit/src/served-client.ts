@@ -115,9 +115,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     onEnd: () => void,
     memory?: ClientMemory,
   ) {
-    this.#unfinished = new HeldBytes(memory);
-    this.#requests = new HeldBytes(memory);
-    this.#responses = new HeldBytes(memory);
+    const evict = (): void => connection.fail(CloseCode.GoingAway, NO_MEMORY);
+    this.#unfinished = new HeldBytes(memory, 'requests', evict);
+    // Calls that wait are not the client's fault.
+    this.#requests = new HeldBytes(memory, 'requests');
+    this.#responses = new HeldBytes(memory, 'responses', evict);
     this.connection = connection;
     this.#limits = limits;
     this.#handlers = handlers;

@@ -27,8 +27,8 @@ export class NodeMemory implements ClientMemory {
     return new NodeMemory(Math.max(bufferBytes(), 8 * (maxValueBytes + REQUEST_OVERHEAD_BYTES)));
   }
 
-  openAccount(): MemoryAccount {
-    return new MemoryAccount(this.budget);
+  openAccount(kind: 'requests' | 'responses' = 'responses', evict?: () => void): MemoryAccount {
+    return new MemoryAccount(this.budget, kind === 'requests' ? 'nativeRequests' : kind, evict);
   }
 
   /**

@@ -101,9 +101,10 @@ class WebSocketCall implements TextOutput {
   constructor({ webSocket, socket, json, stream, memory }: WebSocketCallDeps) {
     this.#webSocket = webSocket;
     this.#json = json;
-    const input = new MemoryAccount(memory);
+    const evict = (): void => webSocket.terminate();
+    const input = new MemoryAccount(memory, 'requests', evict);
     this.#input = input;
-    this.#output = new MemoryAccount(memory);
+    this.#output = new MemoryAccount(memory, 'responses', evict);
     const release = (bytes: number): void => {
       input.add(-Math.min(bytes, input.bytes));
       if (input.bytes === 0) this.#lateChecks = 0;

@@ -16,6 +16,8 @@ export interface StreamOutput {
 
 interface BackpressureDeps {
   readonly memory: MemoryBudget;
+  /** Closes the connection, which holds memory that others need. */
+  readonly evict: () => void;
   readonly writer: Pick<FrameWriter, 'capacity'>;
   /** All output of this stream is on its way. */
   readonly drained: (stream: StreamOutput) => void;
@@ -28,6 +30,8 @@ export class Backpressure {
   readonly #deps: BackpressureDeps;
   readonly #waiting = new Set<StreamOutput>();
   readonly #awaitingCapacity = new CapacityQueue();
+  /** Responses that have begun. They wait for no reservation, whose call may wait for the view that they hold. */
+  readonly #paused = new Map<number, () => void>();
   readonly #responseMemory: MemoryAccount;
   /** With more bytes of responses waiting, the connection takes no input. */
   readonly #backpressureBytes: number;
@@ -38,7 +42,7 @@ export class Backpressure {
 
   constructor(deps: BackpressureDeps) {
     this.#deps = deps;
-    this.#responseMemory = new MemoryAccount(deps.memory);
+    this.#responseMemory = new MemoryAccount(deps.memory, 'responses', deps.evict);
     this.#backpressureBytes = deps.memory.share / 2;
   }
 
@@ -67,13 +71,15 @@ export class Backpressure {
 
   /** See `Http2Stream.defer`. */
   defer(stream: StreamOutput, bytes: number, wake: () => void): void {
-    this.#awaitingCapacity.add(stream.id, { bytes, wake });
+    if (bytes === 0) this.#paused.set(stream.id, wake);
+    else this.#awaitingCapacity.add(stream.id, { bytes, wake });
   }
 
   /** Counts bytes of responses that wait; negative if they wait no more. */
   queued(bytes: number): void {
     this.#responseMemory.add(bytes);
-    if (bytes < 0 && (this.#hasHeldBack || !this.#awaitingCapacity.isEmpty)) this.#scheduleTurn();
+    if (bytes < 0 && (this.#hasHeldBack || this.#paused.size > 0 || !this.#awaitingCapacity.isEmpty))
+      this.#scheduleTurn();
   }
 
   /** The stream sends nothing more. */
@@ -84,6 +90,7 @@ export class Backpressure {
   /** The stream has ended, and its reservation with it. */
   release(stream: StreamOutput): void {
     this.#waiting.delete(stream);
+    this.#paused.delete(stream.id);
     this.#awaitingCapacity.remove(stream.id);
     if (!this.#awaitingCapacity.isEmpty) this.#scheduleTurn();
   }
@@ -124,6 +131,10 @@ export class Backpressure {
   readonly #nextTurn = (): void => {
     this.#isTurnScheduled = this.#hasHeldBack = false;
     this.#deliveries = 0;
+    for (const [id, wake] of [...this.#paused]) {
+      if (this.isFull) break;
+      if (this.#paused.delete(id)) wake();
+    }
     this.#awaitingCapacity.wake(() => this.#backpressureBytes - this.#responseMemory.bytes);
     this.#deps.resumeInput();
   };

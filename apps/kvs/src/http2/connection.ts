@@ -75,13 +75,14 @@ export class Http2Connection implements StreamCarrier {
   #hasClosed = false;
 
   constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
-    this.#requestMemory = new MemoryAccount(memory);
+    const evict = (): void => this.destroy();
+    this.#requestMemory = new MemoryAccount(memory, 'requests', evict);
     this.writer = new FrameWriter(socket, () => {
       if (this.#isClosing && this.#streams.size === 0) socket.end();
       else if (!socket.writableNeedDrain) this.backpressure.resume();
     });
     this.backpressure = new Backpressure({
-      ...{ memory, writer: this.writer },
+      ...{ memory, evict, writer: this.writer },
       drained: ({ id }) => this.#drained(id),
       resumeInput: () => this.#deliverDeferred(),
     });

@@ -7,30 +7,91 @@ export const BUFFER_OVERHEAD_BYTES = 256;
 /** A view may keep a buffer alive that is this many times as long. */
 const MAX_VIEW_RATIO = 5;
 
-/** The memory of one server. Each connection has two accounts with it: for requests, and for responses. */
+/**
+ * The part of the budget that each kind of account leaves to the kinds below it. So unread responses keep no request
+ * out, and clients of etcd's port do not keep out the writes that other members forward.
+ */
+const LEFT_FREE = { responses: 1 / 4, requests: 1 / 8, nativeRequests: 0 } as const;
+/** The budget is short if responses can get less than this part of it. */
+const SHORT_PART = 1 / 16;
+/** While the budget is short, an account has so long to release `DRAINED_PART` of what it holds (milliseconds). */
+export const DRAIN_MS = 5_000;
+const DRAINED_PART = 1 / 8;
+
+/** The memory of one server. Each connection has accounts with it: for requests, and for responses. */
 export class MemoryBudget {
+  readonly bytes: number;
   /** The limit of one account. So the two accounts of a connection leave half of the budget to the others. */
   readonly share: number;
   /** Only accounts change it. */
   free: number;
+  /** The accounts above the guarantee whose connections can be closed. Only accounts change it. */
+  readonly holders = new Set<MemoryAccount>();
+  #isChecking = false;
 
   constructor(bytes = MAX_BUDGET_BYTES) {
+    this.bytes = bytes;
     this.share = bytes / 4;
     this.free = bytes;
+  }
+
+  /** Positive if the budget is short. */
+  get #missingBytes(): number {
+    return this.bytes * (LEFT_FREE.responses + SHORT_PART) - this.free;
+  }
+
+  /** Called after an account has grown. If the budget stays short, stalled connections are closed. */
+  check(): void {
+    if (this.#isChecking || this.#missingBytes <= 0) return;
+    this.#isChecking = true;
+    const goals = new Map(Array.from(this.holders, (each) => [each, each.released + each.bytes * DRAINED_PART]));
+    setTimeout(() => {
+      this.#isChecking = false;
+      this.#evict([...goals].flatMap(([each, goal]) => (this.holders.has(each) && each.released < goal ? each : [])));
+      this.check();
+    }, DRAIN_MS).unref();
+  }
+
+  /** The largest first, until there is half a share to spare. */
+  #evict(stalled: MemoryAccount[]): void {
+    let missing = this.#missingBytes;
+    if (missing <= 0) return;
+    missing += this.share / 2;
+    for (const account of stalled.sort((a, b) => b.bytes - a.bytes)) {
+      if (missing <= 0) return;
+      missing -= account.bytes;
+      account.evict?.();
+    }
   }
 }
 
 /** Counts the bytes that one connection holds in one direction. */
 export class MemoryAccount {
+  /** Closes the connection. */
+  readonly evict: (() => void) | undefined;
   readonly #budget: MemoryBudget;
+  readonly #leftFree: number;
   #bytes = 0;
+  #released = 0;
 
-  constructor(budget: MemoryBudget) {
+  constructor(budget: MemoryBudget, kind: keyof typeof LEFT_FREE, evict?: () => void) {
     this.#budget = budget;
+    this.#leftFree = budget.bytes * LEFT_FREE[kind];
+    this.evict = evict;
   }
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** All bytes that were released so far. */
+  get released(): number {
+    return this.#released;
+  }
+
+  /** What the budget has left for accounts of this kind. */
+  get free(): number {
+    return this.#budget.free - this.#leftFree;
   }
 
   /**
@@ -38,16 +99,24 @@ export class MemoryAccount {
    * accounts are refused first. The last addition may exceed the limit, since one response may be larger than a share.
    */
   allows(bytes: number): boolean {
-    const { share, free } = this.#budget;
-    return this.#bytes + bytes <= GUARANTEED_BYTES || this.#bytes < Math.min(share, free);
+    return this.#bytes + bytes <= GUARANTEED_BYTES || this.#bytes < Math.min(this.#budget.share, this.free);
   }
 
   /** @param bytes Negative to release them. */
   add(bytes: number): void {
     const budget = this.#budget;
+    const before = this.#bytes;
+    const after = before + bytes;
     // One huge response costs the other connections no more than a share.
-    budget.free -= Math.min(this.#bytes + bytes, budget.share) - Math.min(this.#bytes, budget.share);
-    this.#bytes += bytes;
+    budget.free -= Math.min(after, budget.share) - Math.min(before, budget.share);
+    this.#bytes = after;
+    if (bytes < 0) this.#released -= bytes;
+    if (after <= GUARANTEED_BYTES) {
+      if (before > GUARANTEED_BYTES) budget.holders.delete(this);
+      return;
+    }
+    if (this.evict !== undefined) budget.holders.add(this);
+    budget.check();
   }
 }
 

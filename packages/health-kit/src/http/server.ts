@@ -84,6 +84,8 @@ export class HttpServer implements AsyncDisposable {
     if (onHttp2 !== undefined) divertHttp2(this.#server, onHttp2);
     if (onWebSocket !== undefined)
       this.#server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
+        // Responses to pipelined requests would end up inside the WebSocket.
+        if ((this.#responding.get(socket)?.size ?? 0) > 0) return void socket.destroy();
         try {
           cors?.({ method: 'GET', headers: message.headers });
           onWebSocket(message, head);
