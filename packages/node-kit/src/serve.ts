@@ -4,6 +4,7 @@ import { openStorage } from '@lolraft/data-directory';
 import {
   type ClientTransport,
   type ClusterOption,
+  DEFAULT_GROUP,
   groupId,
   type GroupOptions,
   type MaybePromise,
@@ -28,7 +29,7 @@ import { HttpPassOn } from './http-pass-on.js';
 import type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
 import { NodeMetrics } from './node-metrics.js';
 import { checkNotRemoved } from './removed-mark.js';
-import { restoreSource } from './backup/restore-source.js';
+import { ignoredRestore, restoreSource } from './backup/restore-source.js';
 import type { Settings } from './settings.js';
 import { openSnapshots } from './snapshots.js';
 import { tellInStatus } from './status-note.js';
@@ -94,6 +95,8 @@ export async function serve<Own extends object>(
     const restore = restoreSource(settings, app.backup, (warning) => log.warn(warning));
     const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
+    const ignored = ignoredRestore(settings, host.groups.get(DEFAULT_GROUP)?.consensusState.log.lastIndex ?? 0);
+    if (ignored !== undefined) log.warn(ignored);
     operations?.attach(host, composition, metrics.sources);
     const asksForCertificates = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
     const access = new HttpAccess(secrets.access, settings.tlsNodeName, host.clusterId, asksForCertificates);

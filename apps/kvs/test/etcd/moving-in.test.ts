@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -9,10 +10,11 @@ import { PROGRAM } from '../support/program.js';
 import { etcdctl, RunningCtl, serveEtcd, serveKvs, skipWithout } from './support.js';
 
 const DOCUMENT = readFileSync(new URL('../../../../../docs/etcd.md', import.meta.url), 'utf8');
-const [SAVE = '', SERVE = ''] = Array.from(
+const [SAVE = '', SERVE = '', INIT = ''] = Array.from(
   DOCUMENT.slice(DOCUMENT.indexOf('### From etcd to kvs')).matchAll(/```sh\n([^`]*)```/g),
   ([, commands]) => commands,
 );
+const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 const ROOT = ['--user', 'root:rootpw'];
 
 async function ask(endpoint: string, ...args: readonly string[]): Promise<string> {
@@ -45,7 +47,8 @@ describe('a move from etcd to kvs', () => {
   function shell(commands: string, variables: Readonly<Record<string, string>>): string[] {
     const values = Object.entries(variables).map(([name, value]) => `${name}='${value}'`);
     const kvs = `kvs() { exec '${process.execPath}' '${PROGRAM}' "$@"; }`;
-    return ['-ec', [`cd '${folder.path}'`, 'export ETCDCTL_API=3', kvs, ...values, commands].join('\n')];
+    const raftctl = `raftctl() { exec '${process.execPath}' '${RAFTCTL}' "$@"; }`;
+    return ['-ec', [`cd '${folder.path}'`, 'export ETCDCTL_API=3', kvs, raftctl, ...values, commands].join('\n')];
   }
 
   const info = (name: string): Promise<{ stdout: string }> =>
@@ -88,6 +91,8 @@ describe('a move from etcd to kvs', () => {
       const args = shell(SERVE, { ID: `n${i}`, MEMBERS, DATA: `n${i}`, LISTEN });
       nodes.push(await ServerProcess.start(`n${i}`, 'sh', args, fileOf(`n${i}.log`)));
     }
+    const init = shell(INIT, { MEMBER: `ws://${addresses[0]}` });
+    await until(() => promisify(execFile)('sh', init).then(Boolean, () => false), 'all members run');
     for (const each of endpoints)
       await until(async () => (await etcdctl([each], [...ROOT, 'get', 'x'])).code === 0, `${each} serves`);
   });

@@ -33,3 +33,13 @@ export function restoreSource(
   };
   return () => changeSnapshot(snapshotIn(file), change);
 }
+
+/** A warning if the node has a cluster that did not begin with a backup, although it was given one. */
+export function ignoredRestore(
+  { restore: file, restoreIndex = RESTORE_GAP }: Pick<Settings, 'restore' | 'restoreIndex'>,
+  lastIndex: number,
+): string | undefined {
+  // A node that waits for the leader's state has no entries yet.
+  if (file === undefined || lastIndex === 0 || lastIndex >= Math.min(restoreIndex, RESTORE_GAP)) return undefined;
+  return `${file} was NOT restored: the data directory has a cluster already. To restore it, use empty directories`;
+}

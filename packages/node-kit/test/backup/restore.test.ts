@@ -42,11 +42,17 @@ describe('a cluster that is founded from a file', function () {
       clusterToken: name,
       ...given,
     });
-    const server = await serve(app, settings, pino({ level: 'silent' }), new AbortController().signal);
+    const server = await serve(
+      app,
+      settings,
+      pino({ level: 'warn' }, { write: (line) => void warnings.push(line) }),
+      new AbortController().signal,
+    );
     servers.push(server);
     await until(() => server.host.status()[0]?.role === 'leader', 'it leads');
     return server;
   };
+  const warnings: string[] = [];
   const write = (server: Server): Promise<{ readonly index: number; readonly value: Uint8Array }> =>
     server.host.group('main').write(Uint8Array.of(7));
 
@@ -78,6 +84,20 @@ describe('a cluster that is founded from a file', function () {
     expect(again.index)
       .to.be.above(index)
       .and.below(index + 10);
+  });
+
+  it('starts again without the option', async () => {
+    await (await start('new', { restore: file })).close();
+    expect([...(await write(await start('new'))).value]).to.deep.equal([4]);
+  });
+
+  it('warns only if the directory has a cluster that was not restored', async () => {
+    await (await start('new', { restore: file })).close();
+    await start('new', { restore: file });
+    expect(warnings.join()).to.not.include('NOT restored');
+    await (await start('empty')).close();
+    await start('empty', { restore: file });
+    expect(warnings.splice(0).join()).to.include('NOT restored');
   });
 
   it('begins where it is told to, and not before the file', async () => {
