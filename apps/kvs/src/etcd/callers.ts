@@ -1,3 +1,4 @@
+import { withBackpressure } from '../api/large-writes.js';
 import { Effort, Slices } from '@lolraft/app-kit';
 import { decodeNamedLeases } from '@lolraft/kvs-client';
 import type { AppSecurity, HttpCaller } from '@lolraft/node-kit';
@@ -59,7 +60,7 @@ export class Callers {
   constructor(site: CallersSite) {
     this.#site = site;
     this.#group = site.group;
-    this.#open = new StoreCalls(DEFAULT_GROUP, this.#group, site.lessor());
+    this.#open = new StoreCalls(DEFAULT_GROUP, withBackpressure(this.#group), site.lessor());
     this.#tokens = new Tokens(() => site.state().users);
   }
 
@@ -179,7 +180,7 @@ export class Callers {
   /** The store, for this caller. */
   store(credential?: Credential): StoreCalls {
     const { lessor } = this.#site;
-    const group = this.#group;
+    const group = withBackpressure(this.#group);
     // For nobody, there is still what anybody may ask.
     if (credential === undefined) return this.#open;
     const token = tokenOf(credential);

@@ -49,6 +49,10 @@ export class GzipCall implements StreamHandler {
     return this.#reader.bufferedBytes + (this.#compressed?.length ?? 0) + this.#keptBytes;
   }
 
+  get requestBytes(): number | undefined {
+    return this.#call instanceof StreamCall ? undefined : this.#deps.budget.maxBytes;
+  }
+
   get isBusy(): boolean {
     return this.#compressed !== undefined;
   }

@@ -74,6 +74,11 @@ export class MessageReader {
     return this.#bytes + this.#parts.length * BUFFER_OVERHEAD_BYTES;
   }
 
+  /** The length of the unfinished message, with its prefix. */
+  get wantedBytes(): number {
+    return this.#wanted;
+  }
+
   /** Whether a message has begun, and not ended. */
   get isWithin(): boolean {
     return this.#bytes > 0;

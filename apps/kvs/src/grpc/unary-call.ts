@@ -44,6 +44,10 @@ export class UnaryCall implements StreamHandler {
     this.#answer.fail(this.#failureOf(error));
   }
 
+  get requestBytes(): number {
+    return this.#request?.length ?? this.#reader.wantedBytes;
+  }
+
   data(bytes: Buffer): void {
     if (this.#answer.hasEnded) return;
     try {

@@ -1,3 +1,4 @@
+import { withBackpressure } from '../api/large-writes.js';
 import { nextKey, type RangeRequest } from '@lolraft/kvs-client';
 import {
   type CallerOptions,
@@ -25,7 +26,7 @@ class GroupStore extends StoreCalls implements HttpStore {
   readonly #terms: CallerOptions;
 
   constructor(name: string, group: SessionGroup, lessor: Lessor, signal: AbortSignal) {
-    super(name, group, lessor, signal);
+    super(name, withBackpressure(group), lessor, signal);
     this.#group = group;
     this.#terms = { signal, timeout: CALL_MS };
   }

@@ -1,13 +1,13 @@
 interface Waiter {
-  /** What its response will take, if that is known. */
+  /** What its request or response will take, if that is known. */
   readonly bytes: number;
   readonly wake: () => void;
 }
 
-/** The streams of a connection that wait until its client has read earlier responses, the oldest first. */
+/** The streams of a connection that wait for memory, the oldest first. */
 export class CapacityQueue {
   readonly #waiting = new Map<number, Waiter>();
-  /** The bytes that woken streams are about to send, by stream id. */
+  /** The bytes that woken streams have reserved, by stream id. */
   readonly #reserved = new Map<number, number>();
   #reservedBytes = 0;
 

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { Backpressure } from './backpressure.js';
+import { CapacityQueue } from './capacity-queue.js';
 import { FrameDecoder, MAX_HEADER_BYTES } from './frame-decoder.js';
 import { FrameWriter } from './frame-writer.js';
 import {
@@ -15,7 +16,7 @@ import {
   withoutPadding,
 } from './frames.js';
 import type { Headers } from './headers.js';
-import { STREAM_WINDOW, StreamInput } from './input.js';
+import { FIRST_WINDOW, STREAM_WINDOW, StreamInput } from './input.js';
 import { MemoryAccount, MemoryBudget } from './memory.js';
 import { Http2Stream, type StreamCarrier, type StreamHandler } from './stream.js';
 import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
@@ -67,6 +68,9 @@ export class Http2Connection implements StreamCarrier {
   /** Streams whose input waits for the connection: for the next turn, or for the end of the backpressure. */
   readonly #deferred = new Set<Open>();
   readonly #requestMemory: MemoryAccount;
+  /** Requests that are longer than the first window get their credit in turn, so that they fit the memory. */
+  readonly #longRequests = new CapacityQueue();
+  readonly #maxLongRequestBytes: number;
   #lastStream = 0;
   /** Bytes of data for which the client has no new credit yet. */
   #unreported = 0;
@@ -76,6 +80,7 @@ export class Http2Connection implements StreamCarrier {
 
   constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
     this.#requestMemory = new MemoryAccount(memory);
+    this.#maxLongRequestBytes = memory.share / 2;
     this.writer = new FrameWriter(socket, () => {
       if (this.#isClosing && this.#streams.size === 0) socket.end();
       else if (!socket.writableNeedDrain) this.backpressure.resume();
@@ -100,7 +105,7 @@ export class Http2Connection implements StreamCarrier {
     socket.on('close', () => this.#closed());
     const settings = [
       [Setting.MaxConcurrentStreams, MAX_STREAMS],
-      [Setting.InitialWindowSize, STREAM_WINDOW],
+      [Setting.InitialWindowSize, FIRST_WINDOW],
       [Setting.MaxHeaderListSize, MAX_HEADER_BYTES],
     ] as const;
     const payload = Buffer.alloc(settings.length * 6);
@@ -140,6 +145,8 @@ export class Http2Connection implements StreamCarrier {
     }
     this.#streams.delete(stream.id);
     this.backpressure.release(stream);
+    this.#longRequests.remove(stream.id);
+    if (!this.#longRequests.isEmpty) this.#longRequests.wake(() => this.#maxLongRequestBytes);
     if (this.#isClosing && this.#streams.size === 0 && !this.writer.isFlushing) this.writer.flush();
   }
 
@@ -174,6 +181,21 @@ export class Http2Connection implements StreamCarrier {
       this.reset(stream, ErrorCode.EnhanceYourCalm);
       return;
     }
+    if (input.startsWaitingForWindow()) this.#widen(open);
+    else this.#giveCredit(open);
+  }
+
+  #widen(open: Open): void {
+    const wake = (): void => {
+      open.input.widen();
+      if (!open.stream.isOver) this.#giveCredit(open);
+    };
+    const bytes = open.handler.requestBytes;
+    if (bytes === undefined) wake();
+    else this.#longRequests.reserve(open.stream.id, { bytes, wake }, this.#maxLongRequestBytes);
+  }
+
+  #giveCredit({ stream, input }: Open): void {
     const credit = stream.isWaiting ? 0 : input.takeCredit();
     if (credit > 0) this.writer.send(FrameType.WindowUpdate, 0, stream.id, numberPayload(credit));
   }

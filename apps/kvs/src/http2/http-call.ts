@@ -35,6 +35,12 @@ export class HttpCall implements StreamHandler {
     this.#deps = deps;
   }
 
+  get requestBytes(): number {
+    const { maxBodyBytes } = this.#deps.routes;
+    const declared = Number(this.#headers.get('content-length'));
+    return declared > 0 ? Math.min(declared, maxBodyBytes) : maxBodyBytes;
+  }
+
   data(bytes: Buffer): void {
     if (this.#hasStarted) return;
     this.#parts.push(bytes);

@@ -2,7 +2,9 @@ import { ErrorCode, Http2Error } from './frames.js';
 import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from './memory.js';
 import type { StreamHandler } from './stream.js';
 
-/** Bytes that a client may send on one stream before it gets credit for them. */
+/** Bytes that a client may send on a new stream. It is small, since every stream of a connection may use it. */
+export const FIRST_WINDOW = 64 * 1024;
+/** Bytes that a client may send on one stream before it gets credit for them, after `widen`. */
 export const STREAM_WINDOW = 1024 * 1024;
 
 /** The request side of one stream: the data that waits for the handler, its flow control, and its memory. */
@@ -15,7 +17,8 @@ export class StreamInput {
   #queuedBytes = 0;
   #end: 'open' | 'received' | 'delivered' = 'open';
   /** Bytes that the client may still send. */
-  #window = STREAM_WINDOW;
+  #window = FIRST_WINDOW;
+  #size: 'first' | 'awaited' | 'full' = 'first';
   /** The memory of the stream itself, and of the data that a handler without `bufferedBytes` keeps. */
   #keptBytes: number;
   #chargedBytes = 0;
@@ -83,10 +86,22 @@ export class StreamInput {
     return data.length;
   }
 
+  /** True once: when the handler has taken half of the first window, and more is to come. Then `widen` is due. */
+  startsWaitingForWindow(): boolean {
+    if (this.#size !== 'first' || this.#end !== 'open' || this.#window + this.#queuedBytes > FIRST_WINDOW / 2)
+      return false;
+    this.#size = 'awaited';
+    return true;
+  }
+
+  widen(): void {
+    this.#size = 'full';
+  }
+
   /** The credit that is due for delivered bytes. The caller sends it unless it is 0. */
   takeCredit(): number {
     const credit = STREAM_WINDOW - this.#window - this.#queuedBytes;
-    if (this.#end !== 'open' || credit <= STREAM_WINDOW / 2) return 0;
+    if (this.#size !== 'full' || this.#end !== 'open' || credit <= STREAM_WINDOW / 2) return 0;
     this.#window += credit;
     return credit;
   }
@@ -105,8 +120,8 @@ export class StreamInput {
   check(): number {
     const isUnfinished = this.#end === 'open' && this.#handler.bufferedBytes !== 0;
     if (!isUnfinished) this.#lateChecks = 0;
-    // While data waits here, the delay is not the client's.
-    else if (!this.isPending && this.#handler.isBusy !== true) this.#lateChecks++;
+    // While data waits here, or the client waits for its window, the delay is not the client's.
+    else if (!this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited') this.#lateChecks++;
     return this.#lateChecks;
   }
 

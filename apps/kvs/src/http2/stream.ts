@@ -19,6 +19,8 @@ export interface StreamHandler {
    * @returns how many of the bytes it took: at least one, and no more than finish one message.
    */
   read?(bytes: Buffer): number;
+  /** For a handler that keeps its request until the stream ends: how long the request is at most. */
+  readonly requestBytes?: number | undefined;
   /** With `read`: the memory that the handler keeps. The request timeout runs while this is not 0. */
   readonly bufferedBytes?: number;
   /** With `read`: it works on a message, and gets no input until it calls `resumeInput` of its stream. */

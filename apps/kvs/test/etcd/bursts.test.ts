@@ -50,6 +50,12 @@ describe('more responses at once than a connection may hold', () => {
     expect(new Set(await Promise.all(Array.from({ length: CALLS }, write)))).to.deep.equal(new Set([SIZE]));
   });
 
+  it('are no matter for puts, which wait by flow control if their requests are as many', async () => {
+    const request = { key: Buffer.from('put'), value: Buffer.alloc(SIZE) };
+    const responses = await Promise.all(Array.from({ length: CALLS }, () => call('Put', request)));
+    expect(new Set(responses.map(({ header }) => String(header.revision))).size).to.equal(CALLS);
+  });
+
   it('all reach a client that reads them, if they are JSON', async () => {
     const key = Buffer.from('json').toString('base64');
     const { header } = await call('Put', { key, value: Buffer.alloc(SIZE) });

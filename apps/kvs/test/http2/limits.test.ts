@@ -105,6 +105,22 @@ describe('the limits of an HTTP/2 connection', () => {
     expect(small.seen.messages).to.equal(1);
   });
 
+  it('give long requests their credit in turn, and do not count that wait against the client', async () => {
+    const { client, start, data, check, seen, resets } = connect();
+    const message = withPrefix(Buffer.alloc(600_000));
+    const hasCredit = (id: number): boolean => client.numbers(FrameType.WindowUpdate, id).length > 0;
+    for (const id of [1, 3, 5]) start(id, message.subarray(0, 60_000), '/unary');
+    await nextTurn();
+    expect([1, 3, 5].map(hasCredit)).to.deep.equal([true, false, false]);
+    for (const id of [1, 3, 5]) {
+      await until(() => hasCredit(id), 'it is its turn');
+      await check(REQUEST_TIMEOUT_CHECKS - 1);
+      data(id, message.subarray(60_000));
+      client.send(FrameType.Data, Flag.EndStream, id, Buffer.alloc(0));
+    }
+    expect([seen.messages, [1, 3, 5].flatMap(resets)]).to.deep.equal([3, []]);
+  });
+
   it('do not run a request that they refuse', async () => {
     const { client, start, memory, seen, resets } = connect();
     const message = withPrefix(Buffer.alloc(70_000));
@@ -134,7 +150,7 @@ describe('the limits of an HTTP/2 connection', () => {
   it('take no messages of a stream, and return no credit, while its output waits', async () => {
     const { client, start, data, credit, seen } = connect();
     start(1, request(100_000));
-    data(1, withPrefix(Buffer.alloc(600_000)));
+    data(1, withPrefix(Buffer.alloc(60_000)));
     start(3, request(0));
     await nextTurn();
     expect(seen.messages).to.equal(2);

@@ -1,0 +1,69 @@
+import type { ApplyOptions, WriteResult } from '@lolraft/raft-core';
+import type { KvsGroup } from './store-calls.js';
+
+/** Shorter writes never wait: a group takes 16,384 writes and 64 MiB, so it is their number that counts. */
+const SMALL_BYTES = 2 * 1024;
+/** What one node has in flight. The leader takes this from five nodes. */
+const WINDOW_BYTES = 12 * 1024 * 1024;
+
+const wrapped = new WeakMap<KvsGroup, KvsGroup>();
+
+/**
+ * The same group, but large writes wait for their turn. The group itself would refuse a burst of them, and clients of
+ * HTTP and of etcd's API do not repeat writes. The memory of their connections limits how many wait.
+ */
+export function withBackpressure(group: KvsGroup): KvsGroup {
+  const known = wrapped.get(group) ?? new LargeWrites(group);
+  wrapped.set(group, known);
+  return known;
+}
+
+class LargeWrites implements KvsGroup {
+  readonly read: KvsGroup['read'];
+  readonly #group: KvsGroup;
+  readonly #waiting: { readonly bytes: number; readonly start: () => void }[] = [];
+  #bytes = 0;
+
+  constructor(group: KvsGroup) {
+    this.#group = group;
+    this.read = group.read.bind(group);
+  }
+
+  /** @param payload must not change until the write has ended. */
+  write(payload: Uint8Array, options: ApplyOptions = {}): Promise<WriteResult> {
+    return payload.length <= SMALL_BYTES ? this.#group.write(payload, options) : this.#writeLarge(payload, options);
+  }
+
+  async #writeLarge(payload: Uint8Array, options: ApplyOptions): Promise<WriteResult> {
+    const bytes = payload.length;
+    const mustWait = this.#waiting.length > 0 || !this.#fits(bytes);
+    if (!mustWait) this.#bytes += bytes;
+    const left = mustWait ? await this.#wait(bytes, options) : options;
+    try {
+      return await this.#group.write(payload, left);
+    } finally {
+      this.#bytes -= bytes;
+      this.#startWaiting();
+    }
+  }
+
+  /** Needs no timer: the writes before it end by their timeouts. @returns the options with the time that is left. */
+  async #wait(bytes: number, options: ApplyOptions): Promise<ApplyOptions> {
+    const since = performance.now();
+    await new Promise<void>((start) => this.#waiting.push({ bytes, start }));
+    const { timeout } = options;
+    return timeout === undefined ? options : { ...options, timeout: Math.max(0, timeout - performance.now() + since) };
+  }
+
+  #fits(bytes: number): boolean {
+    return this.#bytes === 0 || this.#bytes + bytes <= WINDOW_BYTES;
+  }
+
+  #startWaiting(): void {
+    for (let next = this.#waiting[0]; next !== undefined && this.#fits(next.bytes); next = this.#waiting[0]) {
+      this.#waiting.shift();
+      this.#bytes += next.bytes;
+      next.start();
+    }
+  }
+}
