@@ -22,7 +22,6 @@ import {
   invariant,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
-import { NodeMemory } from './api/node-memory.js';
 import type { KvsApp } from './app.js';
 import { EarlyWarnings } from './early-warnings.js';
 import type { Lessor } from './api/store-calls.js';
@@ -220,14 +219,14 @@ export const KVS: NodeApp<KvsSettings> = {
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;
-    const [{ KvsApp: App }, { KvsService }, { WatchService }] = await Promise.all([
+    const [{ KvsApp: App }, { KvsService }, { WatchService }, { NodeMemory }] = await Promise.all([
       import('./app.js'),
       import('./service/kvs-service.js'),
       import('./watch/watch-service.js'),
+      import('./api/node-memory.js'),
     ]);
     const watches = new WatchService();
     const quota = Math.ceil(quotaBytes / groups.length);
-    const memory = NodeMemory.forValues(maxValueBytes);
     const warnings = new EarlyWarnings();
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
@@ -235,6 +234,7 @@ export const KVS: NodeApp<KvsSettings> = {
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
+    const memory = NodeMemory.forValues(maxValueBytes, (id) => apps.get(id)?.store);
     let service: InstanceType<typeof KvsService> | undefined;
     // Each group has an equal part of the quota, so the fullest one refuses puts first.
     const fullest = (): QuotaUse =>

@@ -1,12 +1,19 @@
+import type { WriteRequest } from '@lolraft/raft-core';
+
 /** A budget for what a node holds for all its clients. Other servers of the process may use it too. */
 export interface ClientMemory {
-  /** Each connection has three: for unfinished messages, for requests, and for responses. */
+  /** Each connection has four: for unfinished messages, for requests, for responses, and for reservations. */
   openAccount(): {
     /** Whether the account may grow by so many bytes. */
     allows(bytes: number): boolean;
     /** @param bytes Negative to release them. */
     add(bytes: number): void;
   };
+  /**
+   * The most bytes that the response to a write is expected to have; 0 if it is always short. The write waits until
+   * its connection can reserve them. Must not throw. Default: 0.
+   */
+  responseBytes?(write: WriteRequest): number;
 }
 
 /** Keeps one account of a connection equal to what the connection holds. Without a budget, it allows everything. */

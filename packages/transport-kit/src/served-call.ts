@@ -22,6 +22,8 @@ export class ServedCall implements CallContext, Mortal {
   readonly remote: string | undefined;
   /** Set by the connection that has a bound for its answers. */
   room?: () => Promise<void> | undefined;
+  /** What its connection has reserved for the response. */
+  reservedBytes = 0;
   #over: Error | undefined;
   #controller: AbortController | undefined;
 

@@ -16,6 +16,7 @@ import {
   type ServiceResponse,
   type StreamItem,
   type StreamRequest,
+  type WriteRequest,
 } from '@lolraft/raft-core';
 import {
   creditFor,
@@ -44,6 +45,7 @@ import { describeFault, toCallerError, tooLarge } from './served-error.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 import type { ServiceHandlers } from './security/gate.js';
 import type { KeepAliveOptions } from './silence.js';
+import { WriteReservations } from './write-reservations.js';
 
 /** What an answer costs beside its value. */
 const ANSWER_BYTES = 96;
@@ -90,6 +92,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   readonly #unfinished: HeldBytes;
   readonly #requests: HeldBytes;
   readonly #responses: HeldBytes;
+  readonly #memory: ClientMemory | undefined;
+  readonly #writes: WriteReservations;
   /** Since when the same message is arriving, in awake milliseconds. */
   #unfinishedSince: number | undefined;
   #cost = 0;
@@ -118,6 +122,9 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#unfinished = new HeldBytes(memory);
     this.#requests = new HeldBytes(memory);
     this.#responses = new HeldBytes(memory);
+    this.#memory = memory;
+    const maxBytes = limits.maxAnswerBytes / 4;
+    this.#writes = new WriteReservations({ memory, share, maxBytes, hasRoom: () => this.hasRoom() });
     this.connection = connection;
     this.#limits = limits;
     this.#handlers = handlers;
@@ -236,7 +243,9 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     } else {
       const call = new ServedCall(message, now, this.connection.remote);
       if (request.type === 'query') call.room = () => this.#room(call);
-      this.#ask(call, request);
+      this.#begin(call);
+      if (request.type === 'write') this.#write(call, request);
+      else this.#handle(call, request);
     }
   }
 
@@ -272,14 +281,20 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (this.#calls.get(call.id) !== call) return false;
     this.#calls.delete(call.id);
     this.#cost -= call.cost;
+    this.#writes.release(call);
     this.#countRequests();
     if (this.#lastAsked) this.connection.schedule();
     return !call.isOver();
   }
 
-  #ask(call: ServedCall, request: ServiceRequest): void {
-    this.#begin(call);
-    this.#handle(call, request);
+  #write(call: ServedCall, request: WriteRequest): void {
+    const bytes = this.#memory?.responseBytes?.(request) ?? 0;
+    if (this.#writes.reserve(call, bytes)) this.#handle(call, request);
+    else
+      this.#writes.wait(call, bytes, () => {
+        if (call.isOver()) this.#end(call);
+        else this.#handle(call, request);
+      });
   }
 
   #handle(call: ServedCall, request: ServiceRequest): void {
@@ -312,10 +327,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const size = sizeOf(answer);
     const { maxMessageBytes, maxAnswerBytes } = this.#limits;
     const waiting = this.#countResponses();
-    const hasMemory = size <= SMALL_BYTES || this.#responses.allows(size);
+    const isReserved = size <= call.reservedBytes;
+    const hasMemory = isReserved || size <= SMALL_BYTES || this.#responses.allows(size);
     let problem: string | undefined;
     if (size > maxMessageBytes) problem = `an answer of ${String(size)} bytes is over the limit`;
-    else if (waiting > 0 && (waiting + size > maxAnswerBytes || !hasMemory)) {
+    else if (!isReserved && waiting > 0 && (waiting + size > maxAnswerBytes || !hasMemory)) {
       if (query !== undefined) {
         this.#handleLater(call, query);
         return;
@@ -402,6 +418,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   /** One at a time, since its answer may take all the room; the next one comes when that is on its way. */
   #admit(): void {
     if (!this.hasRoom()) return;
+    this.#writes.resume();
     for (let next = this.#withoutRoom.shift(); next !== undefined; next = this.#withoutRoom.shift()) {
       if (this.#calls.get(next.call.id) !== next.call) continue;
       next.resolve();
@@ -488,6 +505,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   close(code: CloseCode, reason: string): void {
     this.#closing = true;
     this.#forgetFrames();
+    this.#writes.close();
     this.connection.close(code, reason);
   }
 
@@ -506,7 +524,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#withoutRoom = [];
     this.#streams.clear();
     this.#cost = 0;
-    for (const held of [this.#unfinished, this.#requests, this.#responses]) held.close();
+    for (const held of [this.#unfinished, this.#requests, this.#responses, this.#writes]) held.close();
     // One for all: to make thousands, each with its stack, takes long.
     const error = new UnavailableError(`the connection of the caller is gone: ${reason}`, 'unknown');
     this.#share.add({

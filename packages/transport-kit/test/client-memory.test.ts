@@ -1,4 +1,4 @@
-import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type ServiceRequest } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { ClientMemory } from '../src/client-memory.js';
@@ -45,6 +45,36 @@ describe('a budget for all clients', () => {
     const { client, write } = connect(60_000);
     expect(await write(60_000)).to.include({ code: 'OVERLOADED', outcome: 'not_applied' });
     expect(await write(0)).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
+    await client.close();
+  });
+
+  it('runs writes in order, and only as many at once as can reserve their responses', async () => {
+    const value = new Uint8Array(100_000);
+    const order: number[] = [];
+    const open = { now: 0, most: 0 };
+    const memory: ClientMemory = {
+      openAccount: () => ({ allows: () => true, add: () => undefined }),
+      responseBytes: ({ payload }) => (payload.length % 2 === 0 ? value.length + 1_000 : 0),
+    };
+    const onCall = async (request: ServiceRequest) => {
+      const number = request.type === 'write' ? request.payload.length : -1;
+      order.push(number);
+      if (number % 2 === 1) return { type: 'write', index: 1, value: new Uint8Array() } as const;
+      open.most = Math.max(open.most, ++open.now);
+      await new Promise((resolve) => setImmediate(resolve));
+      open.now--;
+      return { type: 'write', index: 1, value } as const;
+    };
+    const { client } = linked(
+      { onCall, onDuplex: () => expect.fail() },
+      { maxAnswerBytes: 1e6 },
+      { duplex: true },
+      memory,
+    );
+    const numbers = Array.from({ length: 60 }, (_, i) => i);
+    const terms = { type: 'write', group: DEFAULT_GROUP, session: 0, sequence: 0, window: 0 } as const;
+    await Promise.all(numbers.map((i) => client.call({ ...terms, payload: new Uint8Array(i) })));
+    expect([order, open.most]).to.deep.equal([numbers, 2]);
     await client.close();
   });
 

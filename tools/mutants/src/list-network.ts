@@ -308,6 +308,13 @@ export const WS: readonly Mutant[] = [
     "return this.#state !== 'sent' && mayHaveEffect(this.request) ? 'unknown' : 'not_applied';",
   ),
   kit(
+    'writes-reserve-without-a-limit',
+    'rule 18',
+    'write-reservations',
+    'this.#bytes + bytes > this.#deps.maxBytes',
+    'this.#deps.maxBytes < 0',
+  ),
+  kit(
     'calls-of-a-connection-are-not-bounded',
     'rule 18',
     'served-client',

@@ -1,8 +1,12 @@
-import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { type Command, DEFAULT_MAX_VALUE_BYTES, type Operation, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { type GroupId, RaftError, type WriteRequest } from '@lolraft/raft-core';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { MemoryAccount, MemoryBudget } from '../http2/memory.js';
 import { bufferBytes } from '../quota.js';
+import type { Store } from '../state/store.js';
+import { readCommand } from '../users/asked.js';
 import type { Call } from './call.js';
+import { ResponseBounds } from './response-bounds.js';
 import { Turns } from './turns.js';
 
 /** What a response needs while it is sent in chunks. */
@@ -13,18 +17,43 @@ export interface Reservation {
   readonly close: () => void;
 }
 
+/** The state of a group, if this node has it. */
+type StoreOf = (group: GroupId) => Store | undefined;
+
 /** The one budget of a node for the requests and responses in flight on all its ports. */
 export class NodeMemory implements ClientMemory {
   readonly budget: MemoryBudget;
   readonly #accounts = new WeakMap<object, MemoryAccount>();
+  readonly #bounds: ResponseBounds;
+  readonly #storeOf: StoreOf;
 
-  constructor(bytes: number) {
+  constructor(bytes: number, maxValueBytes = DEFAULT_MAX_VALUE_BYTES, storeOf: StoreOf = () => undefined) {
     this.budget = new MemoryBudget(bytes);
+    this.#bounds = new ResponseBounds(maxValueBytes);
+    this.#storeOf = storeOf;
   }
 
   /** A connection's share is a quarter, and must hold the largest request, also as JSON. */
-  static forValues(maxValueBytes: number): NodeMemory {
-    return new NodeMemory(Math.max(bufferBytes(), 8 * (maxValueBytes + REQUEST_OVERHEAD_BYTES)));
+  static forValues(maxValueBytes: number, storeOf?: StoreOf): NodeMemory {
+    const bytes = Math.max(bufferBytes(), 8 * (maxValueBytes + REQUEST_OVERHEAD_BYTES));
+    return new NodeMemory(bytes, maxValueBytes, storeOf);
+  }
+
+  /** What to reserve for the response to a request; see `ResponseBounds`. */
+  responseBound(group: GroupId, request: Command | Operation): number {
+    const store = this.#storeOf(group);
+    return store === undefined ? 0 : this.#bounds.of(request, store);
+  }
+
+  responseBytes({ group, payload }: WriteRequest): number {
+    try {
+      const { request } = readCommand(payload);
+      return request === undefined ? 0 : this.responseBound(group, request);
+    } catch (error) {
+      // It is no command of the store. The group refuses it with the reason, or it is an order about shards.
+      if (error instanceof RaftError) return 0;
+      throw error;
+    }
   }
 
   openAccount(): MemoryAccount {

@@ -13,9 +13,14 @@ export function sizeOf(value: unknown, limit = Infinity): number {
   // Pages are made while they are sent. One of them is in memory, and its encoding.
   if (Symbol.asyncIterator in value) return 2 * CHUNK_BYTES;
   let size = OBJECT_BYTES;
-  for (const part of Array.isArray(value) ? (value as unknown[]) : Object.values(value)) {
-    size += sizeOf(part, limit - size);
-    if (size > limit) break;
+  if (Array.isArray(value)) {
+    for (let at = 0; at < value.length && size <= limit; at++) size += sizeOf(value[at], limit - size);
+    return size;
+  }
+  // Every response comes here, and `Object.values` would take longer than all the rest.
+  for (const name in value) {
+    const part = (value as Readonly<Record<string, unknown>>)[name];
+    if (typeof part === 'object' && size <= limit) size += sizeOf(part, limit - size);
   }
   return size;
 }

@@ -27,7 +27,7 @@ export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Ro
   const maxBodyBytes = 2 * maxRequestBytes;
   const routes = service.methods.flatMap((method) =>
     pathsOf(method).map((path): Route => {
-      const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request, maxRequestBytes);
+      const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request);
       return { method: 'POST', path, maxBodyBytes, timeout: WAITING.has(method.name) ? WAITING_MS : CALL_MS, handle };
     }),
   );
@@ -50,12 +50,11 @@ async function answer(
   service: EtcdService,
   method: EtcdMethod,
   request: HttpRequest,
-  maxRequestBytes: number,
 ): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
     const message = readRequest(method, request.body);
-    const bytes = Math.ceil((responseBound(method.name, message, maxRequestBytes) * 4) / 3);
+    const bytes = Math.ceil((responseBound(service.memory, method.name, message) * 4) / 3);
     if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw refusal('tooManyRequests');
     const answered = await service.answer(method, message, caller);
     return jsonResponse(service, method, answered, caller);

@@ -18,8 +18,7 @@ import { EventsResponse } from './watch-events.js';
  */
 export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault: (error: unknown) => void): GrpcServer {
   const methods = new Map<string, GrpcMethod | GrpcStreamMethod>(standardServices());
-  for (const method of service.methods)
-    methods.set(`/${method.service}/${method.name}`, unary(service, method, maxRequestBytes));
+  for (const method of service.methods) methods.set(`/${method.service}/${method.name}`, unary(service, method));
   for (const stream of service.streams) methods.set(`/${stream.service}/${stream.name}`, streaming(service, stream));
   return new GrpcServer({
     methods,
@@ -39,13 +38,13 @@ function decodeRequest(name: string, type: MessageType<object, object>, bytes: U
   return decodeWith(name, bytes, REQUEST_LIMITS, (reader) => type.decode(reader));
 }
 
-function unary(service: EtcdService, method: EtcdMethod, maxRequestBytes: number): GrpcMethod {
+function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
   const { request, requestName } = method;
   return {
     answer: async (message, caller, reserve) => {
       const asked = decodeRequest(requestName, request, message);
       // A read needs no reservation: it is repeated if its response does not fit.
-      const bytes = method.name === 'Range' ? 0 : responseBound(method.name, asked, maxRequestBytes);
+      const bytes = method.name === 'Range' ? 0 : responseBound(service.memory, method.name, asked);
       if (bytes > 0 && !(method.name === 'Txn' && isReadOnly(asked))) await reserve(bytes);
       const answered = await service.answer(method, asked, new ServedCaller(caller));
       return grpcResponse(service, method, answered, caller);

@@ -1,14 +1,14 @@
-import { MAX_RESPONSE_BYTES, PAGE_BYTES } from '@lolraft/kvs-client';
+import type { Operation } from '@lolraft/kvs-client';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import type { NodeMemory } from '../api/node-memory.js';
 import type { proto } from './wire.js';
 
-/**
- * The most bytes of keys and values that the response to a request can hold at once; 0 if it has none. A connection
- * reserves them before the request runs, because a write cannot be repeated if its response does not fit.
- * @param maxEntryBytes The most that one key and its value take.
- */
-export function responseBound(method: string, request: object, maxEntryBytes: number): number {
+const EMPTY = new Uint8Array(0);
+
+/** What a connection reserves for the response to a request (bytes); 0 if it has no keys. */
+export function responseBound(memory: NodeMemory, method: string, request: object): number {
   const operation = operationOf(method, request);
-  return operation === undefined ? 0 : Math.min(boundOf(operation, maxEntryBytes), MAX_RESPONSE_BYTES);
+  return operation === undefined ? 0 : memory.responseBound(DEFAULT_GROUP, outlineOf(operation));
 }
 
 function operationOf(method: string, request: object): proto.RequestOp.$Properties | undefined {
@@ -26,14 +26,17 @@ function operationOf(method: string, request: object): proto.RequestOp.$Properti
   }
 }
 
-function boundOf(operation: proto.RequestOp.$Properties, entryBytes: number): number {
+/** Only what decides about the size of the response. It checks nothing: the method does, after the caller's rights. */
+function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   const { request_put: put, request_range: range, request_delete_range: deletion, request_txn: txn } = operation;
-  if (put) return put.prev_kv ? entryBytes : 0;
-  // What is beyond the first page is sent with backpressure.
-  if (range) return range.count_only ? 0 : entryBytes + (range.range_end?.length ? PAGE_BYTES : 0);
-  if (deletion?.prev_kv) return deletion.range_end?.length ? MAX_RESPONSE_BYTES : entryBytes;
-  if (!txn) return 0;
-  const sum = (branch: typeof txn.success): number =>
-    (branch ?? []).reduce((bytes, each) => bytes + boundOf(each, entryBytes), 0);
-  return Math.max(sum(txn.success), sum(txn.failure));
+  if (put) return { type: 'put', key: put.key ?? EMPTY, value: put.value ?? EMPTY, prevKv: put.prev_kv === true };
+  const key = (range ?? deletion)?.key ?? EMPTY;
+  const rangeEnd = (range ?? deletion)?.range_end ?? EMPTY;
+  if (deletion) return { type: 'deleteRange', key, rangeEnd, prevKv: deletion.prev_kv === true };
+  if (range) {
+    const revision = Number(range.revision ?? 0);
+    return { type: 'range', key, rangeEnd, revision, limit: 0, keysOnly: false, countOnly: range.count_only === true };
+  }
+  const [success, failure] = [txn?.success ?? [], txn?.failure ?? []];
+  return { type: 'txn', compare: [], success: success.map(outlineOf), failure: failure.map(outlineOf) };
 }

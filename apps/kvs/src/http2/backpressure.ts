@@ -50,8 +50,9 @@ export class Backpressure {
   /** Whether the connection may hold so many more bytes of responses. */
   mayQueue(stream: StreamOutput, bytes: number): boolean {
     if (this.#responseMemory.allows(bytes)) return true;
-    // Reads may have filled the share since the reservation. The reservations bound what is beyond it.
-    return this.#awaitingCapacity.hasReserved(stream.id) && this.#deps.memory.free > 0;
+    // Reads may have filled the share since the reservation. A reservation can be too low, so there is a limit still.
+    const { free, share } = this.#deps.memory;
+    return this.#awaitingCapacity.hasReserved(stream.id) && free > 0 && this.#responseMemory.bytes < 2 * share;
   }
 
   /** See `Http2Stream.reserve`. */

@@ -98,7 +98,7 @@ export function composeSharded(
   } = settings;
   const endpoints = members.length === 0 ? join : members.map(({ address }) => address);
   const memory = new Memory();
-  const clientMemory = NodeMemory.forValues(maxValueBytes);
+  const clientMemory = NodeMemory.forValues(maxValueBytes, (id) => apps.get(id)?.store);
   const history = new Memory();
   const quotaUse = (): QuotaUse => ({ quota: quotaBytes, used: memory.sum, history: history.sum });
   const apps = new Map<string, ShardedKvsApp>();

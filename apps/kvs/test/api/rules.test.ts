@@ -1,7 +1,9 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import path from 'node:path';
+import { getKey, KvsClient, putKey } from '@lolraft/kvs-client';
 import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
@@ -87,6 +89,19 @@ describe('the rules of all APIs, at a follower', function () {
     for (const [i, key] of keys.entries()) await client.put(key, values[i] ?? '');
     const removed = await client.remove(`gone${id}-`, `gone${id}.`);
     expect(removed.map((value, i) => value === values[i])).to.deep.equal(keys.map(() => true));
+  });
+
+  it('the native API gives all responses to a burst of writes, which are more than the budget', async () => {
+    const client = new KvsClient({
+      ...{ transport: new WsClientTransport(), timeout: 100_000 },
+      endpoints: [`ws://127.0.0.1:${follower.native}`],
+    });
+    const write = async (): Promise<number | undefined> => {
+      const [result] = (await client.txn([], [getKey('large0'), putKey('burst', '')])).results;
+      return result?.type === 'range' ? result.kvs[0]?.value.length : undefined;
+    };
+    const lengths = await Promise.all(Array.from({ length: 40 }, write)).finally(() => client.close());
+    expect(new Set(lengths)).to.deep.equal(new Set([Buffer.byteLength(valueOf('large0', 90_000))]));
   });
 
   describe('while clients that do not read hold the memory budget', () => {

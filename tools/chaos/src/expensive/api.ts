@@ -13,8 +13,6 @@ export type Close = () => void;
 
 /** One API of one node, as the workload uses it. An API leaves out what it does not have. */
 export interface Api extends AsyncDisposable {
-  /** How many writes with the largest response may be in flight. Default: any number. */
-  readonly maxLargeWrites?: number;
   /** Writes all in one transaction. @returns its revision. */
   putAll(entries: readonly Entry[]): Promise<number>;
   /** A write with a large response: one transaction puts the entry, and returns the value of `key`. */

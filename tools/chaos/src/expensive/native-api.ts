@@ -8,8 +8,6 @@ const entryOf = (kv: KeyValue | undefined): Entry => ({ key: text(kv?.key), valu
 
 /** The typed client, over the transport of the cluster. */
 export class NativeApi implements Api {
-  /** With many more, the client gets `RESPONSE_EVICTED` for some. */
-  readonly maxLargeWrites = 8;
   readonly #client: KvsClient;
 
   constructor({ transport, addresses }: ChaosCluster) {

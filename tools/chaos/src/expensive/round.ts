@@ -28,7 +28,7 @@ const VALUE_STEP = 7_919;
  * @throws {RequestFailure} if a request fails, and another error if a response is wrong or incomplete.
  */
 export async function runRound(api: Api, prefix: string, size: RoundSize): Promise<void> {
-  await writeLargest(api, `${prefix}large/`, Math.min(size.writes, api.maxLargeWrites ?? Infinity));
+  await writeLargest(api, `${prefix}large/`, size.writes);
   await readAndDelete(api, `${prefix}many/`, size);
   const renewed = await api.renew(size.renewals);
   if (renewed !== size.renewals) throw new Error(`${renewed} of ${size.renewals} renewals were confirmed`);
