@@ -18,6 +18,7 @@ export {
 export { LESSOR_METHODS, LESSOR_SERVICE } from './model/lessor.js';
 export { SHARD_METHODS, SHARD_SERVICE } from './model/shard-service.js';
 export { decodeQuery, encodeQuery } from './codec/query-codec.js';
+export { encodeResponseInSteps } from './codec/long-response.js';
 export { decodeResponse, encodeResponse, lendResponse } from './codec/response-codec.js';
 export {
   KvsClient,
@@ -44,7 +45,7 @@ export type { Lease } from './client/lease.js';
 export type { GrantOptions, Leases } from './client/leases.js';
 export { firstKeyFrom, firstLeaseFrom, keysOf, placeOfLease } from './shards/shard-keys.js';
 export { CrossShardError } from '@lolraft/sharding/client';
-export { resultOf, type ResultOf, type StoreAnswer } from './client/result-of.js';
+export { resultInSteps, resultOf, type ResultOf, type StoreAnswer } from './client/result-of.js';
 export {
   asKvsError,
   KvsError,

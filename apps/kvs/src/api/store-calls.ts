@@ -11,6 +11,7 @@ import {
   type LESSOR_METHODS,
   type Query,
   type Result,
+  resultInSteps,
   resultOf,
   type ResultOf,
 } from '@lolraft/kvs-client';
@@ -26,6 +27,7 @@ import {
   type WriteOptions,
   type WriteResult,
 } from '@lolraft/raft-core';
+import { Turns } from './turns.js';
 
 /** What is used of a group. */
 export interface KvsGroup extends Pick<RaftGroup, 'read'> {
@@ -67,6 +69,13 @@ type Answered<T extends Result['type']> = Promise<{
   readonly revision: number;
   readonly result: ResultOf<T>;
 }>;
+
+/** A longer response is decoded in slices (bytes). */
+const MAX_WHOLE_BYTES = 256 * 1024;
+
+function readResult<T extends Result['type']>(type: T, bytes: Uint8Array): Answered<T> | Awaited<Answered<T>> {
+  return bytes.length <= MAX_WHOLE_BYTES ? resultOf(type, bytes) : new Turns().complete(resultInSteps(type, bytes));
+}
 
 /** The first command of a new kind has the cluster version raised, and waits for that. */
 export async function untilRaised<T>(write: () => Promise<T>): Promise<T> {
@@ -115,9 +124,9 @@ export class StoreCalls {
   ): Answered<T> {
     const command: Command = guard === undefined ? change : { type: 'guarded', guard, change };
     const place = sequence === undefined ? {} : { sequence };
-    if (session === undefined) return resultOf<T>(change.type, await this.#append(command, place));
+    if (session === undefined) return readResult<T>(change.type, await this.#append(command, place));
     const { number, group } = this.homeOf(session);
-    return resultOf<T>(change.type, await this.#append(command, { ...place, session: number }, group));
+    return readResult<T>(change.type, await this.#append(command, { ...place, session: number }, group));
   }
 
   /** Where the changes of a session go. @throws {InvalidArgumentError} */
@@ -127,7 +136,7 @@ export class StoreCalls {
 
   /** @throws {RaftError | KvsError} */
   async write<T extends Exclude<Command['type'], 'guarded'>>(command: Command & { readonly type: T }): Answered<T> {
-    return resultOf<T>(command.type, await this.#append(command));
+    return readResult<T>(command.type, await this.#append(command));
   }
 
   async #append(
@@ -135,8 +144,10 @@ export class StoreCalls {
     place: Pick<WriteOptions, 'session' | 'sequence'> = {},
     group = this.#group,
   ): Promise<Uint8Array> {
-    // In memory that Node shares out: an array of its own takes longer than the encoding.
-    const payload = lendCommand(command, (bytes) => Buffer.from(bytes));
+    // In memory that Node shares out: an array of its own takes longer than the encoding. A long command has
+    // memory of its own, and the group copies it in another turn.
+    const payload = lendCommand(command, (bytes) => (bytes.length > MAX_WHOLE_BYTES ? bytes : Buffer.from(bytes)));
+    if (payload.length > MAX_WHOLE_BYTES) await new Turns().next();
     return (await untilRaised(() => group.write(payload, { ...this.#terms, ...place }))).value;
   }
 
@@ -176,6 +187,6 @@ export class StoreCalls {
     // One by one: to spread them takes longer, at each read.
     const { signal, credential, timeout } = this.#terms;
     const { value } = await this.#group.read(encodeQuery(query), { signal, credential, timeout, level });
-    return resultOf<T>(query.type, value);
+    return readResult<T>(query.type, value);
   }
 }

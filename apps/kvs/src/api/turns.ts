@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { Slices } from '@lolraft/app-kit';
+import { Slices, type Stepwise } from '@lolraft/app-kit';
 
 /** There is one event loop, so there is one queue for it. */
 let lastTurn: Promise<void> = Promise.resolve();
@@ -18,5 +18,14 @@ export class Turns {
   /** Lets other work run, unless this request is within its slice. */
   async pause(): Promise<void> {
     if (this.#slices?.areOver() !== false) await this.next();
+  }
+
+  /** Does all steps, in slices. */
+  async complete<T>(work: Stepwise<T>): Promise<T> {
+    for (;;) {
+      await this.pause();
+      const step = work.next();
+      if (step.done === true) return step.value;
+    }
   }
 }

@@ -5,6 +5,7 @@ import {
   decodeQuery,
   encodeCommand,
   encodeResponse,
+  encodeResponseInSteps,
   lendResponse,
   type Query,
   type Response,
@@ -61,9 +62,9 @@ export function checkOpen({ users }: Store, asked?: Asked<Command | Query>): voi
   if (users.areEnabled && !isFree) throw new PermissionDeniedError(CLOSED);
 }
 
-/** Applies a put that nobody has to vouch for. Undefined for all else: `executingAsked` does it. */
+/** Applies a put that returns no value, and that nobody has to vouch for. Undefined for all else: `executingAsked` does it. */
 export function executePutAsked(store: Store, { voucher, request }: Asked<Command>): Uint8Array | undefined {
-  if (request?.type !== 'put' || voucher !== undefined || store.users.areEnabled) return undefined;
+  if (request?.type !== 'put' || request.prevKv || voucher !== undefined || store.users.areEnabled) return undefined;
   return encodeResponse(executePut(store, request));
 }
 
@@ -81,7 +82,7 @@ export function* executingAsked(
     const why = refused ?? store.changeUsers(change);
     return encodeUserAnswer({ revision, ...(why && { refused: why }) });
   }
-  if (refused === undefined) return encodeResponse(yield* executing(store, request, place, effort));
+  if (refused === undefined) return yield* encodeResponseInSteps(yield* executing(store, request, place, effort));
   // It came before they were enabled, and whoever wrote it knows nothing of them.
   if (voucher === undefined)
     return encodeResponse({ revision, result: { type: 'failure', code: 'INVALID', message: CLOSED } });
@@ -102,7 +103,7 @@ export function* answeringAsked(store: Store, asked: Asked<Query>, effort: Effor
   checkOpen(store, asked);
   const refused = store.users.areEnabled && voucher !== undefined ? yield* judging(store, asked, effort) : undefined;
   if (refused !== undefined) return encodeUserAnswer({ revision: store.revision, refused });
-  return encodeAnswer(yield* answering(store, request, effort));
+  return yield* encodeResponseInSteps(yield* answering(store, request, effort), encodeAnswer);
 }
 
 /** In memory that Node shares out: it is soon on its way, and an array of its own takes longer than the encoding. */

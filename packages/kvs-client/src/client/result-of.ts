@@ -1,6 +1,7 @@
 import { ProtocolError } from '@lolraft/raft-core';
+import { decodeResponseInSteps } from '../codec/long-response.js';
 import { decodeResponse } from '../codec/response-codec.js';
-import type { Result } from '../model/responses.js';
+import type { Response, Result } from '../model/responses.js';
 import { kvsError } from './kvs-error.js';
 
 export type ResultOf<T extends Result['type']> = Extract<Result, { type: T }>;
@@ -17,7 +18,18 @@ export interface StoreAnswer<T extends Result['type']> {
  * @throws {ProtocolError} on what is no answer to it.
  */
 export function resultOf<T extends Result['type']>(type: T, answer: Uint8Array): StoreAnswer<T> {
-  const { revision, result } = decodeResponse(answer);
+  return expected(type, decodeResponse(answer));
+}
+
+/** The same as `resultOf` in steps, for a server that must not block while it reads a long response. */
+export function* resultInSteps<T extends Result['type']>(
+  type: T,
+  answer: Uint8Array,
+): Generator<undefined, StoreAnswer<T>, undefined> {
+  return expected(type, yield* decodeResponseInSteps(answer));
+}
+
+function expected<T extends Result['type']>(type: T, { revision, result }: Response): StoreAnswer<T> {
   if (result.type === 'failure') throw kvsError(result);
   if (result.type !== type) throw new ProtocolError(`a ${type} was answered with ${result.type}`);
   return { revision, result: result as ResultOf<T> };

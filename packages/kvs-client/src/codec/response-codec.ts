@@ -153,7 +153,7 @@ function leaseInfo(message: proto.LeaseInfo.$Properties): LeaseInfo {
 /** The results that `Response` and `OperationResult` have in common. */
 type OperationFields = Pick<proto.OperationResult.$Properties, 'put' | 'deleteRange' | 'range' | 'txn'>;
 
-function operationFromProto({ put, deleteRange, range, txn }: OperationFields): OperationResult {
+export function operationFromProto({ put, deleteRange, range, txn }: OperationFields): OperationResult {
   if (put) return { type: 'put', prevKv: put.prevKv ? keyValue(put.prevKv) : undefined };
   if (deleteRange) {
     const { deleted } = scalars(deleteRange);
