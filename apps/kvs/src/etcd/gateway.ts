@@ -1,18 +1,22 @@
 import type { Writable } from 'node:stream';
+import { complete, type Stepwise } from '@lolraft/app-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { type HttpAnswer, type HttpError, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { CHUNK_BYTES } from '../api/response-size.js';
+import { Turns } from '../api/turns.js';
 import { ResponseBody } from '../http2/http-call.js';
 import { quoteLargeNumbers } from '../json/large-numbers.js';
-import { parseJsonValues } from '../json/scan.js';
+import { parseJsonValues, parseJsonValuesInSteps } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { grpcStatusOf, httpStatusOf } from './http-status.js';
-import { fromJson, toJson } from './json.js';
+import { fromJsonInSteps, toJson } from './json.js';
 import { JsonStream } from './json-stream.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
 import { jsonResponse } from './long/encode-response.js';
 import { responseBound } from './response-bound.js';
 import type { EtcdService } from './service.js';
+import { countedWriter } from './unread-lines.js';
 
 const CALL_MS = 30_000;
 /** These wait for their turn as long as it takes. This is the longest time that a timer takes, about 25 days. */
@@ -46,14 +50,11 @@ export function pathsOf({ path }: MethodDescription): readonly string[] {
   return [...new Set([path, former])].flatMap((each) => [each, each.replace('/v3/', '/v3beta/')]);
 }
 
-async function answer(
-  service: EtcdService,
-  method: EtcdMethod,
-  request: HttpRequest,
-): Promise<HttpAnswer> {
+async function answer(service: EtcdService, method: EtcdMethod, request: HttpRequest): Promise<HttpAnswer> {
   try {
     const caller = callerOf(request);
-    const message = readRequest(method, request.body);
+    const reading = readRequest(method, request.body);
+    const message = request.body.length > CHUNK_BYTES ? await new Turns().complete(reading) : complete(reading);
     const bytes = Math.ceil((responseBound(service.memory, method.name, message) * 4) / 3);
     if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw refusal('tooManyRequests');
     const answered = await service.answer(method, message, caller);
@@ -75,17 +76,27 @@ async function converse(service: EtcdService, stream: EtcdStream, request: HttpR
     // The status tells `curl -f` that a refusal is no backup. Other streams may be silent for long, so they begin now.
     const refused = stream.name === 'Snapshot' ? await call.firstError : undefined;
     if (refused !== undefined) return failure(refused);
-    return { status: 200, type: 'application/json', body: '', stream: (to) => writeLines(call, to) };
+    return {
+      status: 200,
+      type: 'application/json',
+      body: '',
+      stream: (to) => writeLines(call, to, writerOf(service, caller, to)),
+    };
   } catch (error) {
     return failure(service.failureOf(error));
   }
 }
 
+/** A stream of HTTP/2 counts its unread responses by itself. */
+function writerOf({ memory }: EtcdService, caller: Caller, to: Writable): (text: string) => boolean {
+  return to instanceof ResponseBody ? (text) => to.write(text) : countedWriter(memory, caller, to);
+}
+
 /** Each message is a line. */
-function writeLines(call: JsonStream, to: Writable): void {
+function writeLines(call: JsonStream, to: Writable, write: (text: string) => boolean): void {
   to.on('drain', () => call.drained());
   call.attach({
-    write: (text, endsMessage) => to.write(endsMessage ? `${text}\n` : text),
+    write: (text, endsMessage) => write(endsMessage ? `${text}\n` : text),
     pauseIfFull: () => to instanceof ResponseBody && to.pauseIfFull(),
     end: () => to.end(),
   });
@@ -97,21 +108,26 @@ function callerOf({ headers, certificate, signal, connection }: HttpRequest): Ca
 }
 
 /** @throws {RaftError} on what is no such message. */
-function readRequest(method: EtcdMethod, body: Uint8Array): object {
-  const [json = {}, ...others] = parseJsonValues(quoteLargeNumbers(body));
+function* readRequest(method: EtcdMethod, body: Uint8Array): Stepwise<object> {
+  const [json = {}, ...others] = yield* parseJsonValuesInSteps(quoteLargeNumbers(body));
   if (others.length > 0) throw new InvalidArgumentError(`${method.name} takes one request, and the body has more`);
-  return messageOf(method, json);
+  yield;
+  return yield* messageOf(method, json);
 }
 
 /** @throws {RaftError} on what are no such messages. */
 export function streamRequests(stream: EtcdStream, bytes: Uint8Array): object[] {
-  return parseJsonValues(quoteLargeNumbers(bytes)).map((json) => messageOf(stream, json));
+  return parseJsonValues(quoteLargeNumbers(bytes)).map((json) => complete(messageOf(stream, json)));
 }
 
 /** @throws {RaftError} on what is no such message. */
-function messageOf({ request, requestName }: MethodDescription, json: unknown): object {
+function* messageOf({ request, requestName }: MethodDescription, json: unknown): Stepwise<object> {
+  const given = yield* fromJsonInSteps(requestName, json);
+  yield;
   // Written and read, it has the defaults of all fields that were left out.
-  return decodeMessage(requestName, request, encodeMessage(request, fromJson(requestName, json)));
+  const message = decodeMessage(requestName, request, encodeMessage(request, given));
+  yield;
+  return message;
 }
 
 /** The gateway takes a token as it is. */

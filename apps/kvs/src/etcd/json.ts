@@ -1,3 +1,5 @@
+import { complete, type Stepwise } from '@lolraft/app-kit';
+import { plainBytes } from '@lolraft/proto-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Int64, shapes } from './wire.js';
 
@@ -9,6 +11,9 @@ const PACKAGE = shapes.nested?.['etcdserverpb'] ?? {};
 const NUMBERS = new Set(['int64', 'uint64']);
 /** A number of up to 64 bits as JSON writes it: `10`, `10.0` and `1e1` are the same. */
 const NUMBER = /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:[eE]\+?(\d{1,2}))?$/;
+
+/** Letters of base64 that one step decodes; a multiple of four. */
+const BASE64_STEP = 256 * 1024;
 
 /** A message or an enum, named in a field of `scope`, or of the package. */
 function shapeOf(name: string, scope: Shape = {}): Shape | undefined {
@@ -51,10 +56,15 @@ function valueToJson({ type }: Field, value: unknown, scope: Shape): unknown {
 
 /** The other way. Like etcd, it takes names in camel case too, and skips unknown fields. @throws {InvalidArgumentError} that names the field. */
 export function fromJson(name: string, json: unknown): object {
+  return complete(fromJsonInSteps(name, json));
+}
+
+/** The same in steps, for a request with long values. */
+export function fromJsonInSteps(name: string, json: unknown): Stepwise<object> {
   return messageFromJson(shapeOf(name) ?? {}, json, name);
 }
 
-function messageFromJson(shape: Shape, json: unknown, where: string): object {
+function* messageFromJson(shape: Shape, json: unknown, where: string): Stepwise<object> {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return wrong(where, 'an object');
   const message: Record<string, unknown> = {};
   for (const [given, value] of Object.entries(json)) {
@@ -62,9 +72,12 @@ function messageFromJson(shape: Shape, json: unknown, where: string): object {
     if (found === undefined || value === null) continue;
     const [name, field] = found;
     const place = `${where}.${name}`;
-    if (field.rule !== 'repeated') message[name] = valueFromJson(field, value, shape, place);
-    else if (Array.isArray(value)) message[name] = value.map((each) => valueFromJson(field, each, shape, place));
-    else wrong(place, 'a list');
+    if (field.rule !== 'repeated') message[name] = yield* valueFromJson(field, value, shape, place);
+    else if (Array.isArray(value)) {
+      const items: unknown[] = [];
+      for (const each of value) items.push(yield* valueFromJson(field, each, shape, place));
+      message[name] = items;
+    } else wrong(place, 'a list');
   }
   for (const { oneof } of Object.values(shape.oneofs ?? {})) {
     const chosen = oneof.filter((name) => name in message);
@@ -86,20 +99,20 @@ function fieldsByName(shape: Shape): ReadonlyMap<string, readonly [string, Field
   return fields;
 }
 
-function valueFromJson({ type }: Field, value: unknown, scope: Shape, where: string): unknown {
+function* valueFromJson({ type }: Field, value: unknown, scope: Shape, where: string): Stepwise<unknown> {
   switch (type) {
     case 'int64':
     case 'uint64':
       return integerOf(type, value, where);
     case 'bytes':
-      return typeof value === 'string' ? bytesOf(value, where) : wrong(where, 'a text of base64');
+      return typeof value === 'string' ? yield* bytesOf(value, where) : wrong(where, 'a text of base64');
     case 'bool':
       return typeof value === 'boolean' ? value : wrong(where, 'true or false');
     case 'string':
       return typeof value === 'string' ? value : wrong(where, 'a text');
   }
   const shape = shapeOf(type, scope);
-  if (shape?.values === undefined) return messageFromJson(shape ?? {}, value, where);
+  if (shape?.values === undefined) return yield* messageFromJson(shape ?? {}, value, where);
   const number = typeof value === 'string' ? shape.values[value] : value;
   return Number.isSafeInteger(number) ? number : wrong(where, `one of ${Object.keys(shape.values).join(', ')}`);
 }
@@ -122,14 +135,21 @@ function parseInteger(text: string): bigint | undefined {
 }
 
 /** The usual letters, or those for URLs; padded or not; with line breaks or not. */
-function bytesOf(text: string, where: string): Uint8Array {
-  const joined = text.replaceAll(/[\r\n]+/g, '');
+function* bytesOf(text: string, where: string): Stepwise<Uint8Array> {
+  const joined = text.includes('\n') || text.includes('\r') ? text.replaceAll(/[\r\n]+/g, '') : text;
   const padding = joined.endsWith('==') ? 2 : Number(joined.endsWith('='));
   const letters = joined.slice(0, joined.length - padding);
   // `Buffer.from` would drop a letter that is left over.
   const hasValidLength = letters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
-  if (!hasValidLength || /[^A-Za-z0-9+/_-]/.test(letters)) return wrong(where, 'a text of base64');
-  return new Uint8Array(Buffer.from(letters, 'base64'));
+  if (!hasValidLength) return wrong(where, 'a text of base64');
+  const bytes = Buffer.allocUnsafe(Math.floor((letters.length * 3) / 4));
+  for (let at = 0; at < letters.length; at += BASE64_STEP) {
+    const step = letters.slice(at, at + BASE64_STEP);
+    if (/[^A-Za-z0-9+/_-]/.test(step)) return wrong(where, 'a text of base64');
+    bytes.write(step, (at / 4) * 3, 'base64');
+    if (step.length === BASE64_STEP) yield;
+  }
+  return plainBytes(bytes);
 }
 
 function camelCase(name: string): string {

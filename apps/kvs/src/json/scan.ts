@@ -1,9 +1,12 @@
+import { complete, type Stepwise } from '@lolraft/app-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 /** The deepest transaction has three levels for each of its own. */
 const MAX_DEPTH = 64;
 /** Objects, lists and their items. The largest transaction has about a third of this. */
 const MAX_ITEMS = 50_000;
+
+const NEAR_BYTES = 256;
 
 const [QUOTE, BACKSLASH, COMMA] = [0x22, 0x5c, 0x2c];
 const isOpening = (byte: number | undefined): boolean => byte === 0x7b || byte === 0x5b;
@@ -15,17 +18,26 @@ const isClosing = (byte: number | undefined): boolean => byte === 0x7d || byte =
  * @throws {InvalidArgumentError} on what is no JSON, or is beyond these limits.
  */
 export function parseJsonValues(bytes: Uint8Array): unknown[] {
+  return complete(parseJsonValuesInSteps(bytes));
+}
+
+/** The same in steps. One step still parses a whole value. */
+export function* parseJsonValuesInSteps(bytes: Uint8Array): Stepwise<unknown[]> {
   const decoder = new TextDecoder();
-  return splitValues(bytes).flatMap((part) => {
+  const values: unknown[] = [];
+  for (const part of splitValues(bytes)) {
+    yield;
     const text = decoder.decode(part);
-    if (text.trim() === '') return [];
+    if (text.trim() === '') continue;
+    yield;
     try {
-      return [JSON.parse(text) as unknown];
+      values.push(JSON.parse(text));
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new InvalidArgumentError(`the request is no JSON: ${why}`);
     }
-  });
+  }
+  return values;
 }
 
 /** @throws {InvalidArgumentError} if the JSON is beyond the limits of `parseJsonValues`. */
@@ -55,9 +67,16 @@ function splitValues(bytes: Uint8Array): Uint8Array[] {
   return [...parts, bytes.subarray(start)];
 }
 
+/** The search of a `Buffer` is many times faster for a long string, but each call of it costs more. */
+function nextQuote(bytes: Uint8Array, after: number): number {
+  const near = Math.min(bytes.length, after + NEAR_BYTES);
+  for (let at = after + 1; at < near; at++) if (bytes[at] === QUOTE) return at;
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(QUOTE, near);
+}
+
 /** The position of the closing quote, or the end of the bytes. */
 export function endOfString(bytes: Uint8Array, opening: number): number {
-  for (let at = bytes.indexOf(QUOTE, opening + 1); at >= 0; at = bytes.indexOf(QUOTE, at + 1)) {
+  for (let at = nextQuote(bytes, opening); at >= 0; at = nextQuote(bytes, at)) {
     let backslashes = 0;
     while (bytes[at - 1 - backslashes] === BACKSLASH) backslashes++;
     if (backslashes % 2 === 0) return at;
