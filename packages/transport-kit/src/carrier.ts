@@ -2,6 +2,7 @@ import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
 import type { ListenAddress } from './address.js';
 import type { Admitted } from './admission.js';
 import type { Channel, ChannelSecurity } from './channel.js';
+import type { ClientMemory } from './client-memory.js';
 import type { TransportLimits, TransportTimings } from './limits.js';
 import type { ServiceHandlers, Visitor } from './security/gate.js';
 import type { ClientTlsOptions, TlsOptions } from './tls.js';
@@ -28,6 +29,8 @@ export interface ListenerContext {
   readonly limits: TransportLimits;
   readonly timings: TransportTimings;
   readonly identity: LocalIdentity;
+  /** For the responses to calls that come by other ways than a channel. */
+  readonly clientMemory?: ClientMemory | undefined;
   /** For what is answered to everybody. */
   readonly handlers: TransportHandlers;
   /**

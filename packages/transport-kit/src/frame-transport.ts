@@ -194,6 +194,7 @@ export class FrameTransport implements Transport {
       identity,
       handlers,
       now,
+      clientMemory: this.#options.clientMemory,
       visit: (shown, remote, admit) => {
         const visitor = new Visitor(this.#gate, shown, admit);
         return { visitor, handlers: guarded(handlers, visitor, remote) };

@@ -26,6 +26,7 @@ import {
 import { plain, type MethodCodec } from '../methods.js';
 import { failureOf } from '../status.js';
 import { callOf, type AnyCall } from './caller.js';
+import { UnreadResponses } from './unread-responses.js';
 
 type WritableCall = ServerWritableStream<Uint8Array, Uint8Array> | ServerDuplexStream<Uint8Array, Uint8Array>;
 
@@ -39,6 +40,7 @@ interface Load {
 
 /** The calls that come one by one, as methods of gRPC; those of a `Pipeline` are a `ServedClient`'s. */
 export class Calls {
+  readonly unread: UnreadResponses;
   readonly #context: ListenerContext;
   readonly #handlersOf: (peer: string) => ServiceHandlers;
   readonly #loads = new Map<string, Load>();
@@ -46,6 +48,7 @@ export class Calls {
 
   /** @param handlersOf What the connection with this other end may ask. */
   constructor(context: ListenerContext, handlersOf: (peer: string) => ServiceHandlers) {
+    this.unread = new UnreadResponses(context.clientMemory, () => context.now());
     this.#context = context;
     this.#handlersOf = handlersOf;
   }
@@ -70,10 +73,14 @@ export class Calls {
     const answer = (async () => this.#handlersOf(call.getPeer()).onCall(request, served))();
     answer
       .then((response) => {
+        if (call.cancelled) return;
         const bytes = codec.response(response);
-        const { maxMessageBytes } = this.#context.limits;
-        if (bytes.length <= maxMessageBytes) callback(null, bytes);
-        else fail(tooLarge(response, `an answer of ${String(bytes.length)} bytes is over the limit`));
+        // grpc-js emits this at the end of every call, also of one that has succeeded.
+        const onEnd = (release: () => void): void => void call.once('cancelled', release);
+        if (bytes.length > this.#context.limits.maxMessageBytes)
+          fail(tooLarge(response, `an answer of ${String(bytes.length)} bytes is over the limit`));
+        else if (this.unread.hold(call.getPeer(), bytes.length, onEnd)) callback(null, bytes);
+        else fail(tooLarge(response, 'the node has no memory left for its clients'));
       })
       .catch((error: unknown) => fail(this.#toError(error, served, call)))
       .finally(end);

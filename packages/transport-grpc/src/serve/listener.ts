@@ -268,6 +268,7 @@ export class GrpcListener implements CarrierListener {
       this.#context.onRefused('the handshake took too long', remoteOf(socket));
       socket.destroy();
     });
+    for (const peer of this.#calls.unread.stalled()) this.#sockets.get(peer)?.destroy();
     for (const [channel, deadline] of this.#strangers) {
       if (deadline > now) continue;
       this.#strangers.delete(channel);
