@@ -45,6 +45,10 @@ const LIMITS = {
 /** No permission for the port, and names that are none: waiting does not help. */
 const LASTING = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
+/** The memory of the pipelined requests that wait on one connection, of a request, and of a header's name or value. */
+const MAX_WAITING_BYTES = 32 * 1024;
+const REQUEST_BYTES = 1024;
+const TEXT_BYTES = 32;
 
 /** A small HTTP server for routes that answer with a whole text: health, metrics, and what an app adds to them. */
 export class HttpServer implements AsyncDisposable {
@@ -53,6 +57,8 @@ export class HttpServer implements AsyncDisposable {
   readonly #isTls: boolean;
   /** The responses in flight on each connection. */
   readonly #responding = new WeakMap<Duplex, Set<ServerResponse>>();
+  /** The memory of the pipelined requests that wait on each connection. */
+  readonly #waitingBytes = new WeakMap<Socket, number>();
   #url = '';
   #closed: Promise<void> | undefined;
 
@@ -64,7 +70,7 @@ export class HttpServer implements AsyncDisposable {
     const listener = (message: IncomingMessage, response: ServerResponse): void => {
       // A pipelined request waits until the response before it is sent: else a client that reads nothing would have
       // the server hold a response for each of them.
-      if (response.socket === null) response.once('socket', () => void this.#serve(message, response));
+      if (response.socket === null) this.#serveLater(message, response);
       else void this.#serve(message, response);
     };
     this.#server =
@@ -170,6 +176,21 @@ export class HttpServer implements AsyncDisposable {
     const isHttp = /^(HPE_|ERR_HTTP_)/.test(error.code ?? '');
     if (hasBegun || !isHttp || !socket.writable) socket.destroy();
     else endWith(socket, this.#responder.failure(parserFailure(error, LIMITS.maxHeaderSize), 'GET'));
+  }
+
+  /** Closes a connection with too many waiting requests: Node's parser would go on reading them. None of them has run. */
+  #serveLater(message: IncomingMessage, response: ServerResponse): void {
+    const { socket, url = '', rawHeaders } = message;
+    const bytes = rawHeaders.reduce((sum, { length }) => sum + TEXT_BYTES + length, REQUEST_BYTES + url.length);
+    const count = (more: number): void =>
+      void this.#waitingBytes.set(socket, (this.#waitingBytes.get(socket) ?? 0) + more);
+    count(bytes);
+    if ((this.#waitingBytes.get(socket) ?? 0) > MAX_WAITING_BYTES) socket.destroy();
+    else
+      response.once('socket', () => {
+        count(-bytes);
+        void this.#serve(message, response);
+      });
   }
 
   async #serve(message: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -27,4 +27,12 @@ describe('pipelined requests', () => {
     expect(events).to.deep.equal(['run', 'sent', 'run', 'sent', 'run', 'sent']);
     expect([...connections].map((each) => typeof each)).to.deep.equal(['object']);
   });
+
+  it('close their connection if too many wait', async () => {
+    const handle = (): HttpAnswer => ({ status: 200, body: 'x', stream: () => undefined });
+    await using server = await HttpServer.start({ listen: '0', routes: [{ method: 'GET', path: '/', handle }] });
+    const socket = connect(Number(new URL(server.url).port), '127.0.0.1').resume();
+    socket.on('error', () => undefined).write('GET / HTTP/1.1\r\nhost: a\r\n\r\n'.repeat(100));
+    await new Promise((resolve) => socket.once('close', resolve));
+  });
 });
