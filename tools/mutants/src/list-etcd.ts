@@ -105,6 +105,15 @@ export const ETCD: readonly Mutant[] = [
     'if (this.#window < 0)',
     'if (this.#window < -Infinity)',
   ),
+  kvs('a-long-request-does-not-wait', BOUNDED, 'http2/connection', '{ bytes, wake }', '{ bytes: 0 * bytes, wake }'),
+  kvs('a-bound-ignores-recent-puts', BOUNDED, 'api/response-bounds', '?? 0, recent)', '?? 0, 0 * recent)'),
+  kvs(
+    'a-late-key-of-a-lease-is-shown-to-anybody',
+    "etcd's API: a user reads only the keys of its roles",
+    'etcd/leases',
+    'now > revision &&',
+    'now < revision &&',
+  ),
   kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
   kvs(
     'a-websocket-has-no-backpressure',

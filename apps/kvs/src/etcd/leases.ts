@@ -1,9 +1,12 @@
-import { KvsError, type LeaseResult, PAGE_KEYS } from '@lolraft/kvs-client';
+import { KvsError } from '@lolraft/kvs-client';
+import { CHUNK_BYTES, sizeOf } from '../api/response-size.js';
 import type { StoreCalls } from '../api/store-calls.js';
+import type { View } from '../api/views.js';
 import { isAlias } from '../state/lease-aliases.js';
 import type { Answered } from './contract.js';
 import { refusal } from './errors.js';
 import { type LeaseIds, nativeId } from './lease-ids.js';
+import { type MaybePaged, Pages, VIEW } from './long/pages.js';
 import { STATS } from './requests.js';
 import type { Int64, proto } from './wire.js';
 
@@ -11,6 +14,8 @@ import type { Int64, proto } from './wire.js';
 const MIN_TTL = 2;
 const MAX_TTL = 9_000_000_000;
 const SECOND = 1_000;
+/** A longer list is sent in pages. */
+const FIRST_ITEMS = 1_000;
 
 /** @throws {EtcdError | KvsError | RaftError} as all functions here. */
 export async function grant(
@@ -48,39 +53,75 @@ function leaseOf(id: Int64 | null | undefined): number {
   return nativeId(id);
 }
 
+/** What a list that is longer than a page needs. It is read from a view while it is sent. */
+export interface LeaseListSite {
+  readonly store: StoreCalls;
+  readonly pin: () => Promise<View>;
+}
+
+type TimeToLiveBody = Omit<proto.LeaseTimeToLiveResponse.$Properties, 'keys'> & {
+  readonly keys?: Uint8Array[] | Pages<Uint8Array>;
+};
+
+/** @param checkRead Throws if the caller may not read the key. */
 export async function timeToLive(
-  store: StoreCalls,
+  { store, pin }: LeaseListSite,
   { ID, keys }: proto.LeaseTimeToLiveRequest.$Properties,
-): Promise<Answered<proto.LeaseTimeToLiveResponse.$Properties>> {
+  checkRead: (key: Uint8Array) => void,
+): Promise<Answered<TimeToLiveBody & MaybePaged>> {
   const given = ID ?? 0;
   const id = nativeId(given);
   // No lease has the id 0, and etcd responds to it as to any other unknown id.
   if (id === 0) return { revision: (await store.read(STATS)).revision, answer: { ID: given, TTL: -1 } };
   const time = await store.leaseTime(id);
-  const attached: Uint8Array[] = [];
-  for (let after: Uint8Array | undefined = new Uint8Array(0); ; ) {
-    const limit = keys === true ? PAGE_KEYS : 0;
-    const read: { revision: number; result: LeaseResult } = await store.read({ type: 'lease', id, limit, after });
-    const { revision, result } = read;
-    if (time === undefined || result.lease === undefined) return { revision, answer: { ID: given, TTL: -1 } };
-    if (keys === true) for (const key of result.keys) attached.push(key);
-    after = keys === true && result.more ? result.keys.at(-1) : undefined;
-    if (after !== undefined) continue;
-    const answer = { ID: given, TTL: Math.floor(time.left / SECOND), grantedTTL: Math.floor(time.ttl / SECOND) };
-    return { revision, answer: { ...answer, keys: attached } };
+  const limit = keys === true ? FIRST_ITEMS : 0;
+  const { revision, result } = await store.read({ type: 'lease', id, limit, after: new Uint8Array(0) });
+  if (time === undefined || result.lease === undefined) return { revision, answer: { ID: given, TTL: -1 } };
+  const answer = { ID: given, TTL: Math.floor(time.left / SECOND), grantedTTL: Math.floor(time.ttl / SECOND) };
+  if (!result.more) return { revision, answer: { ...answer, keys: [...result.keys] } };
+  const view = await pin();
+  function* attached(): Generator<Uint8Array> {
+    const { leases, live, revision: now } = view.store;
+    for (const key of leases.keysOf(id)) {
+      // The read has checked the caller's rights to all keys that the lease had then.
+      if (now > revision && (live.get(key)?.modRevision ?? 0) > revision) checkRead(key);
+      yield key;
+    }
   }
+  return { revision: view.store.revision, answer: { ...answer, keys: pagesOf(view, attached), [VIEW]: view } };
 }
 
-export async function list(store: StoreCalls, ids: LeaseIds): Promise<Answered<proto.LeaseLeasesResponse.$Properties>> {
-  const leases: proto.LeaseStatus.$Properties[] = [];
-  for (let after = 0; ; ) {
-    const { revision, result } = await store.read({ type: 'leases', after, limit: 0 });
-    for (const { id } of result.leases) {
-      const ID = ids.listed(id);
-      if (ID !== undefined) leases.push({ ID });
-    }
-    const last = result.leases.at(-1);
-    if (!result.more || last === undefined) return { revision, answer: { leases } };
-    after = last.id;
+type LeaseStatus = proto.LeaseStatus.$Properties;
+
+export async function list(
+  { store, pin }: LeaseListSite,
+  ids: LeaseIds,
+): Promise<Answered<{ readonly leases: LeaseStatus[] | Pages<LeaseStatus> } & MaybePaged>> {
+  const { revision, result } = await store.read({ type: 'leases', after: 0, limit: FIRST_ITEMS });
+  if (!result.more) {
+    const listed = result.leases.map(({ id }) => ids.listed(id));
+    return { revision, answer: { leases: listed.flatMap((ID) => (ID === undefined ? [] : [{ ID }])) } };
   }
+  const view = await pin();
+  function* all(): Generator<LeaseStatus> {
+    const { leases } = view.store;
+    for (const [id] of leases.after(0)) yield { ID: leases.aliases.get(id) ?? id };
+  }
+  return { revision: view.store.revision, answer: { leases: pagesOf(view, all), [VIEW]: view } };
+}
+
+function pagesOf<T>(view: View, items: () => Iterable<T>): Pages<T> {
+  return new Pages(async function* () {
+    let page: T[] = [];
+    let bytes = 0;
+    for (const item of items()) {
+      page.push(item);
+      bytes += sizeOf(item);
+      if (bytes < CHUNK_BYTES) continue;
+      yield page;
+      [page, bytes] = [[], 0];
+      await view.pause();
+    }
+    if (page.length > 0) yield page;
+  });
 }

@@ -1,6 +1,8 @@
+import { singleKey } from '@lolraft/kvs-client';
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
 import type { StoreCalls } from '../api/store-calls.js';
 import { checkNotInRepair } from '../repair.js';
+import { boundsOf } from '../state/keys.js';
 import type { Store } from '../state/store.js';
 import { tellSnapshot } from './backup/tell-snapshot.js';
 import type { Callers } from './callers.js';
@@ -186,7 +188,11 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       ['LeaseTimeToLiveRequest', 'LeaseTimeToLiveResponse'],
       'read',
       (request: proto.LeaseTimeToLiveRequest.$Properties, call) =>
-        withLease(site, call, request.ID, () => leases.timeToLive(store(call), request)),
+        withLease(site, call, request.ID, () =>
+          leases.timeToLive(listSite(site, call), request, (key) =>
+            site.callers.checkRead(call.credential, boundsOf(singleKey(key))),
+          ),
+        ),
     ),
     method(
       ['Lease', 'LeaseLeases'],
@@ -195,10 +201,14 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       'read',
       async (_, call) => {
         await site.callers.checkLeaseList(call.credential);
-        return leases.list(store(call), idsOf(site, call));
+        return leases.list(listSite(site, call), idsOf(site, call));
       },
     ),
   ];
+}
+
+function listSite(site: EtcdSite, call: EtcdCall): leases.LeaseListSite {
+  return { store: site.store(call.credential), pin: () => site.views.pin(call) };
 }
 
 function keyMethods(site: EtcdSite): EtcdMethod[] {
