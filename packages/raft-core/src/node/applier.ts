@@ -13,6 +13,8 @@ export interface ApplyObserver {
   readonly blocksApply: boolean;
   /** The part of a batch to apply at once. */
   limit(batch: EntryBatch): EntryBatch;
+  /** Steps that follow those of an app that works in steps, and take long work off `applied`. */
+  prepare(responses: readonly Uint8Array[]): Iterable<undefined>;
   /** Called while the app is idle, before any caller has its response. */
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void;
 }
@@ -280,10 +282,16 @@ export class Applier {
   ): ReturnType<RaftApp['apply']> | Steps<readonly Uint8Array[]> {
     const { app } = this.#source;
     try {
-      return app.applyInSteps === undefined ? app.apply(commands) : app.applyInSteps(commands);
+      return app.applyInSteps === undefined ? app.apply(commands) : this.#withComparison(app.applyInSteps(commands));
     } catch (error) {
       throw appFailure(first, error);
     }
+  }
+
+  *#withComparison(steps: Steps<readonly Uint8Array[]>): Steps<readonly Uint8Array[]> {
+    const responses = yield* { [Symbol.iterator]: () => steps };
+    yield* this.#source.comparison?.prepare(responses) ?? [];
+    return responses;
   }
 
   #finish(

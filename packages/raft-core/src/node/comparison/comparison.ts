@@ -136,6 +136,10 @@ export class Comparison implements DigestListener {
     return this.#isOn ? this.#digests.limit(part) : part;
   }
 
+  prepare(responses: readonly Uint8Array[]): Iterable<undefined> {
+    return this.#isOn ? this.#digests.prepare(responses) : [];
+  }
+
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
     if (this.#isOn) {
       this.#digests.applied(batch, commands, responses);

@@ -31,16 +31,39 @@ interface OpenObject {
   openArrays: number;
 }
 
+/** What `hashResponse` knows of the bytes that it has read. */
+interface HashState {
+  readonly hash: number;
+  readonly object: OpenObject | undefined;
+  readonly isInString: boolean;
+  readonly isEscaped: boolean;
+}
+
+const START: HashState = { hash: FNV_BASIS, object: undefined, isInString: false, isEscaped: false };
+/** Hashing so many bytes of a response takes about a millisecond. */
+export const STEP_BYTES = 256 * 1024;
+
 /**
  * FNV-1a of the first `length` bytes, except that the members of a JSON object may have any order. A snapshot in JSON
  * drops undefined fields, so correct replicas may differ in that order. The bytes need not be JSON.
  */
 export function hashResponse(bytes: Uint8Array, length: number): number {
-  let hash = FNV_BASIS;
-  let object: OpenObject | undefined;
-  let isInString = false;
-  let isEscaped = false;
-  for (let at = 0; at < length; at++) {
+  return finishHash(hashPart(START, bytes, 0, length));
+}
+
+/** The same in steps. */
+export function* hashResponseInSteps(bytes: Uint8Array, length: number): Generator<undefined, number, undefined> {
+  let state = START;
+  for (let at = 0; at < length; at += STEP_BYTES) {
+    state = hashPart(state, bytes, at, Math.min(length, at + STEP_BYTES));
+    yield;
+  }
+  return finishHash(state);
+}
+
+function hashPart(state: HashState, bytes: Uint8Array, from: number, to: number): HashState {
+  let { hash, object, isInString, isEscaped } = state;
+  for (let at = from; at < to; at++) {
     const byte = bytes[at] as number;
     const previous = hash;
     hash = Math.imul(hash ^ byte, FNV_PRIME);
@@ -60,6 +83,11 @@ export function hashResponse(bytes: Uint8Array, length: number): number {
       if (byte === CLOSE_OBJECT) object = object.outer;
     }
   }
+  return { hash, object, isInString, isEscaped };
+}
+
+function finishHash(state: HashState): number {
+  let { hash, object } = state;
   for (; object !== undefined; object = object.outer) hash = addWord(addWord(object.before, object.sum), hash);
   return hash >>> 0;
 }

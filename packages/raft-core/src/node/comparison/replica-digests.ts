@@ -2,8 +2,8 @@ import type { EntryBatch } from '../../model/entry-batch.js';
 import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
 import { checkAt, type Digest, type Mark, type Report, type StoredChecks } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
-import { hashBytes } from './hashes.js';
-import { ResultDigest, type StoredResults } from './result-digest.js';
+import { hashBytes, STEP_BYTES } from './hashes.js';
+import { hashInSteps, ResultDigest, type StoredResults } from './result-digest.js';
 import { Round } from './round.js';
 import { digestState } from './state-digest.js';
 
@@ -23,6 +23,8 @@ export class ReplicaDigests {
   readonly #deps: ComparisonDeps;
   readonly #stored: StoredChecks;
   readonly #listener: DigestListener;
+  /** Of the long responses of the batch that is being applied. */
+  #hashes: WeakMap<Uint8Array, number> | undefined;
   #results: ResultDigest;
   /** Of the last mark. A leader appends no mark before it has tried to report the previous one. */
   #round: Round | undefined;
@@ -75,13 +77,27 @@ export class ReplicaDigests {
     return this.#deps.consensus.state.log.lastTime - batch.time(index) <= MAX_STATE_LAG;
   }
 
+  /** Hashes long responses before `applied`, which would do so in one step. */
+  *prepare(responses: readonly Uint8Array[]): Generator<undefined, void, undefined> {
+    for (const response of responses) {
+      if (response.length <= STEP_BYTES) continue;
+      const hash = yield* hashInSteps(response, this.#deps.app.comparison);
+      (this.#hashes ??= new WeakMap()).set(response, hash);
+    }
+  }
+
   /** The app has applied a batch, and is idle. */
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
     const { comparison } = this.#deps.app;
+    const hashes = this.#hashes;
+    this.#hashes = undefined;
     let next = 0;
     for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
       if (commands[next]?.index === index) {
-        this.#results.add(index, responses[next++] as Uint8Array, comparison);
+        const response = responses[next++] as Uint8Array;
+        const hash = hashes?.get(response);
+        if (hash === undefined) this.#results.add(index, response, comparison);
+        else this.#results.addHash(index, hash);
         continue;
       }
       const check = checkAt(batch, index);
@@ -105,6 +121,7 @@ export class ReplicaDigests {
    */
   restartAt(index: number, stored?: StoredResults): void {
     this.cancelState();
+    this.#hashes = undefined;
     this.#results = stored === undefined ? new ResultDigest(index) : ResultDigest.resume(index, this.#format, stored);
     this.#round = undefined;
   }

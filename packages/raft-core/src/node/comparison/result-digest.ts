@@ -1,7 +1,7 @@
 import type { AppComparison } from '../../ports/app.js';
 import { comparedLength, isError } from '../app-answers.js';
 import type { Digest } from './check-entry.js';
-import { avalanche, hashResponse } from './hashes.js';
+import { avalanche, hashResponse, hashResponseInSteps } from './hashes.js';
 
 /**
  * A digest of results as a snapshot stores it. A replica that begins with the snapshot goes on from there, so it has a
@@ -9,6 +9,16 @@ import { avalanche, hashResponse } from './hashes.js';
  * `firstCommand` is 0 if the digest has no command.
  */
 export type StoredResults = readonly [format: number, after: number, firstCommand: number, sum: number];
+
+function partOf(response: Uint8Array, comparison: AppComparison | undefined): Uint8Array {
+  return isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);
+}
+
+/** The hash of a long response, for `ResultDigest.addHash`. */
+export function hashInSteps(response: Uint8Array, comparison?: AppComparison): Generator<undefined, number, undefined> {
+  const part = partOf(response, comparison);
+  return hashResponseInSteps(part, comparedLength(part));
+}
 
 /** The digest of the responses since the last mark. It is a sum of one hash for each command. */
 export class ResultDigest {
@@ -33,9 +43,14 @@ export class ResultDigest {
   }
 
   add(index: number, response: Uint8Array, comparison?: AppComparison): void {
+    const part = partOf(response, comparison);
+    this.addHash(index, hashResponse(part, comparedLength(part)));
+  }
+
+  /** The same as `add`, with the result of `hashInSteps`. */
+  addHash(index: number, responseHash: number): void {
     if (index < this.firstCommand) this.firstCommand = index;
-    const part = isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);
-    const hash = avalanche(hashResponse(part, comparedLength(part)) ^ Math.imul(index, 0x9e3779b1));
+    const hash = avalanche(responseHash ^ Math.imul(index, 0x9e3779b1));
     this.#sum = (this.#sum + hash) | 0;
   }
 

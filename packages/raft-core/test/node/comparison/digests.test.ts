@@ -6,7 +6,7 @@ import { nodeId } from '../../../src/model/ids.js';
 import { encodeError } from '../../../src/node/app-answers.js';
 import { decodeCheck, type Digest, encodeCheck } from '../../../src/node/comparison/check-entry.js';
 import { hashBytes, StreamHash } from '../../../src/node/comparison/hashes.js';
-import { ResultDigest } from '../../../src/node/comparison/result-digest.js';
+import { hashInSteps, ResultDigest } from '../../../src/node/comparison/result-digest.js';
 import { tally } from '../../../src/node/comparison/tally.js';
 import { foundingConfiguration } from '../../../src/node/founding.js';
 import { bytes } from '../../support/sum-app.js';
@@ -88,5 +88,20 @@ describe('digests', () => {
     expect(support({ a: 1, b: 2, c: 2, d: 2 })).to.deep.equal(['majority 2']);
     expect(support({ a: 1, b: 1, c: 2, d: 2 })).to.deep.equal(['disputed 1']);
     expect(support({ a: 1, b: 1, learner: 1 })).to.deep.equal(['unconfirmed 1']);
+  });
+});
+
+describe('the hash of a long response', () => {
+  it('is the same in steps, also if a step ends within an object or an escape', () => {
+    for (let shift = 0; shift < 12; shift++) {
+      const text = `{"${'k'.repeat(shift)}":[${'{"a":"\\"}"},'.repeat(50_000)}1],"b":{`;
+      const response = new TextEncoder().encode(text);
+      const work = hashInSteps(response);
+      let [step, steps] = [work.next(), 0];
+      for (; step.done !== true; step = work.next()) steps++;
+      const digest = new ResultDigest(0);
+      digest.addHash(1, step.value);
+      expect([digest.digest(0).value, steps]).to.deep.equal([resultsOf(response), 3]);
+    }
   });
 });
