@@ -40,7 +40,14 @@ export async function readBody(message: IncomingMessage, maxBytes: number): Prom
     };
     message.on('data', take);
     message.once('end', () => {
-      resolve(new Uint8Array(Buffer.concat(chunks)));
+      // `Buffer.concat` may return a part of a pool, and to copy that out would double the work for a large body.
+      const body = new Uint8Array(size);
+      let at = 0;
+      for (const chunk of chunks) {
+        body.set(chunk, at);
+        at += chunk.length;
+      }
+      resolve(body);
     });
     message.once('close', () => {
       reject(endedEarly());
