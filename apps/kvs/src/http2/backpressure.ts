@@ -4,6 +4,8 @@ import { MemoryAccount, type MemoryBudget } from './memory.js';
 
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;
+/** To start a request costs one more delivery for so many bytes of it. */
+const DELIVERY_BYTES = 4 * 1024;
 /** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
 const SLICE_BYTES = 64 * 1024;
 
@@ -113,8 +115,9 @@ export class Backpressure {
     return false;
   }
 
-  countDelivery(): void {
-    this.#deliveries++;
+  /** @param bytes Of the request that this delivery starts. Long requests that are sent in turn all end together. */
+  countDelivery(bytes: number): void {
+    this.#deliveries += 1 + Math.floor(bytes / DELIVERY_BYTES);
   }
 
   #scheduleTurn(): void {

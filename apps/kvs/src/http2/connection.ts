@@ -169,7 +169,7 @@ export class Http2Connection implements StreamCarrier {
         }
         // A request that is refused for its memory must not have run.
         if (input.isAtEnd && !input.charge()) break;
-        this.backpressure.countDelivery();
+        this.backpressure.countDelivery(input.isAtEnd ? input.keptBytes : 0);
         input.deliver();
       }
     } catch (error) {

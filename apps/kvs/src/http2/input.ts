@@ -37,6 +37,11 @@ export class StreamInput {
     return this.#queuedBytes > 0 || this.#end === 'received';
   }
 
+  /** The memory of a request that a handler keeps until it is complete. */
+  get keptBytes(): number {
+    return this.#keptBytes;
+  }
+
   /** Whether only the end of the request waits. */
   get isAtEnd(): boolean {
     return this.#queuedBytes === 0 && this.#end === 'received';

@@ -290,6 +290,18 @@ describe('the limits of an HTTP/2 connection', () => {
     await until(() => seen.messages === 5_000, 'all messages');
   });
 
+  it('start long requests that end together over several turns', async () => {
+    const { client, start, seen } = connect(new MemoryBudget());
+    const ids = Array.from({ length: 8 }, (_, i) => 2 * i + 1);
+    for (const id of ids) {
+      start(id, withPrefix(Buffer.alloc(2 * MIB)), '/unary');
+      await nextTurn();
+    }
+    for (const id of ids) client.send(FrameType.Data, Flag.EndStream, id, Buffer.alloc(0));
+    expect(seen.messages).to.be.below(4);
+    await until(() => seen.messages === ids.length, 'all requests');
+  });
+
   it('count what a plain HTTP route streams, and tell it of backpressure', async () => {
     const memory = new MemoryBudget(BUDGET);
     const onFault = (error: unknown): void => expect.fail(String(error));
