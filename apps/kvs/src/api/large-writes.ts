@@ -19,15 +19,15 @@ export function withBackpressure(group: KvsGroup): KvsGroup {
 }
 
 class LargeWrites implements KvsGroup {
-  readonly read: KvsGroup['read'];
   readonly #group: KvsGroup;
   readonly #waiting: { readonly bytes: number; readonly start: () => void }[] = [];
   #bytes = 0;
 
   constructor(group: KvsGroup) {
     this.#group = group;
-    this.read = group.read.bind(group);
   }
+
+  readonly read: KvsGroup['read'] = (query, options) => this.#group.read(query, options);
 
   /** @param payload must not change until the write has ended. */
   write(payload: Uint8Array, options: ApplyOptions = {}): Promise<WriteResult> {
