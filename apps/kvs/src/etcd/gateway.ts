@@ -10,7 +10,7 @@ import { quoteLargeNumbers } from '../json/large-numbers.js';
 import { parseJsonValues, parseJsonValuesInSteps } from '../json/scan.js';
 import { type EtcdError, refusal } from './errors.js';
 import { grpcStatusOf, httpStatusOf } from './http-status.js';
-import { fromJsonInSteps, toJson } from './json.js';
+import { fromJsonInSteps } from './json.js';
 import { JsonStream } from './json-stream.js';
 import type { Caller, EtcdMethod, EtcdStream, MethodDescription } from './contract.js';
 import { jsonResponse } from './long/encode-response.js';

@@ -34,7 +34,7 @@ function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   const rangeEnd = (range ?? deletion)?.range_end ?? EMPTY;
   if (deletion) return { type: 'deleteRange', key, rangeEnd, prevKv: deletion.prev_kv === true };
   if (range) {
-    const revision = Number(range.revision ?? 0);
+    const revision = range.revision ?? 0;
     return { type: 'range', key, rangeEnd, revision, limit: 0, keysOnly: false, countOnly: range.count_only === true };
   }
   const [success, failure] = [txn?.success ?? [], txn?.failure ?? []];
