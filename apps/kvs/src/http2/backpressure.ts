@@ -4,6 +4,8 @@ import { MemoryAccount, type MemoryBudget } from './memory.js';
 
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;
+/** To start a request costs one more delivery for so many bytes of it. */
+const DELIVERY_BYTES = 4 * 1024;
 /** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
 const SLICE_BYTES = 64 * 1024;
 
@@ -54,8 +56,9 @@ export class Backpressure {
   /** Whether the connection may hold so many more bytes of responses. */
   mayQueue(stream: StreamOutput, bytes: number): boolean {
     if (this.#responseMemory.allows(bytes)) return true;
-    // Reads may have filled the share since the reservation. The reservations bound what is beyond it.
-    return this.#awaitingCapacity.hasReserved(stream.id) && this.#deps.memory.free > 0;
+    // Reads may have filled the share since the reservation. A reservation can be too low, so there is a limit still.
+    const { free, share } = this.#deps.memory;
+    return this.#awaitingCapacity.hasReserved(stream.id) && free > 0 && this.#responseMemory.bytes < 2 * share;
   }
 
   /** See `Http2Stream.reserve`. */
@@ -119,8 +122,9 @@ export class Backpressure {
     return false;
   }
 
-  countDelivery(): void {
-    this.#deliveries++;
+  /** @param bytes Of the request that this delivery starts. Long requests that are sent in turn all end together. */
+  countDelivery(bytes: number): void {
+    this.#deliveries += 1 + Math.floor(bytes / DELIVERY_BYTES);
   }
 
   #scheduleTurn(): void {
