@@ -43,9 +43,9 @@ function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
   return {
     answer: async (message, caller, reserve) => {
       const asked = decodeRequest(requestName, request, message);
-      // A read needs no reservation: it is repeated if its response does not fit.
+      // A range needs no reservation: it has backpressure, or is repeated if its response does not fit.
       const bytes = method.name === 'Range' ? 0 : responseBound(service.memory, method.name, asked);
-      if (bytes > 0 && !(method.name === 'Txn' && isReadOnly(asked))) await reserve(bytes);
+      if (bytes > 0) await reserve(bytes);
       const answered = await service.answer(method, asked, new ServedCaller(caller));
       return grpcResponse(service, method, answered, caller);
     },

@@ -11,8 +11,8 @@ import { type ApiClient, APIS, type Ports, txnBody } from './clients.js';
 
 /** The node takes this for the memory of its container, and has a budget of 16 MiB then. */
 const SMALL_CONTAINER = 'data:text/javascript,process.constrainedMemory=()=>2**26';
-/** So many of the largest shares use up the budget. */
-const SHARES = 4;
+/** So many of the largest shares use up what responses can get of the budget. */
+const SHARES = 3;
 /** Their values together are more than the buffers of a socket take. */
 const LARGE = Array.from({ length: 12 }, (_, i) => `large${i}`);
 /** Characters of three bytes and escapes fall on the ends of chunks. */

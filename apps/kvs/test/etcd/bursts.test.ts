@@ -25,7 +25,10 @@ describe('more responses at once than a connection may hold', () => {
     const definitions = loadSync(PROTO, { keepCase: true });
     [kv, watch] = ['KV', 'Watch'].map((name) => {
       const Service = makeGenericClientConstructor(definitions[`etcdserverpb.${name}`] as ServiceDefinition, name);
-      return new Service(kvs.endpoints[0] ?? '', credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 });
+      return new Service(kvs.endpoints[0] ?? '', credentials.createInsecure(), {
+        'grpc.enable_http_proxy': 0,
+        'grpc.max_receive_message_length': -1,
+      });
     });
   });
   after(async () => {
@@ -54,6 +57,14 @@ describe('more responses at once than a connection may hold', () => {
     const request = { key: Buffer.from('put'), value: Buffer.alloc(SIZE) };
     const responses = await Promise.all(Array.from({ length: CALLS }, () => call('Put', request)));
     expect(new Set(responses.map(({ header }) => String(header.revision))).size).to.equal(CALLS);
+  });
+
+  it('all reach a client that reads them, if they are long transactions of reads', async () => {
+    const key = Buffer.from('read often');
+    await call('Put', { key, value: Buffer.alloc(SIZE) });
+    const txn = { success: Array.from({ length: 5 }, () => ({ request_range: { key } })) };
+    const read = async (): Promise<number> => (await call('Txn', txn)).responses.length;
+    expect(new Set(await Promise.all(Array.from({ length: CALLS / 5 }, read)))).to.deep.equal(new Set([5]));
   });
 
   it('all reach a client that reads them, if they are JSON', async () => {

@@ -138,7 +138,9 @@ describe("a stream of watches of etcd's API", () => {
     stream.watch('a', { start_revision: 1, watch_id: 7 });
     await stream.next(1);
     const isRefused = (): boolean => {
-      stream.watches.receive({ create_request: { key: bytes('a'), range_end: bytes(''), start_revision: 0, watch_id: 7 } });
+      stream.watches.receive({
+        create_request: { key: bytes('a'), range_end: bytes(''), start_revision: 0, watch_id: 7 },
+      });
       return stream.responses.pop()?.canceled === true;
     };
     expect(isRefused()).to.equal(true);
