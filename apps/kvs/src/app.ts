@@ -27,6 +27,7 @@ import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
 import { findFault } from './state/check.js';
+import { checkReturnedKeys } from './state/large-deletes.js';
 import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { Store } from './state/store.js';
 import {
@@ -284,6 +285,7 @@ export class KvsApp implements RaftApp {
     if (fault !== undefined) throw new InvalidArgumentError(fault);
     const change = command.type === 'guarded' ? command.change : command;
     if (change.type === 'put' || change.type === 'txn') this.#checkValues(change);
+    if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
     if (command.type === 'leaseGrant') this.#quota.letInLease(this.#store.leases.size);
     this.#quota.letIn(command, this.#usedBytes);
   }

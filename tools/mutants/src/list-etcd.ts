@@ -95,8 +95,8 @@ export const ETCD: readonly Mutant[] = [
     'a-connection-takes-more-than-its-share',
     BOUNDED,
     'http2/memory',
-    'Math.min(share, free)',
-    'Math.max(share, free)',
+    'Math.min(this.#budget.share, this.free)',
+    'Math.max(this.#budget.share, this.free)',
   ),
   kvs(
     'a-client-may-ignore-its-window',

@@ -13,12 +13,15 @@ import {
 } from '@lolraft/kvs-client';
 import { AnswerSize } from './answer-size.js';
 import { holds } from './compare.js';
-import { boundsOf, toKey } from './keys.js';
+import { type Bounds, boundsOf, toKey } from './keys.js';
 import { readRange } from './read-range.js';
 import { toKeyValue } from './key-value.js';
 import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
 import type { Version } from './version.js';
+
+/** A delete lists so many keys at a time: a list of millions would fill the heap of every member. */
+const DELETE_BATCH = 4_096;
 
 /** A transaction of which it is decided which branch is done, within it and within its inner ones. */
 type Decided = Exclude<Operation, TxnRequest> | DecidedTxn;
@@ -51,27 +54,34 @@ export class Transaction {
 
   *deleteRange(request: DeleteRangeRequest): Stepwise<DeleteRangeResult> {
     const prevKvs: KeyValue[] = [];
-    const doomed = yield* this.#doomed(request);
-    for (const key of doomed) {
-      const found = this.#store.delete(key);
-      if (request.prevKv) {
-        this.#size.add(found);
-        prevKvs.push(toKeyValue(found));
+    let deleted = 0;
+    const bounds = boundsOf(request);
+    const isLimited = request.rangeEnd.length > 0 && request.unbounded !== true;
+    if (isLimited && this.#store.count(bounds) > MAX_TXN_KEYS - this.#changed) throw tooManyKeys('change');
+    for (
+      let keys: Uint8Array[] | undefined;
+      keys === undefined || keys.length === DELETE_BATCH;
+      deleted += keys.length
+    ) {
+      keys = yield* this.#firstKeys(request, bounds);
+      for (const key of keys) {
+        const found = this.#store.delete(key);
+        if (request.prevKv) {
+          this.#size.add(found);
+          prevKvs.push(toKeyValue(found));
+        }
+        this.#changed++;
+        if (this.#effort.spend(key.length)) yield;
       }
-      this.#changed++;
-      if (this.#effort.spend(key.length)) yield;
     }
-    return { type: 'deleteRange', deleted: doomed.length, prevKvs };
+    return { type: 'deleteRange', deleted, prevKvs };
   }
 
-  *#doomed(request: DeleteRangeRequest): Stepwise<Uint8Array[]> {
-    const bounds = boundsOf(request);
-    if (request.rangeEnd.length === 0) return this.#store.get(bounds.from) === undefined ? [] : [request.key];
-    const room = MAX_TXN_KEYS - this.#changed;
-    if (request.unbounded !== true && this.#store.count(bounds) > room) throw tooManyKeys('change');
-    const doomed: Uint8Array[] = [];
-    yield* this.#store.visit(bounds, this.#effort, (found) => doomed.push(found.keyBytes) > 0);
-    return doomed;
+  *#firstKeys({ key, rangeEnd }: DeleteRangeRequest, bounds: Bounds): Stepwise<Uint8Array[]> {
+    if (rangeEnd.length === 0) return this.#store.get(bounds.from) === undefined ? [] : [key];
+    const keys: Uint8Array[] = [];
+    yield* this.#store.visit(bounds, this.#effort, (found) => keys.push(found.keyBytes) < DELETE_BATCH);
+    return keys;
   }
 
   *txn(request: TxnRequest): Stepwise<TxnResult> {
