@@ -1,10 +1,13 @@
 import {
   type Command,
+  type KeyRange,
   MAX_RESPONSE_BYTES,
   type Operation,
   PAGE_BYTES,
   REQUEST_OVERHEAD_BYTES,
 } from '@lolraft/kvs-client';
+import { responseBytes } from '../state/key-value.js';
+import { boundsOf } from '../state/keys.js';
 import type { Store } from '../state/store.js';
 import { CALL_MS } from './store-calls.js';
 
@@ -13,11 +16,28 @@ const MIN_ENTRY_BYTES = 8 * 1024;
 /** Recent puts are remembered by a hash of their keys, so their memory is fixed. A collision only raises a bound. */
 const BUCKETS = 4_096;
 const HASHED_BYTES = 64;
+const SAMPLED_KEYS = 32;
 
 function bucketOf(key: Uint8Array): number {
   let hash = key.length;
   for (let at = Math.max(0, key.length - HASHED_BYTES); at < key.length; at++) hash = (hash * 31 + (key[at] ?? 0)) | 0;
   return hash & (BUCKETS - 1);
+}
+
+/** What the keys of a range take now, estimated from its first ones. */
+function rangeBytes(range: KeyRange & { readonly limit?: number; readonly keysOnly?: boolean }, store: Store): number {
+  const { limit = 0, keysOnly = false } = range;
+  const bounds = boundsOf(range);
+  const count = Math.min(store.count(bounds), limit > 0 ? limit : Infinity);
+  const sampled = Math.min(count, SAMPLED_KEYS);
+  if (sampled === 0) return MIN_ENTRY_BYTES;
+  const walk = store.walk(bounds.from);
+  let bytes = 0;
+  for (let left = sampled; left > 0; left--) {
+    const found = walk.next();
+    if (found !== undefined) bytes += responseBytes(found, keysOnly);
+  }
+  return MIN_ENTRY_BYTES + Math.ceil((bytes * count) / sampled);
 }
 
 /**
@@ -26,7 +46,8 @@ function bucketOf(key: Uint8Array): number {
  *
  * A put that is not applied yet can make a key larger. So a key counts as at least the largest put of it that
  * this node was recently asked for. The bound is too low if such a put came through another node, or came later
- * and overtook a write that waited.
+ * and overtook a write that waited. For a range it is an estimate: its maximum would let a few small writes reserve
+ * the whole budget.
  */
 export class ResponseBounds {
   readonly #maxEntryBytes: number;
@@ -43,7 +64,7 @@ export class ResponseBounds {
   }
 
   /** @returns bytes; 0 if the response has no keys. */
-  of(request: Command | Operation, store: Pick<Store, 'live'>): number {
+  of(request: Command | Operation, store: Store): number {
     const operation = request.type === 'guarded' ? request.change : request;
     this.#notePuts(operation);
     return Math.min(this.#bound(operation, store), MAX_RESPONSE_BYTES + MIN_ENTRY_BYTES);
@@ -68,18 +89,22 @@ export class ResponseBounds {
     this.#periodEnd = now + CALL_MS;
   }
 
-  #bound(request: Command | Operation, store: Pick<Store, 'live'>): number {
+  #bound(request: Command | Operation, store: Store): number {
     switch (request.type) {
       case 'put':
         return request.prevKv ? this.#entry(request.key, store) : 0;
       case 'deleteRange':
         if (!request.prevKv) return 0;
-        return request.rangeEnd.length > 0 ? Infinity : this.#entry(request.key, store);
+        return request.rangeEnd.length > 0 ? rangeBytes(request, store) : this.#entry(request.key, store);
       case 'range':
         if (request.countOnly) return 0;
+        if (request.rangeEnd.length === 0)
+          return request.revision === 0 ? this.#entry(request.key, store) : this.#maxEntryBytes;
         // What is beyond the first page is sent with backpressure.
-        if (request.rangeEnd.length > 0) return this.#maxEntryBytes + PAGE_BYTES;
-        return request.revision === 0 ? this.#entry(request.key, store) : this.#maxEntryBytes;
+        return Math.min(
+          this.#maxEntryBytes + PAGE_BYTES,
+          request.revision === 0 ? rangeBytes(request, store) : Infinity,
+        );
       case 'txn': {
         const sum = (branch: readonly Operation[]): number =>
           branch.reduce((bytes, each) => bytes + this.#bound(each, store), 0);

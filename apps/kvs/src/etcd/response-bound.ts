@@ -34,8 +34,16 @@ function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   const rangeEnd = (range ?? deletion)?.range_end ?? EMPTY;
   if (deletion) return { type: 'deleteRange', key, rangeEnd, prevKv: deletion.prev_kv === true };
   if (range) {
-    const revision = range.revision ?? 0;
-    return { type: 'range', key, rangeEnd, revision, limit: 0, keysOnly: false, countOnly: range.count_only === true };
+    const [revision, limit] = [range.revision ?? 0, range.limit ?? 0];
+    return {
+      type: 'range',
+      key,
+      rangeEnd,
+      revision,
+      limit,
+      keysOnly: range.keys_only === true,
+      countOnly: range.count_only === true,
+    };
   }
   const [success, failure] = [txn?.success ?? [], txn?.failure ?? []];
   return { type: 'txn', compare: [], success: success.map(outlineOf), failure: failure.map(outlineOf) };

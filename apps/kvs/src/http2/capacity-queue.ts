@@ -31,6 +31,15 @@ export class CapacityQueue {
     return (this.#reserved.get(id) ?? 0) > 0;
   }
 
+  /** Lowers a reservation. @returns whether it was higher. */
+  shrink(id: number, bytes: number): boolean {
+    const freed = (this.#reserved.get(id) ?? 0) - bytes;
+    if (freed <= 0) return false;
+    this.#reserved.set(id, bytes);
+    this.#reservedBytes -= freed;
+    return true;
+  }
+
   remove(id: number): void {
     this.#waiting.delete(id);
     this.#reservedBytes -= this.#reserved.get(id) ?? 0;

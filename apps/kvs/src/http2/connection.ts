@@ -79,15 +79,14 @@ export class Http2Connection implements StreamCarrier {
   #hasClosed = false;
 
   constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
-    const evict = (): void => this.destroy();
-    this.#requestMemory = new MemoryAccount(memory, 'requests', evict);
+    this.#requestMemory = new MemoryAccount(memory, 'requests', () => this.#dropUnfinished());
     this.#maxLongRequestBytes = memory.share / 2;
     this.writer = new FrameWriter(socket, () => {
       if (this.#isClosing && this.#streams.size === 0) socket.end();
       else if (!socket.writableNeedDrain) this.backpressure.resume();
     });
     this.backpressure = new Backpressure({
-      ...{ memory, evict, writer: this.writer },
+      ...{ memory, evict: () => this.destroy(), writer: this.writer },
       drained: ({ id }) => this.#drained(id),
       resumeInput: () => this.#deliverDeferred(),
     });
@@ -217,6 +216,12 @@ export class Http2Connection implements StreamCarrier {
     this.#unreported = 0;
   }
 
+  /** Others need the memory. Open watches, and calls that wait for this node, are not the client's fault. */
+  #dropUnfinished(): void {
+    for (const { stream, input } of this.#streams.values())
+      if (!stream.isOver && input.waitsForClient) this.reset(stream, ErrorCode.EnhanceYourCalm);
+  }
+
   /** Ends the streams, or the connection, that a client has left unfinished or unread for too long. */
   checkTimeouts(): void {
     const { stalledChecks, hasSentData } = this.writer.check();
@@ -283,6 +288,9 @@ export class Http2Connection implements StreamCarrier {
     open.stream.heardAll();
     open.input.end();
     this.#deliver(open);
+    // A request of unknown length has reserved the maximum, and a watch would keep that for good.
+    if (this.#longRequests.shrink(id, open.input.chargedBytes))
+      this.#longRequests.wake(() => this.#maxLongRequestBytes);
   }
 
   #onData(frame: Frame): void {

@@ -121,12 +121,24 @@ export class StreamInput {
     return true;
   }
 
+  /** What the stream held at the last `charge`. */
+  get chargedBytes(): number {
+    return this.#chargedBytes;
+  }
+
+  get #isUnfinished(): boolean {
+    return this.#end === 'open' && this.#handler.bufferedBytes !== 0;
+  }
+
+  /** Whether the rest of a message is due. While data waits here, or the client waits for its window, it is not. */
+  get waitsForClient(): boolean {
+    return this.#isUnfinished && !this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited';
+  }
+
   /** Counts a periodic check. @returns for how many checks in a row the client has left a message unfinished. */
   check(): number {
-    const isUnfinished = this.#end === 'open' && this.#handler.bufferedBytes !== 0;
-    if (!isUnfinished) this.#lateChecks = 0;
-    // While data waits here, or the client waits for its window, the delay is not the client's.
-    else if (!this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited') this.#lateChecks++;
+    if (!this.#isUnfinished) this.#lateChecks = 0;
+    else if (this.waitsForClient) this.#lateChecks++;
     return this.#lateChecks;
   }
 

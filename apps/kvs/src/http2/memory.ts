@@ -17,6 +17,8 @@ const SHORT_PART = 1 / 16;
 /** While the budget is short, an account has so long to release `DRAINED_PART` of what it holds (milliseconds). */
 export const DRAIN_MS = 5_000;
 const DRAINED_PART = 1 / 8;
+/** Closing a connection that holds less than this part of a share would hardly help. */
+const EVICTED_PART = 1 / 64;
 
 /** The memory of one server. Each connection has accounts with it: for requests, and for responses. */
 export class MemoryBudget {
@@ -25,7 +27,7 @@ export class MemoryBudget {
   readonly share: number;
   /** Only accounts change it. */
   free: number;
-  /** The accounts above the guarantee whose connections can be closed. Only accounts change it. */
+  /** The accounts above the guarantee that can be evicted. Only accounts change it. */
   readonly holders = new Set<MemoryAccount>();
   #isChecking = false;
 
@@ -58,7 +60,7 @@ export class MemoryBudget {
     if (missing <= 0) return;
     missing += this.share / 2;
     for (const account of stalled.sort((a, b) => b.bytes - a.bytes)) {
-      if (missing <= 0) return;
+      if (missing <= 0 || account.bytes < this.share * EVICTED_PART) return;
       missing -= account.bytes;
       account.evict?.();
     }
@@ -67,7 +69,7 @@ export class MemoryBudget {
 
 /** Counts the bytes that one connection holds in one direction. */
 export class MemoryAccount {
-  /** Closes the connection. */
+  /** Ends what the client has left unread or unfinished. */
   readonly evict: (() => void) | undefined;
   readonly #budget: MemoryBudget;
   readonly #leftFree: number;

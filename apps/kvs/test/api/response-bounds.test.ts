@@ -22,6 +22,17 @@ describe('the bound of a response', () => {
     for (const key of ['stored', 'coming']) expect(update(key)).to.be.above(LARGE.length);
     now += CALL_MS;
     expect(update('coming')).to.be.below(10_000);
-    expect(bounds.of(deleteKeys({ prefix: 's' }, true), store)).to.be.at.least(MAX_RESPONSE_BYTES);
+  });
+
+  it('follows what a range has', () => {
+    const store = Store.empty();
+    const deletion = (prefix: string): number =>
+      new ResponseBounds(LARGE.length).of(deleteKeys({ prefix }, true), store);
+    for (let i = 0; i < 40; i++) execute(store, putKey(`large/${i}`, LARGE));
+    for (let i = 0; i < 100; i++) execute(store, putKey(`small/${i}`, new Uint8Array(1_000)));
+    expect(deletion('none')).to.be.below(10_000);
+    expect(deletion('small')).to.be.within(100_000, 120_000);
+    expect(deletion('large/0')).to.be.within(LARGE.length, LARGE.length + 10_000);
+    expect(deletion('large')).to.be.at.least(MAX_RESPONSE_BYTES);
   });
 });

@@ -121,6 +121,39 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([seen.messages, [1, 3, 5].flatMap(resets)]).to.deep.equal([3, []]);
   });
 
+  it('lose only their unfinished requests if others need the memory', async () => {
+    const { start, memory, resets } = connect();
+    start(1, withPrefix(Buffer.alloc(600_000)).subarray(0, 60_000), '/unary');
+    start(3, withPrefix(Buffer.alloc(10)));
+    for (let id = 5; id < 50; id += 2) start(id, Buffer.alloc(0));
+    await nextTurn();
+    expect(memory.holders.size).to.equal(1);
+    for (const holder of [...memory.holders]) holder.evict?.();
+    await nextTurn();
+    expect([1, 3, 5].map(resets)).to.deep.equal([[ErrorCode.EnhanceYourCalm], [], []]);
+  });
+
+  it('reserve no more for a complete request than it has', async () => {
+    const server = new GrpcServer({
+      ...DEPS,
+      methods: new Map(),
+      maxRequestBytes: 1,
+      memory: new MemoryBudget(BUDGET),
+      onFault: (error) => expect.fail(String(error)),
+    });
+    const client = new RawClient();
+    server.take(client.socket, { maxBodyBytes: BUDGET, respond: () => new Promise(() => undefined) });
+    client.write(PREFACE);
+    for (const id of [1, 3]) {
+      client.send(FrameType.Headers, Flag.EndHeaders, id, headerBlock([[':path', '/']]));
+      for (let i = 0; i < 3; i++) client.send(FrameType.Data, 0, id, Buffer.alloc(16_000));
+    }
+    await nextTurn();
+    expect(client.numbers(FrameType.WindowUpdate, 3)).to.deep.equal([]);
+    client.send(FrameType.Data, Flag.EndStream, 1, Buffer.alloc(0));
+    await until(() => client.numbers(FrameType.WindowUpdate, 3).length > 0, 'the second upload has credit');
+  });
+
   it('do not run a request that they refuse', async () => {
     const { client, start, memory, seen, resets } = connect();
     const message = withPrefix(Buffer.alloc(70_000));

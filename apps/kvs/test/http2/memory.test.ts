@@ -40,6 +40,15 @@ describe('the memory budget', () => {
     expect(fill(new MemoryAccount(budget, 'responses')).bytes).to.be.at.least(8 * MIB);
   });
 
+  it('closes no connection that holds little, if those that hold most cannot be closed', () => {
+    const budget = new MemoryBudget(128 * MIB);
+    const evict = mock.fn();
+    new MemoryAccount(budget, 'responses', evict).add(200_000);
+    for (let i = 0; i < 14; i++) fill(new MemoryAccount(budget, 'responses'));
+    mock.timers.tick(DRAIN_MS);
+    expect(evict.mock.callCount()).to.equal(0);
+  });
+
   it('closes no stalled connection while there is memory for others', () => {
     const budget = new MemoryBudget(128 * MIB);
     const evict = mock.fn();
