@@ -6,6 +6,7 @@ import {
   type Given,
   HTTP_MEMBERS,
   httpMembersOf,
+  type ImportedBackup,
   leaderAccess,
   memberUrlsOf,
   type NodeApp,
@@ -60,6 +61,12 @@ const OWN_CALL_MS = 10_000;
 /** As many as a service can begin with: each has a group of its own, beside that of the map. */
 const MAX_SHARDS = 4_095;
 
+/** Loads the reader of etcd's files only if there is one to read. */
+async function importEtcd(file: string, hasShards: boolean): Promise<ImportedBackup | undefined> {
+  const { importEtcdFile } = await import('./etcd/import/import-file.js');
+  return importEtcdFile(file, hasShards);
+}
+
 export const KVS_BACKUP: AppBackup = {
   async read(state) {
     const { decodeState } = await import('./snapshot/decode-state.js');
@@ -70,10 +77,7 @@ export const KVS_BACKUP: AppBackup = {
     const { restoredState } = await import('./snapshot/restored-state.js');
     yield* restoredState(state);
   },
-  async import(file) {
-    const { importEtcdFile } = await import('./etcd/import/import-file.js');
-    return importEtcdFile(file);
-  },
+  import: (file) => importEtcd(file, false),
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');
     return gatheringOf(connection);
@@ -213,8 +217,7 @@ export const KVS: NodeApp<KvsSettings> = {
   async compose(settings) {
     if (settings.shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      const { importEtcdFile } = await import('./etcd/import/import-file.js');
-      const backup: AppBackup = { ...KVS_BACKUP, import: (file) => importEtcdFile(file, true) };
+      const backup: AppBackup = { ...KVS_BACKUP, import: (file) => importEtcd(file, true) };
       return composeSharded({ ...settings, shards: settings.shards }, (warn) => restoreSource(settings, backup, warn));
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
@@ -255,8 +258,7 @@ export const KVS: NodeApp<KvsSettings> = {
       barrier: (group, options) => group.read(STATS_QUERY, options),
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
-        const isRestored = settings.restore !== undefined;
-        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime, isRestored });
+        service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
         return [service.mounted, watches.mount(host)];
       },
       async attach(host, http, security) {

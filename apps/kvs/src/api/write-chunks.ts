@@ -30,7 +30,7 @@ export async function writeChunks(
   }
 }
 
-/** Resolves if there is room again, or the connection is closed. Closes it if the caller reads nothing for long. */
+/** Resolves when the backpressure ends, or the connection closes. Closes it if the caller reads nothing for long. */
 function drained(to: Writable): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => to.destroy(), STALL_MS).unref();

@@ -6,7 +6,7 @@ import type { StoreSite } from './site.js';
 const INTERVAL_MS = 100;
 
 /**
- * Raises the cluster version of a new or restored store as soon as all members are connected: to that of checkpoints
+ * Raises the cluster version of a new store as soon as all members are connected: to that of checkpoints
  * if all support it, and else to that of users. The first use of leases and users then needs only a majority. All other
  * stores keep their way back to an older build until that first use: see `NeededVersion`.
  */
@@ -18,15 +18,11 @@ export class InitialVersion {
   #term: number | undefined;
   #timer: Timer | undefined;
 
-  /**
-   * @param isRestored whether the log may begin with a backup.
-   * @param wantsCheckpoints false if the group may later need a member whose build has no checkpoints.
-   */
-  constructor(site: StoreSite, isRestored: boolean, wantsCheckpoints = (): boolean => true) {
+  /** @param wantsCheckpoints false if the group may later need a member whose build has no checkpoints. */
+  constructor(site: StoreSite, wantsCheckpoints = (): boolean => true) {
     this.#site = site;
     this.#wantsCheckpoints = wantsCheckpoints;
-    const { baseIndex, lastIndex } = site.group.consensusState.log;
-    if (lastIndex === baseIndex && (baseIndex === 0 || isRestored)) this.#baseIndex = baseIndex;
+    if (site.group.consensusState.log.lastIndex === 0) this.#baseIndex = 0;
   }
 
   /** Called at each change of role, term or leader. */

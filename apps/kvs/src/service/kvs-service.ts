@@ -22,8 +22,6 @@ import { STATS_QUERY } from '../state/stats-query.js';
 
 export interface KvsServiceOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;
-  /** Whether the node was started with a backup to restore. */
-  readonly isRestored?: boolean;
 }
 
 export interface KvsServiceHost {
@@ -53,7 +51,7 @@ export class KvsService implements Disposable {
       const site: StoreSite = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
       const leases = new StoreLeases(site, options.leases);
       const needed = new NeededVersion(group, clock);
-      const version = new InitialVersion(site, options.isRestored === true);
+      const version = new InitialVersion(site);
       const history = new StoreHistory(site, options);
       const { quotaBytes } = options;
       this.#stores.set(group.id, { leases, history, version });

@@ -43,8 +43,6 @@ export interface ShardServiceSite {
   readonly onTrouble: (what: string, error: unknown) => void;
   /** Milliseconds for which each shard keeps its past at most; undefined: as long as it has room. */
   readonly historyTime?: number | undefined;
-  /** Whether the node was started with a backup to restore into the first shard. */
-  readonly isRestored?: boolean;
 }
 
 /**
@@ -114,14 +112,14 @@ export class ShardService {
   start(group: ServedGroup, app: ShardedKvsApp): void {
     this.stop(group.id);
     const clock = this.#clock;
-    const { client, query, onTrouble, historyTime, isRestored = false } = this.#site;
+    const { client, query, onTrouble, historyTime } = this.#site;
     const leadership = new Leadership(group, query, clock);
     const site = { group, app, clock, leadership };
     const leases = new StoreLeases(site);
     const history = new StoreHistory(site, { historyTime });
     const needed = new NeededVersion(group, clock);
     const isFirst = group.id === DEFAULT_GROUP;
-    const version = new InitialVersion(site, isRestored && isFirst, () => isFirst || this.#hasCheckpointVersion);
+    const version = new InitialVersion(site, () => isFirst || this.#hasCheckpointVersion);
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,

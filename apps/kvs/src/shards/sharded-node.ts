@@ -120,7 +120,6 @@ export function composeSharded(
     quotaUse,
     onTrouble: (what, error) => troubles.add(what, error),
     historyTime,
-    isRestored: restore !== undefined,
   });
   const newApp = (group: string): ShardedKvsApp => {
     const sight: Seer = (range, position) => app.sight(range, position);

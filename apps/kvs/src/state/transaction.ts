@@ -58,12 +58,8 @@ export class Transaction {
     const bounds = boundsOf(request);
     const isLimited = request.rangeEnd.length > 0 && request.unbounded !== true;
     if (isLimited && this.#store.count(bounds) > MAX_TXN_KEYS - this.#changed) throw tooManyKeys('change');
-    for (
-      let keys: Uint8Array[] | undefined;
-      keys === undefined || keys.length === DELETE_BATCH;
-      deleted += keys.length
-    ) {
-      keys = yield* this.#firstKeys(request, bounds);
+    for (;;) {
+      const keys = yield* this.#firstKeys(request, bounds);
       for (const key of keys) {
         const found = this.#store.delete(key);
         if (request.prevKv) {
@@ -73,8 +69,9 @@ export class Transaction {
         this.#changed++;
         if (this.#effort.spend(key.length)) yield;
       }
+      deleted += keys.length;
+      if (keys.length < DELETE_BATCH) return { type: 'deleteRange', deleted, prevKvs };
     }
-    return { type: 'deleteRange', deleted, prevKvs };
   }
 
   *#firstKeys({ key, rangeEnd }: DeleteRangeRequest, bounds: Bounds): Stepwise<Uint8Array[]> {
