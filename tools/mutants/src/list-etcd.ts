@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kvs = mutantsOf('apps/kvs/src');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
+const READY = "etcd's API: a node does not serve the states that it passes while it catches up";
 const BOUNDED = "etcd's API: no client can exhaust a node's memory";
 
 /** Faults of etcd's API in the key-value server. */
@@ -113,6 +114,23 @@ export const ETCD: readonly Mutant[] = [
     'etcd/leases',
     'now > revision &&',
     'now < revision &&',
+  ),
+  kvs('a-joining-node-serves-calls', READY, 'etcd/service', '!readiness.isReady &&', 'readiness.isReady &&'),
+  kvs(
+    'a-joining-node-opens-streams',
+    READY,
+    'etcd/service',
+    'if (readiness.isReady) return open();',
+    'if (readiness.isReady || !caller.needsLeader) return open();',
+  ),
+  kvs('a-replaying-node-is-ready', READY, 'etcd/readiness', 'appliedIndex < commitIndex', 'appliedIndex > commitIndex'),
+  kvs('a-renewed-node-is-ready', READY, 'etcd/readiness', '=== id && member.store', '=== id || member.store'),
+  kvs(
+    'waiting-streams-share-no-limit',
+    BOUNDED,
+    'etcd/waiting-streams',
+    'this.#heldBytes + bytes >',
+    'this.#heldBytes * 0 + bytes >',
   ),
   kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
   kvs(

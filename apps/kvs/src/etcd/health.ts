@@ -1,6 +1,7 @@
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
+import type { Readiness } from './readiness.js';
 import { STATS_QUERY } from '../state/stats-query.js';
 
 /** Some clients, Patroni among them, send a body with a GET. As with etcd, it is not read. */
@@ -11,9 +12,11 @@ const READ_MS = 3_000;
 type Check = () => Promise<string | undefined>;
 
 /** etcd's `/version`, `/health`, `/livez` and `/readyz`. */
-export function healthRoutes(group: RaftGroup, isFull: () => boolean): Route[] {
-  const local = readCheck(group, 'local');
-  const linearizable = readCheck(group, 'linearizable');
+export function healthRoutes(group: RaftGroup, readiness: Readiness, isFull: () => boolean): Route[] {
+  const local = checkOf(() =>
+    readiness.wait().then(() => group.read(STATS_QUERY, { level: 'local', timeout: READ_MS })),
+  );
+  const linearizable = checkOf(() => group.read(STATS_QUERY, { timeout: READ_MS }));
   const problem = async ({ query }: HttpRequest): Promise<string> => {
     if (isFull() && !query.getAll('exclude').includes('NOSPACE')) return 'ALARM NOSPACE';
     const isSerializable = query.get('serializable') === 'true';
@@ -46,10 +49,10 @@ export function healthRoutes(group: RaftGroup, isFull: () => boolean): Route[] {
   ];
 }
 
-function readCheck(group: RaftGroup, level: 'local' | 'linearizable'): Check {
+function checkOf(read: () => Promise<unknown>): Check {
   return async () => {
     try {
-      await group.read(STATS_QUERY, { level, timeout: READ_MS });
+      await read();
       return undefined;
     } catch (error) {
       if (error instanceof RaftError) return error.message;

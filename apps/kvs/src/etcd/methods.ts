@@ -133,13 +133,11 @@ export function streamsOf({
           checkNotInRepair(group);
           // Whoever has written something finds it there. Without a leader, there is still what this node has.
           await patiently(call, () => callers.lookUp()).catch(ignoreCluster);
-          let isAuthorized = false;
+          // The users may have come with what this node has applied meanwhile.
+          call.needs('admin');
           await tellSnapshot(state, STORAGE_VERSION, {
             gone: to.gone,
             tell: (response) => {
-              // A node that joins had no users at the first check, and may have got them with the state.
-              if (!isAuthorized) call.needs('admin');
-              isAuthorized = true;
               // A repair may begin while the backup is sent.
               checkNotInRepair(group);
               return to.tell(response);

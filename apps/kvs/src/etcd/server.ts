@@ -17,6 +17,7 @@ import { healthRoutes } from './health.js';
 import { ClientUrls } from './members.js';
 import { nameAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
+import { Readiness } from './readiness.js';
 import { EtcdService } from './service.js';
 import { EtcdWebSockets } from './websocket.js';
 
@@ -95,10 +96,16 @@ export class EtcdServer implements AsyncDisposable {
       security.warn(
         `a call of etcd's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
       );
+    const readiness = new Readiness(group);
+    const prepare = (): void => void readiness.prepare().catch(onFault);
     let { term } = group.status();
     host.events.on('state', (event) => {
-      if (event.group === DEFAULT_GROUP) ({ term } = event);
+      if (event.group !== DEFAULT_GROUP) return;
+      ({ term } = event);
+      // The group is in the middle of a turn.
+      if (event.leader !== undefined) queueMicrotask(prepare);
     });
+    prepare();
     const isStoreFull = (): boolean => isFull(quotaUse());
     const callers = new Callers({ group, state, security, lessor });
     const service = new EtcdService({
@@ -109,6 +116,7 @@ export class EtcdServer implements AsyncDisposable {
       callers,
       store: (credential) => callers.store(credential),
       watches,
+      readiness,
       nameAt: (address, call) => nameAt(address, host.clusterId, call, currentTls),
       urls: new ClientUrls(() => new URL(http.url), members),
       term: () => term,
@@ -121,7 +129,11 @@ export class EtcdServer implements AsyncDisposable {
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group, quotaUse);
-    const routes = [...gatewayRoutes(service, maxRequestBytes), ...healthRoutes(group, isStoreFull), metrics.route];
+    const routes = [
+      ...gatewayRoutes(service, maxRequestBytes),
+      ...healthRoutes(group, readiness, isStoreFull),
+      metrics.route,
+    ];
     const maxBodyBytes = Math.max(...routes.map((route) => route.maxBodyBytes ?? 0));
     const http: HttpServer = await HttpServer.start({
       listen: address,

@@ -10,13 +10,17 @@ import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdSt
 import { ServedCall } from './served-call.js';
 import { type EtcdSite, methodsOf, streamsOf } from './methods.js';
 import { nextChange } from './next-change.js';
+import type { Readiness } from './readiness.js';
 import { Views } from '../api/views.js';
+import { WaitingStreams } from './waiting-streams.js';
 import { watchStreams } from './watching.js';
 import type { proto } from './wire.js';
 
 /** As etcd; most elections take a tenth of a second. */
 const PATIENCE_MS = 5_000;
 const PAUSE_MS = 20;
+/** Methods that describe the node, and not the store. An operator needs them most while the node is not ready. */
+const ABOUT_THE_NODE: ReadonlySet<string> = new Set(['Status', 'MemberList']);
 
 /** Whether nothing was done, and would be if this node knew a leader that it reaches. */
 function wantsLeader(error: unknown): boolean {
@@ -27,6 +31,7 @@ function wantsLeader(error: unknown): boolean {
 export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
   readonly memory: NodeMemory;
   readonly watches: WatchService;
+  readonly readiness: Readiness;
   /** Of this node, now. */
   readonly term: () => number;
   /** Is told what callers are not. */
@@ -41,6 +46,7 @@ export class EtcdService {
   readonly streams: readonly EtcdStream[];
   readonly memory: NodeMemory;
   readonly #options: EtcdServiceOptions;
+  readonly #waitingStreams = new WaitingStreams();
   readonly #ids: { readonly cluster_id: number; readonly member_id: number };
 
   constructor(options: EtcdServiceOptions) {
@@ -66,8 +72,12 @@ export class EtcdService {
   /** @throws {EtcdError | KvsError | RaftError} */
   answer(method: EtcdMethod, request: object, caller: Caller): Promise<object> {
     return this.#patiently(caller, async () => {
+      const { readiness, callers, group } = this.#options;
+      if (!readiness.isReady && !ABOUT_THE_NODE.has(method.name)) await readiness.wait();
+      // The state machine does not check a change of members again, so a follower must know the present users.
+      if (method.role === 'admin' && group.status().leader !== undefined) await callers.lookUp();
       const call = this.#callOf(caller);
-      if (method.role !== undefined && !this.#options.callers.isOpen(method.name)) call.needs(method.role);
+      if (method.role !== undefined && !callers.isOpen(method.name)) call.needs(method.role);
       const { revision, answer } = await method.handle(request, call);
       return { header: this.#header(revision), ...answer };
     });
@@ -98,7 +108,11 @@ export class EtcdService {
 
   /** @throws {EtcdError | RaftError} */
   open(stream: EtcdStream, caller: Caller, reader: EtcdReader): EtcdConversation {
-    return stream.open(this.#callOf(caller), reader);
+    const { readiness } = this.#options;
+    const open = (): EtcdConversation => stream.open(this.#callOf(caller), reader);
+    if (readiness.isReady) return open();
+    const ready = this.#patiently(caller, () => readiness.wait());
+    return this.#waitingStreams.add(stream, reader, ready, open);
   }
 
   /** What a caller is told of a failure of its call. */

@@ -1,0 +1,205 @@
+import { NotLeaderError, type NodeStatus, type ReadResult } from '@lolraft/raft-core';
+import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+import path from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { EtcdConversation, EtcdReader } from '../../src/etcd/contract.js';
+import { LEADER_WAIT_MS, Readiness } from '../../src/etcd/readiness.js';
+import { MAX_HELD_BYTES, WaitingStreams } from '../../src/etcd/waiting-streams.js';
+import { proto } from '../../src/etcd/wire.js';
+import { PROGRAM } from '../support/program.js';
+import { ApiClient } from './api-client.js';
+import { etcdctl, leaderOf, type Served, serveKvs, skipWithout } from './support.js';
+
+describe("the readiness of a node for etcd's API", () => {
+  const RESTARTED = {
+    ...{ id: 'n1', storeId: 'disk', leader: undefined, uptime: LEADER_WAIT_MS, appliedIndex: 9, commitIndex: 9 },
+    membership: { members: [{ id: 'n1', store: 'disk' }] },
+  };
+  const readinessOf = (changed: object, read = (): Promise<unknown> => Promise.resolve()): Readiness =>
+    new Readiness({
+      status: () => ({ ...RESTARTED, ...changed }) as unknown as NodeStatus,
+      read: read as () => Promise<ReadResult>,
+    });
+
+  it('holds for a member that has restarted, has applied its log, and finds no leader', () => {
+    expect(readinessOf({}).isReady).to.equal(true);
+  });
+
+  for (const [what, changed] of Object.entries({
+    'knows a leader': { leader: 'n2' },
+    'may still hear from a leader': { uptime: LEADER_WAIT_MS - 1 },
+    'still applies its log': { appliedIndex: 8 },
+    'has not got the entry that admits its new directory': { storeId: 'new disk' },
+    'is no member': { id: 'n4' },
+  }))
+    it(`does not hold for a node that ${what}`, () => {
+      expect(readinessOf(changed).isReady).to.equal(false);
+    });
+
+  it('holds from the first linearizable read on, which all waiting calls share', async () => {
+    let reads = 0;
+    const readiness = readinessOf({ leader: 'n2' }, () =>
+      ++reads === 1 ? Promise.reject(new NotLeaderError(undefined)) : nextTurn(),
+    );
+    await readiness.prepare();
+    expect(readiness.isReady).to.equal(false);
+    await Promise.all([readiness.wait(), readiness.wait()]);
+    await readiness.wait();
+    expect([readiness.isReady, reads]).to.deep.equal([true, 2]);
+  });
+});
+
+describe('a stream that is opened before the node is ready', () => {
+  function waiting(streams = new WaitingStreams()) {
+    const log: unknown[] = [];
+    let settle: (error?: Error) => void = () => undefined;
+    const ready = new Promise<void>((resolve, reject) => (settle = (error) => (error ? reject(error) : resolve())));
+    const reader: EtcdReader = { send: () => true, end: () => undefined, fail: (error) => log.push(error.message) };
+    const opened: EtcdConversation = {
+      receive: (request) => log.push(request),
+      heardAll: () => log.push('heardAll'),
+      drained: () => log.push('drained'),
+      end: () => log.push('end'),
+    };
+    const stream = streams.add({ request: proto.RangeRequest }, reader, ready, () => {
+      log.push('open');
+      return opened;
+    });
+    const become = (error?: Error): Promise<void> => {
+      settle(error);
+      return nextTurn();
+    };
+    return { stream, log, become };
+  }
+
+  it('gets its requests in order once the node is ready', async () => {
+    const { stream, log, become } = waiting();
+    stream.receive({ limit: 1 });
+    stream.receive({ limit: 2 });
+    stream.heardAll?.();
+    expect(log).to.deep.equal([]);
+    await become();
+    stream.drained();
+    stream.end();
+    expect(log).to.deep.equal(['open', { limit: 1 }, { limit: 2 }, 'heardAll', 'drained', 'end']);
+  });
+
+  it('is never opened if its client has gone, or if the node does not get ready', async () => {
+    const [gone, failed] = [waiting(), waiting()];
+    gone.stream.end();
+    await Promise.all([gone.become(), failed.become(new Error('no leader'))]);
+    expect([gone.log, failed.log]).to.deep.equal([[], ['no leader']]);
+  });
+
+  it('shares one limit with the others, and releases its part when it is opened or ends', async () => {
+    const streams = new WaitingStreams();
+    const [first, second, third] = [waiting(streams), waiting(streams), waiting(streams)];
+    const large = { key: new Uint8Array(MAX_HELD_BYTES / 2) };
+    first.stream.receive(large);
+    expect(() => second.stream.receive(large)).to.throw('request timed out');
+    first.stream.end();
+    second.stream.receive(large);
+    await second.become();
+    third.stream.receive(large);
+    await third.become();
+    expect(third.log).to.have.length(2);
+  });
+});
+
+describe("a node of a cluster with etcd's users", () => {
+  const ROOT = ['--user', 'root:secret'];
+  const KEY = btoa('early');
+  let kvs: Served;
+  const post = async (endpoint: string, route: string, request: object, token?: string): Promise<string> => {
+    const headers = token === undefined ? {} : { authorization: token };
+    return (
+      await fetch(`http://${endpoint}/v3/${route}`, { method: 'POST', body: JSON.stringify(request), headers })
+    ).text();
+  };
+  const statusOf = (url: string): Promise<number | undefined> =>
+    fetch(url).then(
+      ({ status }) => status,
+      () => undefined,
+    );
+  const logIn = async (endpoint: string): Promise<string> =>
+    (JSON.parse(await post(endpoint, 'auth/authenticate', { name: 'root', password: 'secret' })) as { token: string })
+      .token;
+
+  before(async function () {
+    skipWithout(this, 'etcdctl');
+    kvs = await serveKvs(2);
+    for (const command of ['put early value', 'user add root:secret', 'user grant-role root root', 'auth enable'])
+      expect((await etcdctl(kvs.endpoints, command.split(' '))).code, command).to.equal(0);
+  });
+  after(async () => {
+    await kvs?.[Symbol.asyncDispose]();
+  });
+
+  it('checks the calls that it got while it joined against the users of the cluster', async () => {
+    const [first = ''] = kvs.endpoints;
+    const { members } = JSON.parse(await post(first, 'cluster/member/list', {})) as {
+      members: { ID: string; peerURLs: string[] }[];
+    };
+    const [address = '', endpoint = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+    const folder = makeDataFolder(undefined, 'etcd-joining');
+    const args = [
+      ...[PROGRAM, 'serve', '--id', 'n9', '--listen', address, '--etcd-listen', endpoint],
+      ...['--join', members.flatMap(({ peerURLs }) => peerURLs).join(), '--data-dir', path.join(folder.path, 'data')],
+    ];
+    const joining = await ServerProcess.start('n9', process.execPath, args, path.join(folder.path, 'log'));
+    try {
+      await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
+      expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(503);
+      expect(await post(endpoint, 'maintenance/status', {}))
+        .to.include('etcdserver: no leader')
+        .and.include('version');
+      using client = new ApiClient(endpoint);
+      const overGrpc = async (method: string, message: object): Promise<string> =>
+        JSON.stringify(await client.call({ method, message, via: 'grpc' }));
+      const calls = [
+        () => post(endpoint, 'kv/range', { key: KEY, serializable: true }),
+        () => post(endpoint, 'auth/user/list', {}),
+        () => post(endpoint, 'lease/keepalive', { ID: 1 }),
+        () => post(endpoint, 'maintenance/hashkv', {}),
+        () => post(endpoint, 'maintenance/snapshot', {}),
+        () => post(endpoint, 'cluster/member/remove', { ID: members[0]?.ID }),
+        () => overGrpc('Watch.Watch', { create_request: { key: Buffer.from('early'), start_revision: 1 } }),
+        () => overGrpc('KV.RangeStream', { key: Buffer.from('early'), serializable: true }),
+      ];
+      // A busy machine may need longer to add the node than a call waits.
+      const responses = calls.map(async (call) => {
+        let response = '';
+        await until(async () => !/no leader|timed out/.test((response = await call())), 'the node responds');
+        return response;
+      });
+      const added = await etcdctl(
+        [first],
+        [...ROOT, 'member', 'add', 'n9', '--learner', `--peer-urls=http://${address}`],
+      );
+      expect(added.stdout).to.include('added to cluster');
+      for (const response of await Promise.all(responses)) expect(response).to.include('user name is empty');
+      expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(200);
+    } finally {
+      await joining.stop('SIGTERM');
+      folder.remove();
+    }
+  });
+
+  it('serves the state that it had to its users, and to nobody else, after a restart without a majority', async () => {
+    const token = await logIn(kvs.endpoints[0] ?? '');
+    const leader = await leaderOf(kvs, token);
+    const endpoint = kvs.endpoints[leader] ?? '';
+    await kvs.processes[1 - leader]?.stop('SIGKILL');
+    await kvs.restart(leader);
+    await until(async () => (await statusOf(`http://${endpoint}/health?serializable=true`)) === 200, 'the node serves');
+    const range = { key: KEY, serializable: true };
+    const [shown, refused] = await Promise.all([
+      post(endpoint, 'kv/range', range, token),
+      post(endpoint, 'kv/range', range),
+    ]);
+    expect(shown).to.include(btoa('value'));
+    expect(JSON.parse(refused)).to.have.all.keys('error', 'code', 'message');
+  });
+});
