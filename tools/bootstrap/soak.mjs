@@ -12,7 +12,7 @@ import { report } from './soak-report.mjs';
 
 const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--help]';
 
-/** Each with the lines of its output that say what came of it. */
+/** `tells` matches the lines of a step's output that give its result. `prepare` resolves to more variables. */
 function steps(scale) {
   const count = (full) => String(Math.max(1, Math.round(full * scale)));
   const npm = (workspace, ...args) => ['npm', 'test', '--silent', '-w', workspace, '--', ...args];
@@ -106,6 +106,13 @@ function steps(scale) {
       what: 'kvs processes of this build and of the released 9881a79 in one cluster, under faults',
       command: ['node', 'tools/chaos/chaos.mjs', '--released', '9881a79', '--seconds', count(900)],
       tells: /everything held|FAILED/,
+    },
+    {
+      name: 'upgrade',
+      what: 'rolling upgrades of kvs from the released 9881a79 under load, with leases and the comparison of replicas',
+      command: npm('apps/kvs', '--grep', 'leases of a released build|the comparison of replicas'),
+      prepare: async () => ({ LOL_RELEASED_KVS: await releasedKvs('9881a79') }),
+      tells: /upgrade|passing|pending|failing/,
     },
     {
       name: 'chaos-app',
@@ -202,6 +209,12 @@ function steps(scale) {
   ];
 }
 
+/** Builds the program `kvs` of a commit, and returns its path. */
+async function releasedKvs(commit) {
+  const { prepareRuntimes } = await import('../chaos/dist/src/cluster/runtimes.js');
+  return (await prepareRuntimes([], commit)).released.file;
+}
+
 function run({ command: [program, ...args], env, tells }) {
   return new Promise((resolve) => {
     const began = Date.now();
@@ -261,7 +274,8 @@ if (built !== 0) process.exit(built);
 const results = [];
 for (const step of chosen) {
   console.log(`\n=== ${step.name}: ${step.what}`);
-  results.push({ ...step, ...(await run(step)) });
+  const env = { ...step.env, ...(await step.prepare?.()) };
+  results.push({ ...step, ...(await run({ ...step, env })) });
 }
 const file = path.join(root, 'docs/soak.md');
 const when = `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
