@@ -5,6 +5,8 @@ const KEPT_HISTORY = 1 / 20;
 /** A store is full if less than this part of the quota is available, and less than `FULL_BYTES`. */
 const FULL_PART = 1 / 100;
 const FULL_BYTES = 2 * 2 ** 20;
+/** With a small quota, that part is less than an ordinary put. So a store is full too if such a put does not fit. */
+const SMALL_PUT_BYTES = 8 * 2 ** 10;
 /** Parts of the quota from which a store is nearly full, and below which that is logged anew. */
 const NEARLY_FULL_AT = 0.8;
 const REARM_AT = 0.7;
@@ -39,13 +41,15 @@ export function availableBytes(use: QuotaUse): number {
 
 /** It depends on the state alone, so that followers report what the leader does. The smallest puts may still fit. */
 export function isFull(use: QuotaUse): boolean {
-  return availableBytes(use) < Math.min(use.quota * FULL_PART, FULL_BYTES);
+  // The half keeps an empty store from being full.
+  const least = Math.min(SMALL_PUT_BYTES, use.quota / 2);
+  return availableBytes(use) < Math.max(least, Math.min(use.quota * FULL_PART, FULL_BYTES));
 }
 
 /** What an operator should know; undefined if there is enough room. */
 export function quotaProblem(use: QuotaUse): string | undefined {
   const needed = neededBytes(use);
-  if (needed < use.quota * NEARLY_FULL_AT) return undefined;
+  if (needed < use.quota * NEARLY_FULL_AT && !isFull(use)) return undefined;
   const state = isFull(use) ? 'full, and refuses puts' : 'nearly full';
   const size = `${mebibytes(needed)} of ${mebibytes(use.quota)} MiB`;
   return `the store is ${state} (${size}): delete keys, or raise --quota-bytes`;
@@ -62,7 +66,8 @@ export class QuotaWarnings {
 
   /** Call it after each change of the use. */
   update(use: QuotaUse): void {
-    const part = neededBytes(use) / use.quota;
+    // A very small store is full below the thresholds.
+    const part = isFull(use) ? 1 : neededBytes(use) / use.quota;
     // A store that stays near a threshold must not fill the log.
     if (part < REARM_AT) this.#warned = 'nothing';
     else if (part < NEARLY_FULL_AT && this.#warned === 'full') this.#warned = 'nearlyFull';

@@ -101,6 +101,18 @@ describe('the quota of the state', () => {
     expect(warnings).to.have.lengthOf(4);
   });
 
+  it('shows a small store as full if it refuses an ordinary put, but not while it is empty', () => {
+    for (const quotaBytes of [2_000, 10_000, 25_000, 100_000, 300_000])
+      for (const size of [10, 700, 4_000].filter((each) => each < quotaBytes / 2)) {
+        warnings = [];
+        app = new KvsApp({ quotaBytes, onWarning: (text) => warnings.push(text) });
+        apply({ type: 'setRetention', revisions: 1, bytes: 1 });
+        expect(warnings).to.deep.equal([]);
+        for (let i = 0; !isRefused(put(`key${i}`, 'x'.repeat(size))); i++) apply(put(`key${i}`, 'x'.repeat(size)));
+        expect(warnings.join(), `values of ${size} bytes in ${quotaBytes}`).to.include('is full');
+      }
+  });
+
   it('counts values too', () => {
     app = new KvsApp({ quotaBytes: 1_000_000, onWarning: (text) => warnings.push(text) });
     const large = 'x'.repeat(100_000);
