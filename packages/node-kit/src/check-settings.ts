@@ -28,13 +28,8 @@ function joinOf(given: Given): string[] | undefined {
   if (join === undefined) return undefined;
   const list = listOf(join) ?? fail('join', 'a list like ws://127.0.0.1:7001,ws://...', join);
   if (typeof join === 'string' && list.length === 0) fail('join', 'a list like ws://127.0.0.1:7001,ws://...', join);
-  for (const [name, why] of [
-    ['members', 'those found a cluster, and this node joins one'],
-    ['restore', 'the state comes from the cluster that is joined'],
-  ] as const)
-    if (given[name] !== undefined && !isEmptyList(given[name]))
-      throw new InvalidArgumentError(`${name} does not go with join: ${why}`);
-  if (given['initial'] === 'new') throw new InvalidArgumentError('initial does not go with join, which never founds');
+  if (given['initial'] === 'new')
+    throw new InvalidArgumentError('initial does not go with join, which never bootstraps: remove initial');
   return list.map((one) => address('an address of join', one));
 }
 
@@ -90,8 +85,11 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
   if (name === undefined) throw new InvalidArgumentError('id must be given: name this node, as in --id n1');
   const id = nodeId(name);
   const join = joinOf(given);
-  const members = join === undefined ? membersOf(given) : [];
-  const seat = members.find((m) => m.id === id);
+  // A node that joins may keep its first command line. Of the members, it uses only its own address.
+  const hasMembers = given['members'] !== undefined && !isEmptyList(given['members']);
+  const listed = join === undefined || hasMembers ? membersOf(given) : [];
+  const members = join === undefined ? listed : [];
+  const seat = listed.find((m) => m.id === id);
   const ownHost = seat?.address.replace(/^(wss?|grpcs?):\/\//, '');
   const listen = text(given, 'listen') ?? ownHost;
   if (listen === undefined)
@@ -105,7 +103,9 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
     throw new InvalidArgumentError('tlsCert and tlsKey go together');
   const cluster = text(given, 'clusterId');
   if (cluster !== undefined && join !== undefined)
-    throw new InvalidArgumentError('clusterId does not go with join: its members say which cluster it is');
+    throw new InvalidArgumentError(
+      'clusterId does not go with join: its members say which cluster it is. Remove one of the two',
+    );
   const joins = cluster !== undefined || join !== undefined;
   const bootstrap = choice(given, 'bootstrap', 'auto', ['auto', 'manual']);
   const initial = choice(given, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);

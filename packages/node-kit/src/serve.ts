@@ -68,6 +68,14 @@ async function clusterOf(
   return { id: await clusterToJoin(await storage.load(), { ...asking, members: join, timeout: joinTimeout }) };
 }
 
+async function warnOfIgnoredRestore(settings: Settings, storage: RaftStorage, log: Logger): Promise<void> {
+  if (settings.restore === undefined) return;
+  const { groups } = await storage.load();
+  const lastIndex = groups.find(({ group }) => group === DEFAULT_GROUP)?.lastIndex ?? 0;
+  const warning = ignoredRestore(settings, lastIndex);
+  if (warning !== undefined) log.warn(warning);
+}
+
 /**
  * Composes a node from its packages and starts it. `signal` ends the wait for a cluster.
  * @throws {RaftError} that says what to do; nothing is left running then.
@@ -95,8 +103,6 @@ export async function serve<Own extends object>(
     const restore = restoreSource(settings, app.backup, (warning) => log.warn(warning));
     const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
-    const ignored = ignoredRestore(settings, host.groups.get(DEFAULT_GROUP)?.consensusState.log.lastIndex ?? 0);
-    if (ignored !== undefined) log.warn(ignored);
     operations?.attach(host, composition, metrics.sources);
     const asksForCertificates = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
     const access = new HttpAccess(secrets.access, settings.tlsNodeName, host.clusterId, asksForCertificates);
@@ -194,6 +200,7 @@ async function startHost(
   const storage = opened ?? (await storageOf(settings, log));
   let cluster: ClusterOption;
   try {
+    await warnOfIgnoredRestore(settings, storage, log);
     cluster = await clusterOf(settings, storage, tls, log, signal);
   } catch (error) {
     await Promise.all([storage.close(), snapshots?.close()]);

@@ -33,7 +33,8 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'join',
     flag: '--join <list>',
     description:
-      'add this node to a running cluster: addresses of some of its members, instead of --members; the node waits until it is added',
+      'add this node to a running cluster: addresses of some of its members; the node waits until it is added, ' +
+      'and --members and --restore create nothing',
   },
   {
     key: 'joinTimeout',

@@ -14,11 +14,11 @@ export const MAX_RESTORE_INDEX = 2 ** 52;
  * @param warn receives each warning about a backup of another product once.
  */
 export function restoreSource(
-  { restore: file, restoreIndex }: Pick<Settings, 'restore' | 'restoreIndex'>,
+  { restore: file, restoreIndex, join }: Pick<Settings, 'restore' | 'restoreIndex'> & Partial<Pick<Settings, 'join'>>,
   backup: AppBackup | undefined,
   warn?: (text: string) => void,
 ): RestoreSource | undefined {
-  if (file === undefined) return undefined;
+  if (file === undefined || join !== undefined) return undefined;
   let hasWarned = false;
   async function* snapshotIn(name: string): AsyncGenerator<Uint8Array, void, undefined> {
     const imported = await importFile(name, backup);
@@ -34,12 +34,22 @@ export function restoreSource(
   return () => changeSnapshot(snapshotIn(file), change);
 }
 
-/** A warning if the node has a cluster that did not begin with a backup, although it was given one. */
+/**
+ * A warning if the node does not use the backup that it was given.
+ * @param lastIndex of the log in the data directory, before the start.
+ */
 export function ignoredRestore(
-  { restore: file, restoreIndex = RESTORE_GAP }: Pick<Settings, 'restore' | 'restoreIndex'>,
+  { restore: file, restoreIndex = RESTORE_GAP, join }: Pick<Settings, 'restore' | 'restoreIndex' | 'join'>,
   lastIndex: number,
 ): string | undefined {
-  // A node that waits for the leader's state has no entries yet.
-  if (file === undefined || lastIndex === 0 || lastIndex >= Math.min(restoreIndex, RESTORE_GAP)) return undefined;
-  return `${file} was NOT restored: the data directory has a cluster already. To restore it, use empty directories`;
+  if (file === undefined) return undefined;
+  if (join !== undefined) return `${file} is not used: a node that joins gets its state from the leader`;
+  // The node restores the file now, or waits for the leader's state.
+  if (lastIndex === 0) return undefined;
+  if (lastIndex < Math.min(restoreIndex, RESTORE_GAP))
+    return `${file} was NOT restored: the data directory has a cluster already. To restore it, use empty directories`;
+  return (
+    `${file} is not read: the data directory has the cluster of an earlier restore. To restore this file, start ` +
+    'every member with an empty directory. Otherwise, remove the setting restore'
+  );
 }

@@ -7,6 +7,7 @@ import { pino } from 'pino';
 import { MAX_RESTORE_INDEX, RESTORE_GAP } from '../../src/backup/restore-source.js';
 import { saveFile } from '../../src/backup/snapshot-file.js';
 import type { NodeApp } from '../../src/index.js';
+import { findFreePorts } from '../../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../../src/node.js';
 import { firstDrop, PotApp, readPot } from '../support/pot-app.js';
 import { PLAIN } from '../support/plain-app.js';
@@ -91,13 +92,27 @@ describe('a cluster that is founded from a file', function () {
     expect([...(await write(await start('new'))).value]).to.deep.equal([4]);
   });
 
-  it('warns only if the directory has a cluster that was not restored', async () => {
+  it('warns if the directory has a cluster already, and says whether that was restored', async () => {
     await (await start('new', { restore: file })).close();
     await start('new', { restore: file });
-    expect(warnings.join()).to.not.include('NOT restored');
+    expect(warnings.join()).to.include('is not read').and.not.include('NOT restored');
     await (await start('empty')).close();
     await start('empty', { restore: file });
     expect(warnings.splice(0).join()).to.include('NOT restored');
+  });
+
+  it('takes a node that joins with the command line of a restore, and does not read the file', async () => {
+    const own = `127.0.0.1:${await findFreePorts(1)}`;
+    const { host } = await start('new', { restore: file, members: `n1=ws://${own}`, listen: own });
+    const members = 'n1=ws://127.0.0.1:7001,n2=ws://127.0.0.1:7002';
+    const given = { id: 'n2', members, join: host.address, restore: `${file}.missing`, bootstrap: 'manual' };
+    expect(checkSettings(POT, given)).to.deep.include({ listen: '127.0.0.1:7002', members: [], initial: 'existing' });
+    const settings = checkSettings(POT, { ...given, listen: '127.0.0.1:0', dataDir: path.join(folder, 'n2') });
+    const log = pino({ level: 'warn' }, { write: (line) => void warnings.push(line) });
+    const joined = await serve(POT, settings, log, new AbortController().signal);
+    servers.push(joined);
+    expect(joined.host.clusterId).to.equal(host.clusterId);
+    expect(warnings.splice(0).join()).to.include('.missing is not used');
   });
 
   it('begins where it is told to, and not before the file', async () => {
