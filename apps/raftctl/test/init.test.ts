@@ -2,23 +2,42 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import {
+  changeSnapshot,
   type ClientTransport,
   type RaftError,
   RaftHost,
+  RESTORE_GAP,
   type RestoreSource,
   UnauthenticatedError,
+  UnavailableError,
   waitForInit,
 } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { run } from '../src/run.js';
 import { ELECTION_MS, TestCluster, testTerminal, until } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
+async function backupOf(text: string): Promise<RestoreSource> {
+  await using old = await TestCluster.start('old', 1);
+  const group = old.nodes.get('n1')?.group('main');
+  if (group === undefined) throw new Error('no node');
+  await group.write(new TextEncoder().encode(text));
+  await group.takeSnapshot();
+  const parts: Uint8Array[] = [];
+  for await (const { bytes } of group.readSnapshot(new AbortController().signal)) parts.push(bytes);
+  async function* read(): AsyncGenerator<Uint8Array> {
+    yield* parts;
+  }
+  return () => changeSnapshot(read(), { index: (taken) => taken + RESTORE_GAP });
+}
+
 describe('raftctl init', () => {
+  let conflicts: string[] = [];
   let cluster: TestCluster;
   let end: AbortController;
   let starts: Promise<unknown>[] = [];
@@ -27,6 +46,7 @@ describe('raftctl init', () => {
     cluster.pointTo('n1');
     end = new AbortController();
     starts = [];
+    conflicts = [];
   });
   afterEach(async () => {
     end.abort();
@@ -45,21 +65,31 @@ describe('raftctl init', () => {
       listen = id,
       advertise = id,
       clients = cluster.network.client(),
+      clusterId,
+      startsHost = true,
     }: {
       ids?: string[];
-      restore?: RestoreSource;
+      restore?: RestoreSource | undefined;
       storage?: MemoryStorage;
       listen?: string;
       advertise?: string;
       clients?: ClientTransport;
+      clusterId?: string | undefined;
+      /** False for a node that ends before it has stored its cluster. */
+      startsHost?: boolean;
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
     const transport = () => network.transport(`mem:${listen}`);
     const members = ids.map((each) => ({ id: each, address: `mem:${each === id ? advertise : each}` }));
     return new Promise((onWaiting) => {
-      const options = { id, members, storage, transport, clients, restore, signal: end.signal };
-      const started = waitForInit({ ...options, onWaiting }).then(async (found) => {
+      const options = { id, members, storage, transport, clients, restore, clusterId, signal: end.signal };
+      const onConflict = ({ message }: Error): void => {
+        conflicts.push(message);
+        onWaiting();
+      };
+      const started = waitForInit({ ...options, onWaiting, onConflict }).then(async (found) => {
+        if (!startsHost) return;
         const groups = { main: { app: listApp(), ...(restore && { restore }) } };
         const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
         const snapshots = new MemorySnapshots();
@@ -162,23 +192,116 @@ describe('raftctl init', () => {
   });
 
   it('begins with the backup of one member, and is refused at a member without it', async () => {
-    await using old = await TestCluster.start('old', 1);
-    const group = old.nodes.get('n1')?.group('main');
-    if (group === undefined) throw new Error('no node');
-    const { index } = await group.write(new TextEncoder().encode('kept'));
-    await group.takeSnapshot();
-    const parts: Uint8Array[] = [];
-    for await (const { bytes } of group.readSnapshot(end.signal)) parts.push(bytes);
-    const restore = async function* () {
-      yield* parts;
-    };
+    const restore = await backupOf('kept');
     await Promise.all([startAll('n1', 'n3'), start('n2', { restore })]);
     expect((await cluster.ctl(['init'])).err).to.include('send the command to mem:n2');
     cluster.pointTo('n2');
+    expect((await cluster.ctl(['init'])).out).to.include('is created from a backup');
+    expect(await stateOf('n3')).to.include('kept');
+    expect((await cluster.ctl(['init'])).out).to.match(/exists already.*\n.*nothing was restored now/);
+  });
+
+  async function stateOf(id: string): Promise<string> {
+    await until(
+      'it has the state',
+      () => statusOf(id)?.leader !== undefined && (statusOf(id)?.appliedIndex ?? 0) > RESTORE_GAP,
+    );
+    return new TextDecoder().decode((await cluster.nodes.get(id)?.group('main').read(new Uint8Array(0)))?.value);
+  }
+
+  for (const clusterId of [undefined, 'c'.repeat(32)])
+    it(`names a node that is left from an earlier restore, ${clusterId ? 'with' : 'without'} a fixed id`, async () => {
+      const [first, second] = [await backupOf('first'), await backupOf('second')];
+      await Promise.all(IDS.map((id) => start(id, { restore: first, clusterId })));
+      await cluster.json(['init']);
+      await stateOf('n3');
+      await Promise.all([cluster.stop('n1'), cluster.stop('n2')]);
+      await until('n3 has no leader', () => statusOf('n3')?.leader === undefined);
+      // A fixed id makes a node without the backup join at the first handshake.
+      await Promise.all([
+        start('n1', { restore: second, clusterId }),
+        start('n2', { restore: clusterId === undefined ? undefined : second, clusterId }),
+      ]);
+      expect(conflicts).to.have.length(2);
+      for (const endpoints of [['n1'], ['n2'], IDS]) {
+        cluster.pointTo(...endpoints);
+        const { code, err } = await cluster.ctl(['init', '--timeout', '5000']);
+        expect(code).to.equal(1);
+        expect(err).to.match(/n3 still has the data of cluster.*stop n3/);
+      }
+      expect([...cluster.nodes.keys()]).to.deep.equal(['n3']);
+      await cluster.stop('n3');
+      await start('n3', { restore: second, clusterId });
+      expect(await cluster.json(['init'])).to.include({ created: true, restored: true });
+      expect(await stateOf('n2')).to.include('second');
+    });
+
+  it('lets a node with a backup into a running cluster only if it is replaced', async () => {
+    const restore = await backupOf('kept');
+    await Promise.all(IDS.map((id) => start(id, { restore })));
     await cluster.json(['init']);
-    await until('all have the state', () => IDS.every((id) => (statusOf(id)?.appliedIndex ?? 0) > index));
-    const read = (id: string) => cluster.nodes.get(id)?.group('main').read(new Uint8Array(0));
-    expect(new TextDecoder().decode((await read('n3'))?.value)).to.include('kept');
+    await Promise.all(IDS.map(stateOf));
+    await cluster.stop('n3');
+    await start('n3', { restore });
+    expect((await cluster.ctl(['init'])).err).to.include('run "raftctl replace" for n3');
+    await cluster.json(['replace', 'n3']);
+    expect(await stateOf('n3')).to.include('kept');
+  });
+
+  it('lets a member that has missed the start come later with the same backup, but not with another', async () => {
+    const [restore, other] = [await backupOf('kept'), await backupOf('other')];
+    const storage = new MemoryStorage();
+    await Promise.all([start('n1', { restore }), start('n2'), start('n3', { restore, storage, startsHost: false })]);
+    await cluster.json(['init']);
+    await Promise.all(starts);
+    await start('n3', { restore: other, storage, listen: 'elsewhere' });
+    expect(conflicts.join()).to.include('did not begin with the backup of n3');
+    await start('n3', { restore, storage });
+    expect(await stateOf('n3')).to.include('kept');
+  });
+
+  /** Runs the command with a transport that loses the response to its request for the bootstrap. */
+  async function initWithLostResponse(timeout: number): Promise<{ code: number; text: string }> {
+    const clients = cluster.network.client();
+    const transport: ClientTransport = {
+      async connect(address, options) {
+        const connection = await clients.connect(address, options);
+        const call = connection.call.bind(connection);
+        connection.call = async (request, callOptions) => {
+          const response = await call(request, callOptions);
+          if (request.type === 'invoke' && request.method === 'Init') throw new UnavailableError('lost', 'unknown');
+          return response;
+        };
+        return connection;
+      },
+    };
+    const terminal = testTerminal();
+    const code = await run(['init', '--timeout', String(timeout)], {
+      terminal,
+      connect: ({ group }) => ({ transport, endpoints: ['mem:n1'], group, timeout }),
+    });
+    return { code, text: [...terminal.out, ...terminal.err].join('\n') };
+  }
+
+  it('says that it has created the cluster if the response is lost', async () => {
+    await startAll(...IDS);
+    const { code, text } = await initWithLostResponse(30_000);
+    expect(code).to.equal(0);
+    expect(text).to.include('is created: n1, n2, n3');
+  });
+
+  it('says that it may have created the cluster if the response is lost and the node stays away', async () => {
+    await start('n1', { ids: ['n1'], startsHost: false });
+    const { code, text } = await initWithLostResponse(1_000);
+    expect(code).to.not.equal(0);
+    expect(text).to.include('n1 has not responded, and may have created the cluster');
+  });
+
+  it('succeeds if the cluster is created, and has no leader before the timeout', async () => {
+    await start('n1', { ids: ['n1'], startsHost: false });
+    const { code, out } = await cluster.ctl(['init', '--timeout', '1000']);
+    expect(code).to.equal(0);
+    expect(out).to.include('is created: n1; no leader is known yet');
   });
 });
 
@@ -194,7 +317,7 @@ describe('raftctl trust', () => {
     const { clusterId } = await cluster.leader();
     const [original, copy] = [cluster.directory('n3'), path.join(folder, 'copy')];
     /** Starts n3, and stops it once it is refused or all peers have written down its start. */
-    const run = async (directory: string): Promise<RaftError | undefined> => {
+    const runOnce = async (directory: string): Promise<RaftError | undefined> => {
       const group = (await cluster.resume('n3', clusterId, directory)).group('main');
       const isConnected = () =>
         group.status().leader !== undefined && group.status().peers.every((peer) => peer.connected);
@@ -206,13 +329,13 @@ describe('raftctl trust', () => {
     };
     await cluster.stop('n3');
     cpSync(original, copy, { recursive: true });
-    expect(await run(copy), 'nothing tells it from the original').to.equal(undefined);
-    expect((await run(original))?.message).to.include('raftctl trust');
+    expect(await runOnce(copy), 'nothing tells it from the original').to.equal(undefined);
+    expect((await runOnce(original))?.message).to.include('raftctl trust');
 
     expect((await cluster.ctl(['trust', original])).err).to.include('--yes');
     expect(await cluster.json(['trust', original, '--yes'])).to.include({ wasRefused: true });
-    expect(await run(original)).to.equal(undefined);
-    expect(await run(copy)).to.include({ code: 'STORE_REFUSED' });
+    expect(await runOnce(original)).to.equal(undefined);
+    expect(await runOnce(copy)).to.include({ code: 'STORE_REFUSED' });
   });
 
   it('makes no store in a directory that has none', async () => {

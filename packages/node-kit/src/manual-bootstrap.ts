@@ -33,6 +33,7 @@ export async function initialize<Own extends object>(
     transport: () => openTransport(settings, secrets, (warning) => log.debug(warning)),
     clients: new AnyClientTransport(secrets.tls),
     restore: restoreSource(settings, app.backup, (warning) => log.warn(warning)),
+    onConflict: ({ code, message }) => log.error({ code }, message),
     onWaiting: () => {
       const endpoint = members.find((member) => member.id === id)?.address ?? members[0]?.address;
       log.info(
@@ -41,6 +42,12 @@ export async function initialize<Own extends object>(
       );
     },
   });
+  // Only the members of a bootstrap record come with their stores.
+  const isAdded = found.members.every(({ initialStore }) => initialStore === undefined);
+  if (settings.restore !== undefined && isAdded && (await storage.load()).groups.length === 0)
+    log.warn(
+      `${settings.restore} is not used: this node joins a cluster that exists, and gets its state from the leader`,
+    );
   // A node with data cannot tell whether a group that it lacks exists elsewhere. So only `initial: 'new'` creates one.
   const mayAddGroups =
     settings.initial === 'new' && (await storage.load()).groups.some(({ lastIndex }) => lastIndex > 0);

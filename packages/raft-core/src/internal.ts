@@ -7,4 +7,6 @@ export { judgeBatch } from './node/judge-batch.js';
 export { initialMembersOf } from './node/founding.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/start-history.js';
-export { NO_CLUSTER, requestInit } from './node/init-service.js';
+export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/init-service.js';
+export { restoreConflict } from './node/restore-conflict.js';
+export { wasRestored } from './node/restore.js';

@@ -7,6 +7,7 @@ const kvs = mutantsOf('apps/kvs/src');
 const etcd = mutantsOf('apps/kvs/src/etcd');
 const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
 const PROTECTED = 'kvs: a protected store stays protected over an import';
+const LEFTOVER = 'rule 19: a restore never ends with the data of an earlier attempt';
 const TOKENS = 'lock: tokens grow, also over a restore';
 
 /** Faults of clusters that are founded from a backup, and of commands that a cluster is too old for. */
@@ -31,6 +32,20 @@ export const RESTORE: readonly Mutant[] = [
     'backup/restore-source',
     '{ state: backup.restored }',
     '{}',
+  ),
+  core(
+    'a-node-with-a-backup-joins-an-earlier-restore',
+    LEFTOVER,
+    'node/restore-conflict',
+    'isSameBackup && (isBound || (member === undefined && hasLeader))',
+    'isSameBackup',
+  ),
+  core(
+    'a-late-member-joins-the-restore-of-another-backup',
+    LEFTOVER,
+    'node/restore-conflict',
+    'isSameBackup && (isBound ||',
+    '(isBound ||',
   ),
   etcd(
     'an-import-forgets-the-revision-of-a-compaction',

@@ -70,7 +70,7 @@ const GRPC: readonly Stage[] = [
 
 /** The tests that mutants of a project meet, the cheapest that kill first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
-  'packages/raft-core': CORE,
+  'packages/raft-core': [{ project: 'apps/raftctl', only: /^init\b/, sources: /\/restore-conflict/ }, ...CORE],
   'packages/raft-client': [
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },
     { project: 'packages/raft-client' },

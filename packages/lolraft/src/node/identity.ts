@@ -8,11 +8,10 @@ import {
   type MemberOption,
   type StoredState,
 } from '@lolraft/raft-core';
-import { initialMembersOf } from '@lolraft/raft-core/internal';
+import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
 import { askClusterName, askStatus, type PeerCluster } from '../cluster-check.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
-import { wasRestored } from './restore.js';
 
 /** Milliseconds that a peer has to say which cluster it is in. */
 const ASK_TIMEOUT = 1_000;

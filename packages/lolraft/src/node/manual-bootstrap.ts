@@ -38,6 +38,7 @@ export async function waitForCluster(
   const found = await waitForInit({
     ...{ id, name, members, storage, clients, credential, restore, signal },
     transport: network.newTransport,
+    onConflict: ({ message }) => log(message),
     onWaiting: () =>
       log(
         'no member has a cluster yet, or none responds. If this node has lost its data, read ' +

@@ -7,7 +7,6 @@ import {
   type MaybePromise,
   type RestoreSource,
   type StoredSnapshot,
-  type StoredState,
 } from '@lolraft/raft-core';
 import { errorMessage } from '../error-message.js';
 
@@ -16,11 +15,6 @@ import { errorMessage } from '../error-message.js';
  * cluster may come again: at one election a second, the gap lasts for 136 years.
  */
 const TERM_GAP = 2 ** 32;
-
-/** Whether the cluster of this storage began with a backup. No other cluster gets that far in its log. */
-export function wasRestored({ groups }: StoredState): boolean {
-  return groups.some(({ snapshot }) => snapshot.index >= RESTORE_GAP);
-}
 
 /**
  * Verifies a backup, and returns it as the first snapshot of a new cluster. Nothing is stored yet, so a wrong file

@@ -106,6 +106,14 @@ export async function startNode<C, R, Q, A>(
   raft.events.on('otherCluster', ({ peer, cluster }) => {
     if (identity.beganWithFewer(cluster)) raft.host.smallerClusterAt(peer);
   });
+  raft.events.on('latecomer', ({ peer }) => {
+    if (options.restore === undefined) return;
+    log(
+      `${peer} has the data of an earlier restore, so this node waits for a leader of that cluster. To restore ` +
+        'again, stop all nodes, and start each with a new folder. If folders were lost, remove nothing, and read ' +
+        'docs/runbooks/damaged-directory.md',
+    );
+  });
   raft.events.on('bootstrapBlocked', ({ peer }) => {
     onBlocked(peer).catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
   });

@@ -303,7 +303,8 @@ export class DataLossError extends RaftError {
       'DATA_LOSS',
       `${holder} has committed entries up to ${index} that this node, which was elected, has not got: data directories were lost or are old copies. Remove no directory. ` +
         `Stop all nodes, keep a copy of the directory of ${holder}, and make a cluster of it with "raftctl recover" (docs/runbooks/damaged-directory.md). ` +
-        `Only if the data of ${holder} is a leftover that nobody needs: stop ${holder} and remove its directory`,
+        `Only if the data of ${holder} is a leftover that nobody needs, such as an earlier attempt to restore: ` +
+        `stop ${holder} and remove its directory. Then start the stopped nodes again`,
     );
   }
 }

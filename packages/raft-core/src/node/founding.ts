@@ -6,7 +6,7 @@ import { sha256Hex } from '../model/sha256.js';
 import type { SnapshotRecord } from '../model/state.js';
 import { CLUSTER_VERSION } from '../model/versions.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
-import { RESTORE_GAP } from './restore.js';
+import { wasRestored } from './restore.js';
 
 /** An initial member as a user writes it. */
 export interface MemberOption {
@@ -151,9 +151,8 @@ export async function establishIdentity(
     'id' in named ? clusterId(named.id) : clusterIdOf(named, members, options.restored);
   const cluster = idOf(options.members);
   if (identity !== undefined && identity.cluster !== cluster) {
-    // The id of a restored cluster depends on its backup, which need not be given again. No other log gets that far.
-    if (!('id' in named) && stored.groups.some(({ snapshot }) => snapshot.index >= RESTORE_GAP))
-      return identity.cluster;
+    // The id of a restored cluster depends on its backup, which need not be given again.
+    if (!('id' in named) && wasRestored(stored)) return identity.cluster;
     // An initial member runs on, so that the members which were added to the list find it, and bootstrap nothing.
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;

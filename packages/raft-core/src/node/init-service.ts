@@ -19,6 +19,8 @@ export interface WaitingNode {
   readonly members: readonly string[];
   /** The digest of the backup that it would begin with; empty without one. */
   readonly restored: string;
+  /** The id that the cluster must have, if its options name one. */
+  readonly clusterId?: string | undefined;
   /** The address at which it has just reached the member that asks. */
   readonly callerAddress?: string | undefined;
 }
@@ -32,7 +34,7 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 /** @throws {ProtocolError} */
 function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   try {
-    const { id, store, name, group, members, restored, callerAddress } = JSON.parse(
+    const { id, store, name, group, members, restored, clusterId, callerAddress } = JSON.parse(
       new TextDecoder().decode(bytes),
     ) as Record<string, unknown>;
     if (isText(id) && isText(store) && isText(name) && isText(group) && isText(restored) && Array.isArray(members))
@@ -43,6 +45,7 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         group,
         members: members.map(String),
         restored,
+        ...(isText(clusterId) && { clusterId }),
         ...(isText(callerAddress) && { callerAddress }),
       };
   } catch (error) {

@@ -1,3 +1,4 @@
+import type { NodeStatus } from '../model/service.js';
 import {
   AbortedError,
   IdentityMismatchError,
@@ -20,6 +21,7 @@ import { checkAddresses } from './group-founding.js';
 import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
+import { clusterIdWithBackup, restoreConflict } from './restore-conflict.js';
 import { systemClock } from './system-clock.js';
 import { waitFor } from './wait-for.js';
 
@@ -49,15 +51,20 @@ export interface InitOptions {
   readonly clusterId?: string | undefined;
   /** The backup that the host will be given. */
   readonly restore?: RestoreSource | undefined;
-  /** Called once the node listens, if it has to wait. */
+  /** Called once the node listens, if it has to wait and no member has a cluster. */
   readonly onWaiting?: (() => void) | undefined;
+  /**
+   * Called if the node does not join a member's cluster, because that may be an earlier attempt to restore. The error
+   * says what to do. The node goes on waiting.
+   */
+  readonly onConflict?: ((error: IdentityMismatchError) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly clock?: Clock | undefined;
 }
 
 const INIT_OPTIONS: OptionNames<InitOptions> = {
   ...{ id: REQUIRED, members: REQUIRED, storage: REQUIRED, transport: REQUIRED, clients: REQUIRED },
-  name: true,
+  ...{ name: true, onConflict: true },
   ...{ credential: true, group: true, clusterId: true, restore: true, onWaiting: true, signal: true, clock: true },
 };
 
@@ -88,7 +95,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
-  return await new Waiting(options, clock, own).run(store);
+  return await new Waiting(options, clock, { ...own, clusterId: options.clusterId }).run(store);
 }
 
 /** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
@@ -107,6 +114,8 @@ class Waiting {
   readonly #end = new AbortController();
   /** Nodes outside `members` that have dialled this one. The cluster may have grown beyond that list. */
   readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
+  /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
+  readonly #conflicts = new Map<string, { readonly peer: MemberOption; readonly message: string }>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
@@ -131,7 +140,7 @@ class Waiting {
       this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-        if (searches === 1) onWaiting?.();
+        if (searches === 1 && this.#conflicts.size === 0) onWaiting?.();
         const callers = this.#recentCallers().flatMap(([id, { address }]) =>
           address === undefined ? [] : { id, address },
         );
@@ -188,7 +197,9 @@ class Waiting {
         services: mounts.services,
         ...{ onMessages: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
         // Only a node of the cluster with the wanted id passes the handshake. Waiting nodes dial no peer.
-        onPeerUp: () => {
+        onPeerUp: ({ node }) => {
+          // An earlier attempt to restore has the wanted id too. The search tells the two apart.
+          if (this.#own.restored !== '' && this.#own.members.includes(node)) return;
           if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
         },
         onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
@@ -226,11 +237,15 @@ class Waiting {
   /** A member may have got the command a moment ago, or get it while this node collects the stores. */
   async #findOrCreate(): Promise<Initialized> {
     const find = async (): Promise<Initialized | undefined> => {
-      await Promise.all(this.#peers.map((peer) => this.#search(peer)));
+      const others = [...this.#conflicts.values()].flatMap(({ peer }) => (this.#peers.includes(peer) ? [] : peer));
+      const conflicts = await Promise.all([...this.#peers, ...others].map((peer) => this.#search(peer)));
+      const conflict = conflicts.find((each) => each !== undefined);
+      if (this.#result === undefined && conflict !== undefined) throw conflict;
       return this.#result;
     };
+    const existing = await find();
     try {
-      return (await find()) ?? this.#finish(await this.#record());
+      return existing ?? this.#finish(await this.#record());
     } catch (error) {
       const found = await find();
       if (found === undefined) throw error;
@@ -255,27 +270,40 @@ class Waiting {
     return encodeWaitingNode({ ...this.#own, callerAddress: member?.address });
   }
 
-  /** Joins the cluster of a member, if that has one. */
-  async #search(peer: MemberOption): Promise<void> {
-    const { group = DEFAULT_GROUP, clusterId: wanted, members } = this.#options;
+  /** Joins the cluster of a member, if that has one. @returns The error, if this node must not join it. */
+  async #search(peer: MemberOption): Promise<IdentityMismatchError | undefined> {
+    const { clusterId: wanted, members, onConflict } = this.#options;
+    const status = await this.#statusOf(peer);
+    if (status === undefined) return undefined;
+    const { clusterId: id, membership } = status;
+    // A member that still waits for an automatic bootstrap has a cluster id, but no cluster.
+    if ((wanted ?? id) !== id || membership.members.every(({ store }) => store === undefined)) return undefined;
+    const conflict = restoreConflict(this.#own, status);
+    if (conflict !== undefined) {
+      if (this.#conflicts.get(peer.id)?.message !== conflict.message) onConflict?.(conflict);
+      this.#conflicts.set(peer.id, { peer, message: conflict.message });
+      return conflict;
+    }
+    const bound = membership.members.map(({ id: member, address, store }) => ({
+      id: member,
+      address,
+      initialStore: store,
+    }));
+    const isBound = bound.some(({ initialStore }) => initialStore === this.#own.store);
+    this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
+    return undefined;
+  }
+
+  async #statusOf(peer: MemberOption): Promise<NodeStatus | undefined> {
     try {
       const response = await this.#call(peer, (connection, options) =>
-        connection.call({ type: 'status', group: groupId(group) }, options),
+        connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
       );
-      if (response.type !== 'status' || response.status.id !== peer.id) return;
-      const { clusterId: id, membership } = response.status;
-      // A member that still waits for an automatic bootstrap has a cluster id, but no cluster.
-      if ((wanted ?? id) !== id || membership.members.every(({ store }) => store === undefined)) return;
-      const bound = membership.members.map(({ id: member, address, store }) => ({
-        id: member,
-        address,
-        initialStore: store,
-      }));
-      const isBound = bound.some(({ initialStore }) => initialStore === this.#own.store);
-      this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
+      return response.type === 'status' && response.status.id === peer.id ? response.status : undefined;
     } catch (error) {
       // The member is down, or waits too. `raftctl init` reports other causes.
-      if (!(error instanceof RaftError)) throw error;
+      if (error instanceof RaftError) return undefined;
+      throw error;
     }
   }
 
@@ -307,7 +335,7 @@ class Waiting {
         `${twins.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
       );
     const stores = nodes.map((node) => [node.id, node.store]).sort();
-    const cluster = wanted ?? sha256Hex(JSON.stringify(['lol cluster 2', stores, restored])).slice(0, 32);
+    const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
     const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
     return { cluster: { id: cluster }, initial: 'new', members: record };
   }
@@ -332,7 +360,8 @@ class Waiting {
         peer.id === own.id
           ? `${own.id} does not respond at its own address in the members, ${peer.address}`
           : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
-      throw new UnavailableError(`${why}: ${error.message}`, 'not_applied', error);
+      const cause = error instanceof AbortedError ? `no response within ${CALL_TIMEOUT} ms` : error.message;
+      throw new UnavailableError(`${why}: ${cause}`, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)

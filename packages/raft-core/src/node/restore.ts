@@ -6,6 +6,7 @@ import { SNAPSHOT_VERSION } from '../model/snapshot-record.js';
 import type { SnapshotRecord } from '../model/state.js';
 import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
+import type { StoredState } from '../ports/storage.js';
 import { Breath } from './snapshots/breath.js';
 import { encodeResource, encodeSummedResource, openResource } from './snapshots/resource.js';
 import { storePieces } from './snapshots/stored.js';
@@ -18,6 +19,11 @@ export type RestoreSource = () => AsyncIterable<Uint8Array>;
  * can have committed since: at 10,000 commands a second, it lasts for three years and a half.
  */
 export const RESTORE_GAP = 2 ** 40;
+
+/** Whether the cluster of this storage began with a backup. No other cluster gets that far in its log. */
+export function wasRestored({ groups }: StoredState): boolean {
+  return groups.some(({ snapshot }) => snapshot.index >= RESTORE_GAP);
+}
 
 /** What a new cluster has otherwise than the snapshot that it is founded from. The same on each founder, or they found different clusters. */
 export interface RestoreChange {
