@@ -53,7 +53,8 @@ export const HOST_LINES = [
   line(
     'latecomer',
     'warn',
-    'this data directory is new to a cluster that was founded before: it waits for a leader',
+    'this data directory is new to a cluster that was founded before: it waits for a leader. If the peer has an ' +
+      'earlier attempt to restore a backup, stop all nodes, and start each with an empty data directory',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),
@@ -62,7 +63,7 @@ export const HOST_LINES = [
     'error',
     'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
       'directory, which has no data, start it with --join, and run "raftctl add". For a new cluster, give all members ' +
-      'empty directories and the same name, token, members and bootstrap',
+      'empty directories and the same name, token, members, bootstrap and backup to restore',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),
