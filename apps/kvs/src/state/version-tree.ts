@@ -236,6 +236,11 @@ export class VersionTree {
 
   /** The key before which there are so many; the opposite of `rank`. */
   keyAt(rank: number): Uint8Array | undefined {
+    return this.at(rank)?.keyBytes;
+  }
+
+  /** The version before which there are so many. Valid until the tree changes. */
+  at(rank: number): Version | undefined {
     if (rank < 0 || rank >= this.size) return undefined;
     let node = this.#root;
     let left = rank;
@@ -244,7 +249,7 @@ export class VersionTree {
       for (; left >= (node.sizes[step] as number); step++) left -= node.sizes[step] as number;
       node = node.children[step] as Node;
     }
-    return node.at(left).keyBytes;
+    return node.at(left);
   }
 }
 
