@@ -7,7 +7,7 @@ import {
   REQUEST_OVERHEAD_BYTES,
 } from '@lolraft/kvs-client';
 import { responseBytes } from '../state/key-value.js';
-import { boundsOf } from '../state/keys.js';
+import { boundsOf, keyBytes } from '../state/keys.js';
 import type { Store } from '../state/store.js';
 import { CALL_MS } from './store-calls.js';
 
@@ -24,17 +24,17 @@ function bucketOf(key: Uint8Array): number {
   return hash & (BUCKETS - 1);
 }
 
-/** What the keys of a range take now, estimated from its first ones. */
+/** What the keys of a range take now, estimated from keys that are spread evenly over it. */
 function rangeBytes(range: KeyRange & { readonly limit?: number; readonly keysOnly?: boolean }, store: Store): number {
   const { limit = 0, keysOnly = false } = range;
   const bounds = boundsOf(range);
   const count = Math.min(store.count(bounds), limit > 0 ? limit : Infinity);
   const sampled = Math.min(count, SAMPLED_KEYS);
   if (sampled === 0) return MIN_ENTRY_BYTES;
-  const walk = store.walk(bounds.from);
+  const first = store.live.rank(keyBytes(bounds.from));
   let bytes = 0;
-  for (let left = sampled; left > 0; left--) {
-    const found = walk.next();
+  for (let i = 0; i < sampled; i++) {
+    const found = store.live.at(first + Math.floor(((i + 0.5) * count) / sampled));
     if (found !== undefined) bytes += responseBytes(found, keysOnly);
   }
   return MIN_ENTRY_BYTES + Math.ceil((bytes * count) / sampled);

@@ -34,7 +34,7 @@ function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   const rangeEnd = (range ?? deletion)?.range_end ?? EMPTY;
   if (deletion) return { type: 'deleteRange', key, rangeEnd, prevKv: deletion.prev_kv === true };
   if (range) {
-    const [revision, limit] = [range.revision ?? 0, range.limit ?? 0];
+    const [revision, limit] = [Math.max(0, range.revision ?? 0), takesFirstKeys(range) ? (range.limit ?? 0) : 0];
     return {
       type: 'range',
       key,
@@ -47,4 +47,11 @@ function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   }
   const [success, failure] = [txn?.success ?? [], txn?.failure ?? []];
   return { type: 'txn', compare: [], success: success.map(outlineOf), failure: failure.map(outlineOf) };
+}
+
+/** With an order or a filter, a limit may select any keys of the range. */
+function takesFirstKeys(range: proto.RangeRequest.$Properties): boolean {
+  const { min_mod_revision, max_mod_revision, min_create_revision, max_create_revision } = range;
+  const filters = [min_mod_revision, max_mod_revision, min_create_revision, max_create_revision];
+  return [range.sort_order, range.sort_target, ...filters].every((option) => (option ?? 0) === 0);
 }

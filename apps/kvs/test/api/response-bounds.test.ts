@@ -1,8 +1,10 @@
 import { deleteKeys, getKey, MAX_RESPONSE_BYTES, putKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { NodeMemory } from '../../src/api/node-memory.js';
 import { ResponseBounds } from '../../src/api/response-bounds.js';
 import { CALL_MS } from '../../src/api/store-calls.js';
+import { responseBound } from '../../src/etcd/response-bound.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 
@@ -34,5 +36,25 @@ describe('the bound of a response', () => {
     expect(deletion('small')).to.be.within(100_000, 120_000);
     expect(deletion('large/0')).to.be.within(LARGE.length, LARGE.length + 10_000);
     expect(deletion('large')).to.be.at.least(MAX_RESPONSE_BYTES);
+  });
+
+  it('counts large keys that follow many small ones', () => {
+    const store = Store.empty();
+    for (let i = 0; i < 40; i++) execute(store, putKey(`k/a${i}`, 'v'));
+    for (let i = 0; i < 10; i++) execute(store, putKey(`k/b${i}`, LARGE));
+    const bound = new ResponseBounds(LARGE.length).of(deleteKeys({ prefix: 'k/' }, true), store);
+    expect(bound).to.be.within(9 * LARGE.length, 12 * LARGE.length);
+  });
+
+  it("does not take the first keys for those of etcd's sorted or filtered range", () => {
+    const store = Store.empty();
+    execute(store, putKey('a', 'v'));
+    execute(store, putKey('b', LARGE));
+    const memory = NodeMemory.forValues(LARGE.length, () => store);
+    const bound = (options: object): number =>
+      responseBound(memory, 'Range', { key: Buffer.from('a'), range_end: Buffer.from('c'), limit: 1, ...options });
+    expect(bound({})).to.be.below(10_000);
+    for (const options of [{ sort_order: 2 }, { sort_target: 3 }, { min_mod_revision: 2 }, { max_create_revision: 9 }])
+      expect(bound(options)).to.be.above(LARGE.length);
   });
 });
