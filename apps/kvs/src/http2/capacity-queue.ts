@@ -31,8 +31,10 @@ export class CapacityQueue {
     return (this.#reserved.get(id) ?? 0) > 0;
   }
 
-  /** Lowers a reservation. @returns whether it was higher. */
+  /** Lowers a reservation, also one that still waits. @returns whether that has freed capacity. */
   shrink(id: number, bytes: number): boolean {
+    const waiter = this.#waiting.get(id);
+    if (waiter !== undefined && waiter.bytes > bytes) this.#waiting.set(id, { ...waiter, bytes });
     const freed = (this.#reserved.get(id) ?? 0) - bytes;
     if (freed <= 0) return false;
     this.#reserved.set(id, bytes);

@@ -79,7 +79,12 @@ export class Http2Connection implements StreamCarrier {
   #hasClosed = false;
 
   constructor(socket: Socket, handler: Http2Handler, memory = new MemoryBudget()) {
-    this.#requestMemory = new MemoryAccount(memory, 'requests', () => this.#dropUnfinished());
+    this.#requestMemory = new MemoryAccount(
+      memory,
+      'requests',
+      () => this.#dropUnfinished(),
+      () => this.#unfinished().reduce((bytes, { input }) => bytes + input.chargedBytes, 0),
+    );
     this.#maxLongRequestBytes = memory.share / 2;
     this.writer = new FrameWriter(socket, () => {
       if (this.#isClosing && this.#streams.size === 0) socket.end();
@@ -216,10 +221,19 @@ export class Http2Connection implements StreamCarrier {
     this.#unreported = 0;
   }
 
-  /** Others need the memory. Open watches, and calls that wait for this node, are not the client's fault. */
+  /**
+   * The requests that the client has yet to finish, with those that wait for credit behind them. Open watches, and
+   * calls that wait for this node, are not the client's fault.
+   */
+  #unfinished(): Open[] {
+    const open = [...this.#streams.values()].filter(({ stream }) => !stream.isOver);
+    if (!open.some(({ input }) => input.waitsForClient)) return [];
+    return open.filter(({ input }) => input.waitsForClient || input.waitsForWindow);
+  }
+
+  /** Others need the memory. */
   #dropUnfinished(): void {
-    for (const { stream, input } of this.#streams.values())
-      if (!stream.isOver && input.waitsForClient) this.reset(stream, ErrorCode.EnhanceYourCalm);
+    for (const { stream } of this.#unfinished()) this.reset(stream, ErrorCode.EnhanceYourCalm);
   }
 
   /** Ends the streams, or the connection, that a client has left unfinished or unread for too long. */

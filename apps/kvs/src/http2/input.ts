@@ -135,6 +135,11 @@ export class StreamInput {
     return this.#isUnfinished && !this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited';
   }
 
+  /** Whether the client cannot finish its request before `widen`. */
+  get waitsForWindow(): boolean {
+    return this.#end === 'open' && this.#size === 'awaited';
+  }
+
   /** Counts a periodic check. @returns for how many checks in a row the client has left a message unfinished. */
   check(): number {
     if (!this.#isUnfinished) this.#lateChecks = 0;

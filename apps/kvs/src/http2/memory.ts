@@ -46,7 +46,9 @@ export class MemoryBudget {
   check(): void {
     if (this.#isChecking || this.#missingBytes <= 0) return;
     this.#isChecking = true;
-    const goals = new Map(Array.from(this.holders, (each) => [each, each.released + each.bytes * DRAINED_PART]));
+    const goals = new Map(
+      Array.from(this.holders, (each) => [each, each.released + each.evictableBytes() * DRAINED_PART]),
+    );
     setTimeout(() => {
       this.#isChecking = false;
       this.#evict([...goals].flatMap(([each, goal]) => (this.holders.has(each) && each.released < goal ? each : [])));
@@ -59,9 +61,10 @@ export class MemoryBudget {
     let missing = this.#missingBytes;
     if (missing <= 0) return;
     missing += this.share / 2;
-    for (const account of stalled.sort((a, b) => b.bytes - a.bytes)) {
-      if (missing <= 0 || account.bytes < this.share * EVICTED_PART) return;
-      missing -= account.bytes;
+    const sized = stalled.map((account) => ({ account, bytes: account.evictableBytes() }));
+    for (const { account, bytes } of sized.sort((a, b) => b.bytes - a.bytes)) {
+      if (missing <= 0 || bytes < this.share * EVICTED_PART) return;
+      missing -= bytes;
       account.evict?.();
     }
   }
@@ -71,15 +74,19 @@ export class MemoryBudget {
 export class MemoryAccount {
   /** Ends what the client has left unread or unfinished. */
   readonly evict: (() => void) | undefined;
+  /** What `evict` would release. */
+  readonly evictableBytes: () => number;
   readonly #budget: MemoryBudget;
   readonly #leftFree: number;
   #bytes = 0;
   #released = 0;
 
-  constructor(budget: MemoryBudget, kind: keyof typeof LEFT_FREE, evict?: () => void) {
+  /** @param evictableBytes Default: all bytes of the account. */
+  constructor(budget: MemoryBudget, kind: keyof typeof LEFT_FREE, evict?: () => void, evictableBytes?: () => number) {
     this.#budget = budget;
     this.#leftFree = budget.bytes * LEFT_FREE[kind];
     this.evict = evict;
+    this.evictableBytes = evictableBytes ?? (() => this.#bytes);
   }
 
   get bytes(): number {

@@ -2,6 +2,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Writable } from 'node:stream';
+import { mock } from 'node:test';
 import { SocketCaller, Peer } from '../../src/grpc/caller.js';
 import { type GrpcMethod, type GrpcStreamMethod, STALL_MS } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
@@ -12,7 +13,7 @@ import { UnaryCall } from '../../src/grpc/unary-call.js';
 import { Http2Connection, type Http2Handler } from '../../src/http2/connection.js';
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
 import { headerBlock } from '../../src/http2/headers.js';
-import { MemoryBudget } from '../../src/http2/memory.js';
+import { DRAIN_MS, MemoryAccount, MemoryBudget } from '../../src/http2/memory.js';
 import { CHECK_INTERVAL_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 
@@ -80,6 +81,20 @@ function connect(memory = new MemoryBudget(BUDGET)) {
   };
 }
 
+/** Keeps the budget short for one period. `meanwhile` runs after the period has begun. */
+async function staysShort(memory: MemoryBudget, meanwhile = (): void => undefined): Promise<void> {
+  mock.timers.enable({ apis: ['setTimeout'] });
+  try {
+    memory.free = BUDGET * 0.3;
+    memory.check();
+    meanwhile();
+    mock.timers.tick(DRAIN_MS);
+  } finally {
+    mock.timers.reset();
+  }
+  await nextTurn();
+}
+
 describe('the limits of an HTTP/2 connection', () => {
   it('keep one connection with unfinished requests from starving another, and release its memory', async () => {
     const greedy = connect();
@@ -128,9 +143,24 @@ describe('the limits of an HTTP/2 connection', () => {
     for (let id = 5; id < 50; id += 2) start(id, Buffer.alloc(0));
     await nextTurn();
     expect(memory.holders.size).to.equal(1);
-    for (const holder of [...memory.holders]) holder.evict?.();
-    await nextTurn();
+    await staysShort(memory);
     expect([1, 3, 5].map(resets)).to.deep.equal([[ErrorCode.EnhanceYourCalm], [], []]);
+  });
+
+  it('lose no request that has just begun beside many idle streams, and hide no stalled connection', async () => {
+    const { start, memory, resets } = connect();
+    for (let id = 1; id < 1_100; id += 2) start(id, Buffer.alloc(0));
+    const evict = mock.fn();
+    new MemoryAccount(memory, 'responses', evict).add(100_000);
+    await staysShort(memory, () => start(1_501, withPrefix(Buffer.alloc(600_000)).subarray(0, 60_000), '/unary'));
+    expect([resets(1_501), evict.mock.callCount()]).to.deep.equal([[], 1]);
+  });
+
+  it('lose the requests that wait for credit behind a stalled one too', async () => {
+    const { start, memory, resets } = connect();
+    for (const id of [1, 3, 5]) start(id, withPrefix(Buffer.alloc(600_000)).subarray(0, 60_000), '/unary');
+    await staysShort(memory);
+    expect([1, 3, 5].flatMap(resets)).to.have.length(3);
   });
 
   it('reserve no more for a complete request than it has', async () => {
@@ -144,14 +174,16 @@ describe('the limits of an HTTP/2 connection', () => {
     const client = new RawClient();
     server.take(client.socket, { maxBodyBytes: BUDGET, respond: () => new Promise(() => undefined) });
     client.write(PREFACE);
-    for (const id of [1, 3]) {
+    for (const id of [1, 3, 5]) {
       client.send(FrameType.Headers, Flag.EndHeaders, id, headerBlock([[':path', '/']]));
       for (let i = 0; i < 3; i++) client.send(FrameType.Data, 0, id, Buffer.alloc(16_000));
     }
     await nextTurn();
-    expect(client.numbers(FrameType.WindowUpdate, 3)).to.deep.equal([]);
-    client.send(FrameType.Data, Flag.EndStream, 1, Buffer.alloc(0));
-    await until(() => client.numbers(FrameType.WindowUpdate, 3).length > 0, 'the second upload has credit');
+    expect([3, 5].flatMap((id) => client.numbers(FrameType.WindowUpdate, id))).to.deep.equal([]);
+    // The second request ends while it waits for credit.
+    for (const id of [3, 1]) client.send(FrameType.Data, Flag.EndStream, id, Buffer.alloc(0));
+    await nextTurn();
+    expect(client.numbers(FrameType.WindowUpdate, 5)).to.have.length(1);
   });
 
   it('do not run a request that they refuse', async () => {
