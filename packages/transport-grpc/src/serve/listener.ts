@@ -37,6 +37,7 @@ import {
   type BytesMethod,
 } from '../methods.js';
 import { StreamChannel } from '../stream-channel.js';
+import { ArrivingRequests } from './arriving-requests.js';
 import { Calls } from './calls.js';
 import { Health } from './health.js';
 import { addReflection } from './reflection.js';
@@ -61,6 +62,7 @@ export class GrpcListener implements CarrierListener {
   readonly #server: Server;
   readonly #injector: ReturnType<Server['createConnectionInjector']>;
   readonly #calls: Calls;
+  readonly #arriving: ArrivingRequests | undefined;
   readonly #health: Health;
   /** Streams that have not said who they are, and when their time is over. */
   readonly #strangers = new Map<Channel, number>();
@@ -74,7 +76,11 @@ export class GrpcListener implements CarrierListener {
     this.#admission = new Admission({ ...limits, handshakeTimeout: timings.handshakeTimeout });
     this.#calls = new Calls(context, (peer) => this.#visit(peer).handlers);
     this.#health = new Health(context.handlers);
-    this.#server = new Server(nodeOptions(limits, timings, settings));
+    const { clientMemory: memory } = context;
+    this.#arriving =
+      memory && new ArrivingRequests({ memory, maxMessageBytes: limits.maxMessageBytes, now: () => context.now() });
+    const interceptors = this.#arriving === undefined ? [] : [this.#arriving.interceptor];
+    this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors });
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
@@ -224,10 +230,13 @@ export class GrpcListener implements CarrierListener {
     let resolveEnded: () => void = () => undefined;
     const ended = new Promise<void>((resolve) => (resolveEnded = resolve));
     const over = (reason: string): void => {
+      // The listener would keep the call, with its unfinished message, as long as the connection lasts.
+      socket?.off('close', onBroken);
       this.#strangers.delete(channel);
       resolveEnded();
       channel.over(reason);
     };
+    const onBroken = (): void => over('the connection broke');
     const hasGoodbye = language.goodbye(0, '') !== undefined;
     const channel = new StreamChannel(
       call,
@@ -253,7 +262,7 @@ export class GrpcListener implements CarrierListener {
     call.once('cancelled', () => over('the stream was cancelled'));
     // gRPC makes a status of it.
     call.on('error', () => undefined);
-    socket?.once('close', () => over('the connection broke'));
+    socket?.once('close', onBroken);
     // The headers tell the caller that somebody is there, and what it knows.
     const headers = new Metadata();
     headers.set(DUPLEX_HEADER, '1');
@@ -268,6 +277,7 @@ export class GrpcListener implements CarrierListener {
       this.#context.onRefused('the handshake took too long', remoteOf(socket));
       socket.destroy();
     });
+    this.#arriving?.tick();
     for (const peer of this.#calls.unread.stalled()) this.#sockets.get(peer)?.destroy();
     for (const [channel, deadline] of this.#strangers) {
       if (deadline > now) continue;

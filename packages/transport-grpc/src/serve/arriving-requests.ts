@@ -1,0 +1,215 @@
+import { ServerInterceptingCall, type ServerInterceptingCallInterface, type ServerInterceptor } from '@grpc/grpc-js';
+import { invariant, OverloadedError } from '@lolraft/raft-core';
+import type { ClientMemory } from '@lolraft/transport-kit';
+import { constants, type ServerHttp2Stream } from 'node:http2';
+import { Duplex } from 'node:stream';
+import { CONNECT } from '../methods.js';
+import { failureOf } from '../status.js';
+import { MessageBoundaries } from './message-boundaries.js';
+
+/** A request, or one message of a stream, has so long to arrive (milliseconds). */
+const ARRIVAL_MS = 60_000;
+/** What a chunk costs beside its bytes. */
+const CHUNK_OVERHEAD_BYTES = 256;
+const NO_MEMORY = 'the node has no memory left for this request: send fewer at once, or try again later';
+const TOO_SLOW = `the request took more than ${String(ARRIVAL_MS)} ms to arrive: send it again`;
+
+type Account = ReturnType<ClientMemory['openAccount']>;
+
+interface ArrivalDeps {
+  readonly memory: ClientMemory;
+  readonly maxMessageBytes: number;
+  readonly now: () => number;
+}
+
+/** Counts the messages of clients against the node's budget from their first byte. grpc-js shows only whole ones. */
+export class ArrivingRequests {
+  readonly #deps: ArrivalDeps;
+  readonly #connections = new Map<string, ConnectionMemory>();
+
+  constructor(deps: ArrivalDeps) {
+    this.#deps = deps;
+  }
+
+  readonly interceptor: ServerInterceptor = ({ path, requestStream }, call) => {
+    // Replication must not depend on what clients have left of the budget.
+    if (path === CONNECT.path) return new ServerInterceptingCall(call);
+    const peer = call.getPeer();
+    const connection = this.#connections.get(peer) ?? new ConnectionMemory(this.#deps.memory);
+    this.#connections.set(peer, connection);
+    const stream = streamOf(call);
+    const input = new CallInput(call, stream, requestStream, connection, this.#deps);
+    connection.inputs.add(input);
+    stream.once('close', () => {
+      input.release();
+      connection.inputs.delete(input);
+      if (connection.inputs.size === 0) this.#connections.delete(peer);
+    });
+    return new ServerInterceptingCall(call, {
+      start: (next) =>
+        next({
+          onReceiveMessage: (message: unknown, pass) => {
+            if (input.deliver(message instanceof Uint8Array ? message.length : 0)) pass(message);
+          },
+          // Closing a refused stream ends its input, and grpc-js would run the call then.
+          onReceiveHalfClose: (pass) => {
+            if (!input.isReleased) pass();
+          },
+        }),
+    });
+  };
+
+  /** Ends the calls whose requests are late. */
+  tick(): void {
+    const now = this.#deps.now();
+    for (const { inputs } of this.#connections.values()) for (const input of inputs) input.checkDeadline(now);
+  }
+}
+
+/** grpc-js has no public hook for parts of messages. Its version is pinned, and the tests fail if the field goes. */
+function streamOf(call: ServerInterceptingCallInterface): ServerHttp2Stream {
+  invariant('stream' in call && call.stream instanceof Duplex, 'a call of grpc-js has no HTTP/2 stream');
+  return call.stream as ServerHttp2Stream;
+}
+
+/** The accounts of one connection. */
+class ConnectionMemory {
+  readonly inputs = new Set<CallInput>();
+  readonly unfinished: Account;
+  /** Is never evicted: a call that waits for the node is not the client's fault. */
+  readonly complete: Account;
+  /** A chunk is a view that keeps a whole read of the socket alive. So each read counts once, while it has chunks. */
+  readonly #chunkCounts = new Map<ArrayBufferLike, number>();
+
+  constructor(memory: ClientMemory) {
+    this.unfinished = memory.openAccount('requests', () => {
+      for (const input of this.inputs) if (input.waitsForClient) input.refuse(NO_MEMORY);
+    });
+    this.complete = memory.openAccount('requests');
+  }
+
+  /** @returns false if there is no memory for a chunk of this buffer. */
+  hold(buffer: ArrayBufferLike): boolean {
+    const count = this.#chunkCounts.get(buffer) ?? 0;
+    const bytes = CHUNK_OVERHEAD_BYTES + (count === 0 ? buffer.byteLength : 0);
+    if (!this.unfinished.allows(bytes)) return false;
+    this.#chunkCounts.set(buffer, count + 1);
+    this.unfinished.add(bytes);
+    return true;
+  }
+
+  release(buffer: ArrayBufferLike): void {
+    const count = (this.#chunkCounts.get(buffer) ?? 1) - 1;
+    if (count === 0) this.#chunkCounts.delete(buffer);
+    else this.#chunkCounts.set(buffer, count);
+    this.unfinished.add(-CHUNK_OVERHEAD_BYTES - (count === 0 ? buffer.byteLength : 0));
+  }
+}
+
+/** What grpc-js holds of the messages of one call. */
+class CallInput {
+  readonly #call: ServerInterceptingCallInterface;
+  readonly #stream: ServerHttp2Stream;
+  readonly #isStreaming: boolean;
+  readonly #connection: ConnectionMemory;
+  readonly #now: () => number;
+  readonly #boundaries: MessageBoundaries;
+  /** For each chunk of the unfinished message, its buffer. */
+  #buffers: ArrayBufferLike[] = [];
+  /** The most that each complete message can take that the handler has not got yet, the oldest first. */
+  readonly #undelivered: number[] = [];
+  #completeBytes = 0;
+  /** When the unfinished request or message began. */
+  #since: number;
+  #isReleased = false;
+
+  constructor(
+    call: ServerInterceptingCallInterface,
+    stream: ServerHttp2Stream,
+    isStreaming: boolean,
+    connection: ConnectionMemory,
+    { maxMessageBytes, now }: ArrivalDeps,
+  ) {
+    this.#call = call;
+    this.#stream = stream;
+    this.#isStreaming = isStreaming;
+    this.#connection = connection;
+    this.#now = now;
+    this.#since = now();
+    this.#boundaries = new MessageBoundaries(maxMessageBytes);
+    // Before the listener of grpc-js, which ignores the chunk if the call is refused here.
+    stream.prependListener('data', (chunk: Buffer) => {
+      if (!this.#isReleased && !this.#count(chunk)) this.refuse(NO_MEMORY);
+    });
+  }
+
+  /** @returns false if the connection has no memory for the chunk. */
+  #count(chunk: Buffer): boolean {
+    const { complete } = this.#connection;
+    const before = this.#undelivered.length;
+    const bytes = this.#boundaries.read(chunk, this.#undelivered);
+    if (this.#undelivered.length > before) {
+      this.#releaseBuffers();
+      if (!complete.allows(bytes)) return false;
+      this.#addComplete(bytes);
+    }
+    if (!this.#boundaries.isWithinMessage) return true;
+    if (this.#isStreaming && this.#buffers.length === 0) this.#since = this.#now();
+    if (!this.#connection.hold(chunk.buffer)) return false;
+    this.#buffers.push(chunk.buffer);
+    return true;
+  }
+
+  /**
+   * The handler gets a message. A single request counts until its call ends. The handler of a stream has its own limits.
+   * @returns false if the call was refused. Then it must not run.
+   */
+  deliver(bytes: number): boolean {
+    if (this.#isReleased) return false;
+    this.#addComplete((this.#isStreaming ? 0 : bytes) - (this.#undelivered.shift() ?? 0));
+    return true;
+  }
+
+  get isReleased(): boolean {
+    return this.#isReleased;
+  }
+
+  /** A paused stream waits for the node. */
+  get waitsForClient(): boolean {
+    if (this.#isReleased || this.#stream.readableEnded || this.#stream.isPaused()) return false;
+    return !this.#isStreaming || this.#boundaries.isWithinMessage;
+  }
+
+  checkDeadline(now: number): void {
+    if (!this.waitsForClient) this.#since = now;
+    else if (now - this.#since > ARRIVAL_MS) this.refuse(TOO_SLOW);
+  }
+
+  /** Closes the stream too: after a status alone, grpc-js keeps the unfinished message as long as the client likes. */
+  refuse(reason: string): void {
+    this.release();
+    // A status would wait behind unread responses, and earlier messages of a stream may have had an effect.
+    if (this.#isStreaming) this.#stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    else {
+      this.#call.sendStatus(failureOf(new OverloadedError(reason)));
+      this.#stream.close();
+    }
+  }
+
+  /** Idempotent. */
+  release(): void {
+    this.#isReleased = true;
+    this.#releaseBuffers();
+    this.#addComplete(-this.#completeBytes);
+  }
+
+  #addComplete(bytes: number): void {
+    this.#completeBytes += bytes;
+    this.#connection.complete.add(bytes);
+  }
+
+  #releaseBuffers(): void {
+    for (const buffer of this.#buffers) this.#connection.release(buffer);
+    this.#buffers = [];
+  }
+}
