@@ -18,9 +18,10 @@ export const ETCD: readonly Mutant[] = [
     'sorts-share-no-budget',
     BOUNDED,
     'api/views',
-    'this.#keys + keys > this.#limits.keys',
-    'keys > this.#limits.keys',
+    'this.#limits.keys - this.#keys - keys',
+    'this.#limits.keys - 0 * this.#keys - keys',
   ),
+  kvs('a-connection-takes-all-sorted-keys', BOUNDED, 'api/views', '?? 0) + keys > free', '?? 0) * 0 > free'),
   kvs(
     'a-connection-takes-all-views',
     BOUNDED,

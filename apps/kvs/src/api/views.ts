@@ -17,7 +17,7 @@ function viewClosed(): DeadlineExceededError {
 export interface ViewLimits {
   /** Views at a time. Each keeps the memory of the keys that change while it is open. */
   readonly views: number;
-  /** Keys that the requests of all views hold together. */
+  /** Keys that the requests of all views hold together. One connection gets half of what the others leave. */
   readonly keys: number;
   /** How long a request waits for a view (milliseconds). */
   readonly timeout: number;
@@ -35,6 +35,8 @@ export class Views {
   readonly #waiting = new Map<object, Set<() => void>>();
   /** How many views each connection has. */
   readonly #held = new Map<object, number>();
+  /** How many keys the views of each connection hold. */
+  readonly #heldKeys = new WeakMap<object, number>();
   #open = 0;
   #keys = 0;
 
@@ -62,7 +64,7 @@ export class Views {
     }
     return new View(this.#state().clone(), gone, {
       pause: () => turns.pause(),
-      hold: (keys) => this.#hold(keys),
+      hold: (keys) => this.#hold(connection, keys),
       release: (keys) => this.#release(connection, keys),
     });
   }
@@ -102,13 +104,21 @@ export class Views {
     });
   }
 
-  #hold(keys: number): void {
-    if (this.#keys + keys > this.#limits.keys) throw new OverloadedError('too many requests sort keys');
+  /** A connection holds no more than stays free, so there are always keys left for another one. */
+  #hold(connection: object, keys: number): void {
+    const free = this.#limits.keys - this.#keys - keys;
+    if ((this.#heldKeys.get(connection) ?? 0) + keys > free)
+      throw new OverloadedError('too many requests sort keys: set a lower limit, or try again later');
+    this.#countKeys(connection, keys);
+  }
+
+  #countKeys(connection: object, keys: number): void {
     this.#keys += keys;
+    this.#heldKeys.set(connection, (this.#heldKeys.get(connection) ?? 0) + keys);
   }
 
   #release(connection: object, keys: number): void {
-    this.#keys -= keys;
+    this.#countKeys(connection, -keys);
     this.#count(connection, -1);
     for (const [next, queue] of this.#waiting) {
       const [admit] = queue;
@@ -142,7 +152,7 @@ export class View {
     gone.addEventListener('abort', this.close);
   }
 
-  /** Counts keys that the request keeps until the view is closed. @throws {OverloadedError} above the node's budget. */
+  /** Counts keys that the request keeps until the view is closed. @throws {OverloadedError} above its share. */
   hold(keys: number): void {
     this.#checkOpen();
     this.#budget.hold(keys);

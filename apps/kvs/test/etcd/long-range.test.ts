@@ -160,7 +160,7 @@ describe('a long range of etcd', () => {
   });
 
   it('holds no more keys than its limit, and fails above the budget of the node', async () => {
-    const node = new Node({ keys: 10 });
+    const node = new Node({ keys: 20 });
     expect(await failureOf(node.range({ sort_target: 3 }))).to.contain('too many requests');
     expect((await node.range({ sort_target: 3, limit: 10 })).kvs).to.have.length(10);
     expect((await node.range({ sort_order: 2 })).kvs).to.have.length(KEYS);
@@ -191,6 +191,20 @@ describe('a long range of etcd', () => {
       await next;
       pinned[i]?.close();
     }
+  });
+
+  it('leaves keys for sorting to other connections, however many one holds', async () => {
+    const { views } = new Node({ views: 64, keys: 100 });
+    const [greedy, other] = [{}, {}];
+    const pin = (connection: object): Promise<View> => views.pin({ ...CALL, connection });
+    const [first, second, third] = await Promise.all([pin(greedy), pin(greedy), pin(other)]);
+    first.hold(50);
+    expect(() => second.hold(1)).to.throw('sort keys');
+    third.hold(25);
+    expect(() => third.hold(1)).to.throw('sort keys');
+    for (const view of [first, third]) view.close();
+    second.hold(50);
+    second.close();
   });
 
   it('is written as JSON no faster than it is read', async () => {
