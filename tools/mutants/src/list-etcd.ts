@@ -95,7 +95,7 @@ export const ETCD: readonly Mutant[] = [
   kvs(
     'a-connection-takes-more-than-its-share',
     BOUNDED,
-    'http2/memory',
+    'api/memory-budget',
     'Math.min(this.#budget.share, this.free)',
     'Math.max(this.#budget.share, this.free)',
   ),

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { HttpError } from '@lolraft/service-kit';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { Peer } from '../grpc/caller.js';
-import { MemoryAccount, type MemoryBudget } from '../http2/memory.js';
+import { MemoryAccount, type MemoryBudget } from '../api/memory-budget.js';
 import {
   CHECK_INTERVAL_MS,
   KEEP_ALIVE_MS,

@@ -35,9 +35,6 @@ export interface GrpcConversation {
   end(): void;
 }
 
-/** A long response fails if its caller reads nothing for so long (milliseconds): it keeps memory meanwhile. */
-export const STALL_MS = 30_000;
-
 /** A message that is too large to build whole. */
 export interface LongMessage {
   /** Of all chunks together (bytes). */

@@ -1,6 +1,6 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
-import { retainable } from '../http2/memory.js';
+import { retainable } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { GrpcAnswer } from './answer.js';
 import type { FailureOf } from './contract.js';

@@ -1,7 +1,8 @@
+import { STALL_MS } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { GrpcAnswer } from './answer.js';
 import type { SocketCaller } from './caller.js';
-import { type FailureOf, type GrpcMethod, type LongMessage, STALL_MS } from './contract.js';
+import type { FailureOf, GrpcMethod, LongMessage } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
 

@@ -10,7 +10,7 @@ import type { Caller, EtcdReader, EtcdStream } from '../../src/etcd/contract.js'
 import { asEtcdError } from '../../src/etcd/failures.js';
 import { EtcdWebSockets } from '../../src/etcd/websocket.js';
 import { proto } from '../../src/etcd/wire.js';
-import { MemoryBudget } from '../../src/http2/memory.js';
+import { MemoryBudget } from '../../src/api/memory-budget.js';
 import { serveKvs, type Served } from './support.js';
 
 const ALLOWED = 'https://app.example';

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import type { Writable } from 'node:stream';
 import { mock } from 'node:test';
 import { SocketCaller, Peer } from '../../src/grpc/caller.js';
-import { type GrpcMethod, type GrpcStreamMethod, STALL_MS } from '../../src/grpc/contract.js';
+import type { GrpcMethod, GrpcStreamMethod } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
 import { GrpcServer } from '../../src/grpc/server.js';
 import { GrpcStatus } from '../../src/grpc/status.js';
@@ -13,7 +13,7 @@ import { UnaryCall } from '../../src/grpc/unary-call.js';
 import { Http2Connection, type Http2Handler } from '../../src/http2/connection.js';
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
 import { headerBlock } from '../../src/http2/headers.js';
-import { DRAIN_MS, MemoryAccount, MemoryBudget } from '../../src/http2/memory.js';
+import { DRAIN_MS, MemoryAccount, MemoryBudget, STALL_MS } from '../../src/api/memory-budget.js';
 import { CHECK_INTERVAL_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 

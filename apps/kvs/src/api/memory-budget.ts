@@ -4,6 +4,8 @@ export const MAX_BUDGET_BYTES = 512 * 1024 * 1024;
 const GUARANTEED_BYTES = 64 * 1024;
 /** What a buffer costs beside its bytes. */
 export const BUFFER_OVERHEAD_BYTES = 256;
+/** A long response fails if its caller reads nothing for so long (milliseconds): it keeps memory meanwhile. */
+export const STALL_MS = 30_000;
 /** A view may keep a buffer alive that is this many times as long. */
 const MAX_VIEW_RATIO = 5;
 
