@@ -4,10 +4,10 @@ interface Waiter {
   readonly wake: () => void;
 }
 
-/** The streams of a connection that wait for memory, the oldest first. */
+/** Calls that wait for a number of bytes, the oldest first. Each has an id, such as that of its stream. */
 export class CapacityQueue {
   readonly #waiting = new Map<number, Waiter>();
-  /** The bytes that woken streams have reserved, by stream id. */
+  /** The bytes that woken calls have reserved, by id. */
   readonly #reserved = new Map<number, number>();
   #reservedBytes = 0;
 
@@ -20,11 +20,23 @@ export class CapacityQueue {
     this.#waiting.set(id, waiter);
   }
 
-  /** Wakes the stream at once if none waits before it and there is capacity. Otherwise it waits. */
+  /** Wakes the call at once if none waits before it and there is capacity. Otherwise it waits. */
   reserve(id: number, waiter: Waiter, freeBytes: number): void {
-    const isFirst = this.isEmpty;
-    this.add(id, waiter);
-    if (isFirst) this.wake(() => freeBytes);
+    if (this.tryReserve(id, waiter.bytes, freeBytes)) waiter.wake();
+    else this.add(id, waiter);
+  }
+
+  /** Replaces an earlier reservation of the call. @returns false if the call would have to wait. */
+  tryReserve(id: number, bytes: number, freeBytes: number): boolean {
+    this.remove(id);
+    if (!this.isEmpty || freeBytes <= this.#reservedBytes) return false;
+    this.#take(id, bytes);
+    return true;
+  }
+
+  #take(id: number, bytes: number): void {
+    this.#reserved.set(id, bytes);
+    this.#reservedBytes += bytes;
   }
 
   hasReserved(id: number): boolean {
@@ -48,14 +60,16 @@ export class CapacityQueue {
     this.#reserved.delete(id);
   }
 
-  /** Wakes as many streams as fit. One that waits again at once is not woken twice. */
-  wake(freeBytes: () => number): void {
+  /**
+   * Wakes as many calls as fit. One that waits again at once is not woken twice.
+   * @param freeBytes Gets the bytes of the next call. That call is woken if less than the result is reserved.
+   */
+  wake(freeBytes: (bytes: number) => number): void {
     let left = this.#waiting.size;
     for (const [id, { bytes, wake }] of this.#waiting) {
-      if (left-- === 0 || freeBytes() <= this.#reservedBytes) return;
+      if (left-- === 0 || freeBytes(bytes) <= this.#reservedBytes) return;
       this.#waiting.delete(id);
-      this.#reserved.set(id, bytes);
-      this.#reservedBytes += bytes;
+      this.#take(id, bytes);
       wake();
     }
   }

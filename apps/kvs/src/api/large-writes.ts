@@ -1,4 +1,5 @@
 import type { ApplyOptions, WriteResult } from '@lolraft/raft-core';
+import { CapacityQueue } from './capacity-queue.js';
 import type { KvsGroup } from './store-calls.js';
 
 /** Shorter writes never wait: a group takes 16,384 writes and 64 MiB, so it is their number that counts. */
@@ -20,8 +21,8 @@ export function withBackpressure(group: KvsGroup): KvsGroup {
 
 class LargeWrites implements KvsGroup {
   readonly #group: KvsGroup;
-  readonly #waiting: { readonly bytes: number; readonly start: () => void }[] = [];
-  #bytes = 0;
+  readonly #queue = new CapacityQueue();
+  #nextId = 0;
 
   constructor(group: KvsGroup) {
     this.#group = group;
@@ -35,35 +36,27 @@ class LargeWrites implements KvsGroup {
   }
 
   async #writeLarge(payload: Uint8Array, options: ApplyOptions): Promise<WriteResult> {
+    const id = this.#nextId++;
     const bytes = payload.length;
-    const mustWait = this.#waiting.length > 0 || !this.#fits(bytes);
-    if (!mustWait) this.#bytes += bytes;
-    const left = mustWait ? await this.#wait(bytes, options) : options;
+    const left = this.#queue.tryReserve(id, bytes, capacityFor(bytes)) ? options : await this.#wait(id, bytes, options);
     try {
       return await this.#group.write(payload, left);
     } finally {
-      this.#bytes -= bytes;
-      this.#startWaiting();
+      this.#queue.remove(id);
+      this.#queue.wake(capacityFor);
     }
   }
 
   /** Needs no timer: the writes before it end by their timeouts. @returns the options with the time that is left. */
-  async #wait(bytes: number, options: ApplyOptions): Promise<ApplyOptions> {
+  async #wait(id: number, bytes: number, options: ApplyOptions): Promise<ApplyOptions> {
     const since = performance.now();
-    await new Promise<void>((start) => this.#waiting.push({ bytes, start }));
+    await new Promise<void>((wake) => this.#queue.add(id, { bytes, wake }));
     const { timeout } = options;
     return timeout === undefined ? options : { ...options, timeout: Math.max(0, timeout - performance.now() + since) };
   }
+}
 
-  #fits(bytes: number): boolean {
-    return this.#bytes === 0 || this.#bytes + bytes <= WINDOW_BYTES;
-  }
-
-  #startWaiting(): void {
-    for (let next = this.#waiting[0]; next !== undefined && this.#fits(next.bytes); next = this.#waiting[0]) {
-      this.#waiting.shift();
-      this.#bytes += next.bytes;
-      next.start();
-    }
-  }
+/** A write starts while less than this is in flight: if it fits the window, or if it is the only one. */
+function capacityFor(bytes: number): number {
+  return Math.max(0, WINDOW_BYTES - bytes) + 1;
 }
