@@ -7,6 +7,7 @@ import type { Store } from '../state/store.js';
 import { readCommand } from '../users/asked.js';
 import type { Call } from './call.js';
 import { ResponseBounds } from './response-bounds.js';
+import { isSmallPut } from './small-put.js';
 import { Turns } from './turns.js';
 
 /** What a response needs while it is sent in chunks. */
@@ -46,6 +47,7 @@ export class NodeMemory implements ClientMemory {
   }
 
   responseBytes({ group, payload }: WriteRequest): number {
+    if (isSmallPut(payload)) return 0;
     try {
       const { request } = readCommand(payload);
       return request === undefined ? 0 : this.responseBound(group, request);

@@ -13,6 +13,8 @@ import { CALL_MS } from './store-calls.js';
 
 /** Every key counts as at least so large. This covers its numbers, and small puts need not be remembered. */
 const MIN_ENTRY_BYTES = 8 * 1024;
+/** A put with more bytes of key and value is remembered. */
+export const SMALL_PUT_BYTES = MIN_ENTRY_BYTES / 2;
 /** Recent puts are remembered by a hash of their keys, so their memory is fixed. A collision only raises a bound. */
 const BUCKETS = 4_096;
 const HASHED_BYTES = 64;
@@ -74,7 +76,7 @@ export class ResponseBounds {
     if (request.type === 'txn') {
       for (const each of request.success) this.#notePuts(each);
       for (const each of request.failure) this.#notePuts(each);
-    } else if (request.type === 'put' && request.key.length + request.value.length > MIN_ENTRY_BYTES / 2) {
+    } else if (request.type === 'put' && request.key.length + request.value.length > SMALL_PUT_BYTES) {
       this.#advance();
       const bucket = bucketOf(request.key);
       this.#largest[bucket] = Math.max(this.#largest[bucket] ?? 0, request.key.length + request.value.length);

@@ -1,8 +1,9 @@
-import { deleteKeys, getKey, MAX_RESPONSE_BYTES, putKey } from '@lolraft/kvs-client';
+import { deleteKeys, encodeCommand, getKey, MAX_RESPONSE_BYTES, putKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
 import { ResponseBounds } from '../../src/api/response-bounds.js';
+import { isSmallPut } from '../../src/api/small-put.js';
 import { CALL_MS } from '../../src/api/store-calls.js';
 import { responseBound } from '../../src/etcd/response-bound.js';
 import { execute } from '../../src/state/machine.js';
@@ -36,6 +37,16 @@ describe('the bound of a response', () => {
     expect(deletion('small')).to.be.within(100_000, 120_000);
     expect(deletion('large/0')).to.be.within(LARGE.length, LARGE.length + 10_000);
     expect(deletion('large')).to.be.at.least(MAX_RESPONSE_BYTES);
+  });
+
+  it('needs no decoding only for a small put that returns nothing', () => {
+    for (const length of [0, 1, 127, 128, 4_000]) {
+      const put = putKey('key', new Uint8Array(length));
+      expect(isSmallPut(encodeCommand(put))).to.equal(true);
+      for (const other of [{ prevKv: true }, { prevKv: true, lease: 7 }, { value: new Uint8Array(4_096) }])
+        expect(isSmallPut(encodeCommand({ ...put, ...other }))).to.equal(false);
+    }
+    expect(isSmallPut(encodeCommand(deleteKeys({ prefix: 'k' }, true)))).to.equal(false);
   });
 
   it('counts large keys that follow many small ones', () => {
