@@ -2,6 +2,8 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import protobuf from 'protobufjs/minimal.js';
 
 const MAX_UINT32 = 0xffff_ffff;
+/** Capacity behind a long value, for its length and for short fields. */
+const SPARE_BYTES = 256;
 
 function checkUint64(value: unknown): asserts value is number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
@@ -69,6 +71,17 @@ export class WireWriter extends protobuf.Writer {
     if (value >>> 0 !== value)
       throw new InvalidArgumentError(`${String(value)} cannot be sent: expected a whole number from 0 to 2^32 - 1`);
     return super.uint32(value);
+  }
+
+  /** protobufjs grows to fit a long value exactly. The next byte would then copy it again, into twice the memory. */
+  override bytes(value: Uint8Array | string): protobuf.Writer {
+    if (this.pos + value.length > 2 * this.buf.length) {
+      const grown = new Uint8Array(this.pos + value.length + SPARE_BYTES);
+      grown.set(this.buf.subarray(0, this.pos));
+      this.buf = grown;
+      this.view = null;
+    }
+    return super.bytes(value);
   }
 
   /** Begins an inner message. */

@@ -41,4 +41,11 @@ describe('inner messages', () => {
     const step = fc.oneof(size, fc.constantFrom<Step>('fork', 'fork', 'fork', 'ldelim', 'ldelim', 'reset'));
     fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.nat(300), expectAsProtobufjs));
   });
+
+  it('do not double the memory behind a long value', () => {
+    const writer = new WireWriter(16);
+    writer.fork().bytes(new Uint8Array(100_000)).uint32(1).ldelim();
+    expect(writer.buf.length).to.be.below(101_000);
+    expectAsProtobufjs([3, 'fork', 100_000, 1, 'ldelim'], 16);
+  });
 });
