@@ -1,11 +1,18 @@
-import { credentials, makeGenericClientConstructor, type ServiceDefinition } from '@grpc/grpc-js';
+import {
+  type Client,
+  type ClientDuplexStream,
+  credentials,
+  makeGenericClientConstructor,
+  type requestCallback,
+  type ServiceDefinition,
+} from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
+import type { proto } from '../../src/etcd/wire.js';
 import { type Served, serveKvs, skipWithout } from './support.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));
@@ -13,23 +20,39 @@ const SIZE = 1_000_000;
 /** Their responses are more than the 128 MiB that a connection may hold. */
 const CALLS = 180;
 
+interface Responses {
+  readonly Put: proto.PutResponse.$Properties;
+  readonly Range: proto.RangeResponse.$Properties;
+  readonly Txn: proto.TxnResponse.$Properties;
+}
+type KvMethods = { [M in keyof Responses]: (request: object, done: requestCallback<Responses[M]>) => void };
+type WatchClient = Client & { Watch(): ClientDuplexStream<object, proto.WatchResponse.$Properties> };
+
+const firstValueBytes = (range?: Responses['Range'] | null): number | undefined => range?.kvs?.[0]?.value?.length;
+
 describe('more responses at once than a connection may hold', () => {
   let kvs: Served;
-  let kv: any;
-  let watch: any;
-  const call = (method: string, request: object): Promise<any> => promisify(kv[method]).call(kv, request);
+  let kv: Client & KvMethods;
+  let watch: WatchClient;
+  const call = <M extends keyof Responses>(method: M, request: object): Promise<Responses[M]> =>
+    new Promise((resolve, reject) => {
+      const methods: KvMethods = kv;
+      methods[method](request, (error, response) => (error ? reject(error) : resolve(response ?? {})));
+    });
 
   before(async function () {
     skipWithout(this, 'etcdctl');
     kvs = await serveKvs(1);
     const definitions = loadSync(PROTO, { keepCase: true });
-    [kv, watch] = ['KV', 'Watch'].map((name) => {
+    const client = (name: string): Client => {
       const Service = makeGenericClientConstructor(definitions[`etcdserverpb.${name}`] as ServiceDefinition, name);
       return new Service(kvs.endpoints[0] ?? '', credentials.createInsecure(), {
         'grpc.enable_http_proxy': 0,
         'grpc.max_receive_message_length': -1,
       });
-    });
+    };
+    kv = client('KV') as Client & KvMethods;
+    watch = client('Watch') as WatchClient;
   });
   after(async () => {
     kv?.close();
@@ -40,7 +63,7 @@ describe('more responses at once than a connection may hold', () => {
   it('all reach a client that reads them, if they are those of reads', async () => {
     const key = Buffer.from('read');
     await call('Put', { key, value: Buffer.alloc(SIZE) });
-    const get = async (): Promise<number> => (await call('Range', { key })).kvs[0].value.length;
+    const get = async () => firstValueBytes(await call('Range', { key }));
     expect(new Set(await Promise.all(Array.from({ length: CALLS }, get)))).to.deep.equal(new Set([SIZE]));
   });
 
@@ -48,22 +71,21 @@ describe('more responses at once than a connection may hold', () => {
     const key = Buffer.from('returned');
     await call('Put', { key, value: Buffer.alloc(SIZE) });
     const success = [{ request_range: { key } }, { request_put: { key: Buffer.from('written') } }];
-    const write = async (): Promise<number> =>
-      (await call('Txn', { success })).responses[0].response_range.kvs[0].value.length;
+    const write = async () => firstValueBytes((await call('Txn', { success })).responses?.[0]?.response_range);
     expect(new Set(await Promise.all(Array.from({ length: CALLS }, write)))).to.deep.equal(new Set([SIZE]));
   });
 
   it('are no matter for puts, which wait by flow control if their requests are as many', async () => {
     const request = { key: Buffer.from('put'), value: Buffer.alloc(SIZE) };
     const responses = await Promise.all(Array.from({ length: CALLS }, () => call('Put', request)));
-    expect(new Set(responses.map(({ header }) => String(header.revision))).size).to.equal(CALLS);
+    expect(new Set(responses.map(({ header }) => String(header?.revision))).size).to.equal(CALLS);
   });
 
   it('all reach a client that reads them, if they are long transactions of reads', async () => {
     const key = Buffer.from('read often');
     await call('Put', { key, value: Buffer.alloc(SIZE) });
     const txn = { success: Array.from({ length: 5 }, () => ({ request_range: { key } })) };
-    const read = async (): Promise<number> => (await call('Txn', txn)).responses.length;
+    const read = async () => (await call('Txn', txn)).responses?.length;
     expect(new Set(await Promise.all(Array.from({ length: CALLS / 5 }, read)))).to.deep.equal(new Set([5]));
   });
 
@@ -81,7 +103,7 @@ describe('more responses at once than a connection may hold', () => {
     };
     const requests = [
       ['/v3/kv/txn', { success: [{ request_range: { key } }, { request_put: { key: 'AA==' } }] }],
-      ['/v3/watch', { create_request: { key, start_revision: String(header.revision) } }],
+      ['/v3/watch', { create_request: { key, start_revision: String(header?.revision) } }],
     ] as const;
     for (const [path, body] of requests) {
       const lengths = await Promise.all(Array.from({ length: (CALLS * 3) / 4 }, () => lineLength(path, body)));
@@ -95,7 +117,10 @@ describe('more responses at once than a connection may hold', () => {
     const streams = Array.from({ length: CALLS }, () => watch.Watch().on('error', () => undefined));
     for (const stream of streams) stream.write({ create_request: { key } });
     await Promise.all(streams.map((stream) => once(stream, 'data')));
-    const sizes = streams.map(async (stream) => (await once(stream, 'data'))[0].events[0].kv.value.length);
+    const sizes = streams.map(async (stream) => {
+      const [{ events }] = (await once(stream, 'data')) as [proto.WatchResponse.$Properties];
+      return events?.[0]?.kv?.value?.length;
+    });
     await call('Put', { key, value: Buffer.alloc(SIZE) });
     expect(new Set(await Promise.all(sizes))).to.deep.equal(new Set([SIZE]));
     for (const stream of streams) stream.cancel();

@@ -4,12 +4,14 @@ import type { Message } from './random-requests.js';
 const SORT_FIELDS: Message = { VERSION: 'version', CREATE: 'create_revision', MOD: 'mod_revision', VALUE: 'value' };
 
 /** Bytes as short texts, 64-bit numbers as numbers if they fit, and of each header the revision alone. */
-export function plain(value: any): any {
+export function plain(value: Message): Message;
+export function plain(value: unknown): unknown;
+export function plain(value: unknown): unknown {
   if (Buffer.isBuffer(value)) return value.length > 24 ? `${value.length}#${crc32(value)}` : value.toString();
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value === 'string' && /^-?\d{1,15}$/.test(value)) return Number(value);
   if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries<any>(value);
+  const entries = Object.entries(value);
   return Object.fromEntries(entries.map(([name, each]) => [name, plain(name === 'header' ? each?.revision : each)]));
 }
 

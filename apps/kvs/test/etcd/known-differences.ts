@@ -15,7 +15,7 @@ export type Difference = (
 };
 
 /** All objects within a message, and the message itself. */
-function partsOf(value: any): Message[] {
+function partsOf(value: unknown): Message[] {
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return [];
   return [value, ...Object.values(value).flatMap(partsOf)];
 }
@@ -27,7 +27,9 @@ const codeOf = ({ error }: Message): unknown => error?.[0];
 const textOf = ({ error }: Message): string | undefined => error?.[1];
 
 /** A response without these fields, at any depth. */
-function without(value: any, ...names: string[]): any {
+function without(value: Message, ...names: string[]): Message;
+function without(value: unknown, ...names: string[]): unknown;
+function without(value: unknown, ...names: string[]): unknown {
   const isKept = (name: unknown): boolean => typeof name !== 'string' || !names.some((one) => name.includes(`.${one}`));
   if (Array.isArray(value)) return value.filter(isKept).map((each) => without(each, ...names));
   if (typeof value !== 'object' || value === null) return value;

@@ -16,15 +16,25 @@ import { serveKvs, type Served } from './support.js';
 const ALLOWED = 'https://app.example';
 const base64 = (value: string): string => Buffer.from(value).toString('base64');
 
+/** The fields of the gateway's messages that these tests read. */
+interface SocketMessage {
+  readonly result?: {
+    readonly created?: boolean;
+    readonly version?: string;
+    readonly events?: readonly { readonly kv: { readonly value: string } }[];
+  };
+  readonly error?: { readonly grpc_code: number };
+}
+
 async function openSocket(url: string, protocols: string[] = [], options: ClientOptions = {}) {
   const socket = new WebSocket(url, protocols, options);
-  const messages: any[] = [];
+  const messages: SocketMessage[] = [];
   socket.on('message', (message: Buffer) => messages.push(JSON.parse(message.toString())));
   await once(socket, 'open');
-  const call = async (message?: object): Promise<any> => {
+  const call = async (message?: object): Promise<SocketMessage> => {
     if (message !== undefined) socket.send(JSON.stringify(message));
     await until(() => messages.length > 0, 'a message');
-    return messages.shift();
+    return messages.shift() ?? {};
   };
   return { socket, call };
 }
@@ -82,15 +92,15 @@ describe("etcd's port for web clients", () => {
   it('serves watches and renewals over WebSocket, and ends them with a reason', async () => {
     const [key, value] = [base64('watched'), base64('v'.repeat(300_000))];
     const watch = await openSocket(url('/v3/watch', 'ws'), [], { origin: url('') });
-    expect((await watch.call({ create_request: { key } })).result.created).to.equal(true);
+    expect((await watch.call({ create_request: { key } })).result?.created).to.equal(true);
     await send('/v3/kv/put', { key, value });
-    expect((await watch.call()).result.events[0].kv.value).to.equal(value);
+    expect((await watch.call()).result?.events?.[0]?.kv.value).to.equal(value);
     const { ID } = (await send('/v3/lease/grant', { TTL: 600 })).json;
     const renewals = await openSocket(url('/v3/lease/keepalive', 'ws'));
     for (let i = 0; i < 2; i++) expect((await renewals.call({ ID })).result).to.include({ ID, TTL: '600' });
-    expect((await renewals.call({ ID: 'none' })).error.grpc_code).to.equal(3);
+    expect((await renewals.call({ ID: 'none' })).error?.grpc_code).to.equal(3);
     await kvs.processes[0]?.stop();
-    expect((await watch.call()).error.grpc_code).to.equal(14);
+    expect((await watch.call()).error?.grpc_code).to.equal(14);
   });
 });
 
@@ -135,7 +145,7 @@ describe('the limits of a WebSocket', () => {
     for (let i = 0; i < 100; i++) await new Promise(setImmediate);
     expect([seen.requests < 30, seen.ends]).to.deep.equal([true, 0]);
     socket.resume();
-    for (let i = 1; i <= 30; i++) expect((await call()).result.version).to.equal(String(i));
+    for (let i = 1; i <= 30; i++) expect((await call()).result?.version).to.equal(String(i));
     await until(() => memory.free === BUDGET, 'all memory is released');
   });
 

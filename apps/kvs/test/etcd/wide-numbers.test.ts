@@ -72,7 +72,8 @@ class Server implements Disposable {
   }
 
   async post(route: string, body: string): Promise<Message> {
-    return plain(await (await fetch(`http://${this.endpoint}/v3/${route}`, { method: 'POST', body })).json());
+    const response = await fetch(`http://${this.endpoint}/v3/${route}`, { method: 'POST', body });
+    return plain((await response.json()) as Message);
   }
 
   [Symbol.dispose](): void {
@@ -82,13 +83,15 @@ class Server implements Disposable {
 }
 
 /** Without headers, with bytes as short texts, and without what depends on the clock or on chance. */
-function plain(value: any): any {
+function plain(value: Message): Message;
+function plain(value: unknown): unknown;
+function plain(value: unknown): unknown {
   if (Buffer.isBuffer(value)) return value.toString('latin1', 0, 64);
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== 'object' || value === null) return value;
-  const { header: _, ...rest } = value;
-  if ('grantedTTL' in rest) rest.TTL = Math.sign(rest.TTL);
-  if ('leases' in rest) rest.leases = rest.leases.map(({ ID }: Message) => ID).sort();
+  const { header: _, ...rest } = value as Message;
+  if ('grantedTTL' in rest) rest['TTL'] = Math.sign(rest['TTL']);
+  if ('leases' in rest) rest['leases'] = rest['leases'].map(({ ID }: Message) => ID).sort();
   return Object.fromEntries(Object.entries(rest).map(([name, each]) => [name, plain(each)]));
 }
 
