@@ -4,6 +4,7 @@ const kvs = mutantsOf('apps/kvs/src');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
 const BOUNDED = "etcd's API: no client can exhaust a node's memory";
+const HEALTHY = "etcd's API: only a stalled client is evicted";
 
 /** Faults of etcd's API in the key-value server. */
 export const ETCD: readonly Mutant[] = [
@@ -107,6 +108,41 @@ export const ETCD: readonly Mutant[] = [
     'if (this.#window < -Infinity)',
   ),
   kvs('a-long-request-does-not-wait', BOUNDED, 'http2/connection', '{ bytes, wake }', '{ bytes: 0 * bytes, wake }'),
+  kvs(
+    'a-waiting-reservation-is-not-lowered',
+    BOUNDED,
+    'api/capacity-queue',
+    'waiter.bytes > bytes',
+    'waiter.bytes < 0',
+  ),
+  kvs('responses-take-the-memory-of-requests', BOUNDED, 'api/memory-budget', '{ responses: 1 / 4,', '{ responses: 0,'),
+  kvs('a-stalled-connection-is-never-evicted', BOUNDED, 'api/memory-budget', 'account.evict?.();', 'void account;'),
+  kvs('a-connection-that-reads-is-evicted', HEALTHY, 'api/memory-budget', 'each.released < goal', 'goal >= 0'),
+  kvs('a-small-connection-is-evicted', HEALTHY, 'api/memory-budget', 'this.share * EVICTED_PART', '0 * EVICTED_PART'),
+  kvs(
+    'idle-streams-count-as-stalled',
+    HEALTHY,
+    'api/memory-budget',
+    'evictableBytes ?? (() => this.#bytes)',
+    '() => this.#bytes + 0 * (evictableBytes?.() ?? 0)',
+  ),
+  kvs(
+    'an-eviction-ends-watches',
+    HEALTHY,
+    'http2/connection',
+    'input.waitsForClient || input.waitsForWindow',
+    'input.chargedBytes > 0',
+  ),
+  kvs('large-writes-have-no-window', BOUNDED, 'api/large-writes', 'WINDOW_BYTES - bytes', 'WINDOW_BYTES + bytes'),
+  kvs('a-put-with-a-response-counts-as-small', BOUNDED, 'api/small-put', 'VALUE) === length', 'VALUE) <= length'),
+  kvs('a-delete-returns-any-number-of-keys', BOUNDED, 'state/large-deletes', 'if (count <= limit)', 'if (limit >= 0)'),
+  kvs(
+    'a-delete-ends-after-one-batch',
+    COMPLETE,
+    'state/transaction',
+    'keys.length < DELETE_BATCH',
+    'keys.length <= DELETE_BATCH',
+  ),
   kvs('a-bound-ignores-recent-puts', BOUNDED, 'api/response-bounds', '?? 0, recent)', '?? 0, 0 * recent)'),
   kvs(
     'a-late-key-of-a-lease-is-shown-to-anybody',

@@ -19,6 +19,20 @@ export const GRPC: readonly Mutant[] = [
     'void [served, isLate, DeadlineExceededError, AbortedError];',
   ),
   grpc(
+    'unfinished-requests-over-grpc-are-not-bounded',
+    'no client can exhaust the memory of a node',
+    'serve/arriving-requests',
+    'this.unfinished.allows(bytes)',
+    'this.unfinished.allows(bytes) && bytes < 0',
+  ),
+  grpc(
+    'a-refused-request-over-grpc-runs',
+    'port: an outcome of not_applied is true',
+    'serve/arriving-requests',
+    'if (!input.isReleased) pass();',
+    'pass();',
+  ),
+  grpc(
     'calls-over-grpc-are-not-bounded',
     'rule 18',
     'serve/calls',

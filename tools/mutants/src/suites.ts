@@ -125,6 +125,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\/|\/views/ },
     { project: 'apps/kvs', only: /^http2\/(memory|limits)/, sources: /\/(memory-budget|capacity-queue)/ },
     { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/api\// },
+    { project: 'apps/kvs', only: /^state\/large-deletes/, sources: /\/state\/(large-deletes|transaction)/ },
     { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/(http2|grpc)\// },
     { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/node-app/ },
