@@ -4,11 +4,13 @@ import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { once } from 'node:events';
 import { type ClientHttp2Stream, connect, constants } from 'node:http2';
+import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { PIPELINE } from '../src/methods.js';
 import { ArrivingRequests } from '../src/serve/arriving-requests.js';
 import { MessageBoundaries } from '../src/serve/message-boundaries.js';
+import { Mutex } from '../src/serve/mutex.js';
 import { Node, until } from './support/node.js';
 import { Stranger } from './support/stranger.js';
 
@@ -45,7 +47,7 @@ const UNFINISHED = message(Buffer.alloc(300_000)).subarray(0, -1);
 
 interface RawCall {
   readonly stream: ClientHttp2Stream;
-  code?: number;
+  code?: status;
 }
 
 describe('requests that arrive over gRPC', () => {
@@ -78,7 +80,7 @@ describe('requests that arrive over gRPC', () => {
   async function serve() {
     const memory = new Memory();
     const seen = { now: 0, calls: 0, messages: 0 };
-    const arriving = new ArrivingRequests({ memory, maxMessageBytes: 4 * MIB, now: () => seen.now });
+    const arriving = new ArrivingRequests({ memory, now: () => seen.now });
     const server = new Server({ interceptors: [arriving.interceptor] });
     server.addService(
       { unary: { ...PIPELINE, path: UNARY, requestStream: false, responseStream: false }, pipeline: PIPELINE },
@@ -94,7 +96,7 @@ describe('requests that arrive over gRPC', () => {
     const node = await Node.start('a', { reflection: false, clientMemory: memory });
     cleanups.push(() => node.close());
     const { session, start } = dial(node.port);
-    const calls = Array.from({ length: 27 }, (_, i) => start(i % 3 === 0 ? PIPELINE.path : UNARY, UNFINISHED));
+    const calls = Array.from({ length: 27 }, (_, i) => start(i % 6 === 0 ? PIPELINE.path : UNARY, UNFINISHED));
     await until('at most three are left', () => calls.filter(({ stream }) => !stream.closed).length <= 3);
     expect(memory.peak).to.be.within(MIB, MIB + 70_000);
     expect(calls.map(({ code }) => code)).to.include(status.RESOURCE_EXHAUSTED);
@@ -137,12 +139,42 @@ describe('requests that arrive over gRPC', () => {
     expect([third.code, seen.calls, memory.bytes]).to.deep.equal([status.RESOURCE_EXHAUSTED, 2, 1_200_000]);
   });
 
-  it('count as the most that they can become, until they are decompressed', async () => {
+  it('count with their decompressed size, and do not run if that does not fit', async () => {
     const { memory, seen, start } = await serve();
-    const compressed = gzipSync(Buffer.alloc(500_000));
-    start(UNARY, message(compressed, true), { 'grpc-encoding': 'gzip' }).stream.end();
-    await until('it runs', () => seen.calls === 1);
-    expect([memory.peak, memory.bytes]).to.deep.equal([compressed.length * 1032, 500_000]);
+    const compressed = message(gzipSync(Buffer.alloc(500_000)), true);
+    const calls = Array.from({ length: 20 }, () => start(UNARY, compressed, { 'grpc-encoding': 'gzip' }));
+    for (const { stream } of calls) stream.end();
+    const refused = (): number => calls.filter(({ code }) => code === status.RESOURCE_EXHAUSTED).length;
+    await until('each runs or is refused', () => seen.calls + refused() >= calls.length);
+    expect([seen.calls, memory.bytes]).to.deep.equal([3, 1_500_000]);
+  });
+
+  it('are decompressed after others that are not valid', async () => {
+    const { seen, start } = await serve();
+    const valid = gzipSync(Buffer.alloc(1_000));
+    const bodies = [
+      valid.subarray(0, -9),
+      Buffer.alloc(0),
+      Buffer.from('text'),
+      Buffer.concat([valid, Buffer.alloc(9)]),
+    ];
+    for (const body of bodies) start(UNARY, message(body, true), { 'grpc-encoding': 'gzip' }).stream.end();
+    start(PIPELINE.path, message(valid, true), { 'grpc-encoding': 'gzip' });
+    await until('the valid one has arrived', () => seen.messages === 1);
+  });
+
+  it('are decompressed one at a time, and not if their call ends while they wait', async () => {
+    const [mutex, gone] = [new Mutex(), {}];
+    let running = 0;
+    const task = async (): Promise<number> => {
+      const others = running++;
+      await setImmediate();
+      running--;
+      return others;
+    };
+    const results = [{}, gone, {}, {}].map((owner) => mutex.run(owner, task));
+    mutex.cancel(gone);
+    expect(await Promise.all(results)).to.deep.equal([0, undefined, 0, 0]);
   });
 
   for (const cause of ['their deadline', 'an eviction'])
@@ -184,9 +216,10 @@ describe('requests that arrive over gRPC', () => {
   it('are told apart however they are cut into chunks', () => {
     const bytes = Buffer.concat([0, 300, 0, 1].map((length) => message(Buffer.alloc(length, 1))));
     for (let step = 1; step < 12; step++) {
-      const [boundaries, sizes] = [new MessageBoundaries(MIB), new Array<number>()];
-      for (let at = 0; at < bytes.length; at += step) boundaries.read(bytes.subarray(at, at + step), sizes);
-      expect([sizes, boundaries.isWithinMessage]).to.deep.equal([[0, 300, 0, 1], false]);
+      const boundaries = new MessageBoundaries();
+      let sum = 0;
+      for (let at = 0; at < bytes.length; at += step) sum += boundaries.read(bytes.subarray(at, at + step)) ?? 0;
+      expect([sum, boundaries.isWithinMessage]).to.deep.equal([301, false]);
     }
   });
 });

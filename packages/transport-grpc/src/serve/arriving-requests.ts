@@ -5,12 +5,14 @@ import { constants, type ServerHttp2Stream } from 'node:http2';
 import { Duplex } from 'node:stream';
 import { CONNECT } from '../methods.js';
 import { failureOf } from '../status.js';
-import { MessageBoundaries } from './message-boundaries.js';
+import { MessageBoundaries, PREFIX_BYTES } from './message-boundaries.js';
+import { Mutex } from './mutex.js';
 
 /** A request, or one message of a stream, has so long to arrive (milliseconds). */
 const ARRIVAL_MS = 60_000;
 /** What a chunk costs beside its bytes. */
 const CHUNK_OVERHEAD_BYTES = 256;
+const NOTHING = Buffer.alloc(0);
 const NO_MEMORY = 'the node has no memory left for this request: send fewer at once, or try again later';
 const TOO_SLOW = `the request took more than ${String(ARRIVAL_MS)} ms to arrive: send it again`;
 
@@ -18,7 +20,6 @@ type Account = ReturnType<ClientMemory['openAccount']>;
 
 interface ArrivalDeps {
   readonly memory: ClientMemory;
-  readonly maxMessageBytes: number;
   readonly now: () => number;
 }
 
@@ -26,6 +27,7 @@ interface ArrivalDeps {
 export class ArrivingRequests {
   readonly #deps: ArrivalDeps;
   readonly #connections = new Map<string, ConnectionMemory>();
+  readonly #decompressions = new Mutex();
 
   constructor(deps: ArrivalDeps) {
     this.#deps = deps;
@@ -37,11 +39,14 @@ export class ArrivingRequests {
     const peer = call.getPeer();
     const connection = this.#connections.get(peer) ?? new ConnectionMemory(this.#deps.memory);
     this.#connections.set(peer, connection);
-    const stream = streamOf(call);
+    const internals = internalsOf(call);
+    const { stream } = internals;
     const input = new CallInput(call, stream, requestStream, connection, this.#deps);
     connection.inputs.add(input);
+    this.#decompressInTurn(internals, input);
     stream.once('close', () => {
       input.release();
+      this.#decompressions.cancel(input);
       connection.inputs.delete(input);
       if (connection.inputs.size === 0) this.#connections.delete(peer);
     });
@@ -59,6 +64,16 @@ export class ArrivingRequests {
     });
   };
 
+  /** The size of a compressed message is known only afterwards. So the node decompresses one at a time. */
+  #decompressInTurn(call: CallInternals, input: CallInput): void {
+    const decompress = call.decompressMessage.bind(call);
+    const inTurn = async (message: Buffer, encoding: string): Promise<Buffer> => {
+      const bytes = await this.#decompressions.run(input, () => decompress(message, encoding));
+      return bytes !== undefined && input.resize(message.length - PREFIX_BYTES, bytes.length) ? bytes : NOTHING;
+    };
+    call.decompressMessage = (message, encoding) => (encoding === 'identity' ? decompress : inTurn)(message, encoding);
+  }
+
   /** Ends the calls whose requests are late. */
   tick(): void {
     const now = this.#deps.now();
@@ -66,10 +81,17 @@ export class ArrivingRequests {
   }
 }
 
-/** grpc-js has no public hook for parts of messages. Its version is pinned, and the tests fail if the field goes. */
-function streamOf(call: ServerInterceptingCallInterface): ServerHttp2Stream {
-  invariant('stream' in call && call.stream instanceof Duplex, 'a call of grpc-js has no HTTP/2 stream');
-  return call.stream as ServerHttp2Stream;
+/** Private members of a call of grpc-js. */
+interface CallInternals {
+  readonly stream: ServerHttp2Stream;
+  /** @param message With its prefix. */
+  decompressMessage: (message: Buffer, encoding: string) => Buffer | Promise<Buffer>;
+}
+
+/** grpc-js has no public hook for parts of messages. Its version is pinned, and the tests fail if these members go. */
+function internalsOf(call: object): CallInternals {
+  invariant('stream' in call && call.stream instanceof Duplex && 'decompressMessage' in call, 'grpc-js has changed');
+  return call as CallInternals;
 }
 
 /** The accounts of one connection. */
@@ -113,11 +135,9 @@ class CallInput {
   readonly #isStreaming: boolean;
   readonly #connection: ConnectionMemory;
   readonly #now: () => number;
-  readonly #boundaries: MessageBoundaries;
+  readonly #boundaries = new MessageBoundaries();
   /** For each chunk of the unfinished message, its buffer. */
   #buffers: ArrayBufferLike[] = [];
-  /** The most that each complete message can take that the handler has not got yet, the oldest first. */
-  readonly #undelivered: number[] = [];
   #completeBytes = 0;
   /** When the unfinished request or message began. */
   #since: number;
@@ -128,7 +148,7 @@ class CallInput {
     stream: ServerHttp2Stream,
     isStreaming: boolean,
     connection: ConnectionMemory,
-    { maxMessageBytes, now }: ArrivalDeps,
+    { now }: ArrivalDeps,
   ) {
     this.#call = call;
     this.#stream = stream;
@@ -136,7 +156,6 @@ class CallInput {
     this.#connection = connection;
     this.#now = now;
     this.#since = now();
-    this.#boundaries = new MessageBoundaries(maxMessageBytes);
     // Before the listener of grpc-js, which ignores the chunk if the call is refused here.
     stream.prependListener('data', (chunk: Buffer) => {
       if (!this.#isReleased && !this.#count(chunk)) this.refuse(NO_MEMORY);
@@ -146,9 +165,8 @@ class CallInput {
   /** @returns false if the connection has no memory for the chunk. */
   #count(chunk: Buffer): boolean {
     const { complete } = this.#connection;
-    const before = this.#undelivered.length;
-    const bytes = this.#boundaries.read(chunk, this.#undelivered);
-    if (this.#undelivered.length > before) {
+    const bytes = this.#boundaries.read(chunk);
+    if (bytes !== undefined) {
       this.#releaseBuffers();
       if (!complete.allows(bytes)) return false;
       this.#addComplete(bytes);
@@ -166,8 +184,18 @@ class CallInput {
    */
   deliver(bytes: number): boolean {
     if (this.#isReleased) return false;
-    this.#addComplete((this.#isStreaming ? 0 : bytes) - (this.#undelivered.shift() ?? 0));
+    if (this.#isStreaming) this.#addComplete(-bytes);
     return true;
+  }
+
+  /** A message was decompressed. @returns false if the call was refused. */
+  resize(bytesBefore: number, bytes: number): boolean {
+    if (this.#isReleased) return false;
+    this.#addComplete(-bytesBefore);
+    const fits = this.#connection.complete.allows(bytes);
+    if (fits) this.#addComplete(bytes);
+    else this.refuse(NO_MEMORY);
+    return fits;
   }
 
   get isReleased(): boolean {

@@ -77,8 +77,7 @@ export class GrpcListener implements CarrierListener {
     this.#calls = new Calls(context, (peer) => this.#visit(peer).handlers);
     this.#health = new Health(context.handlers);
     const { clientMemory: memory } = context;
-    this.#arriving =
-      memory && new ArrivingRequests({ memory, maxMessageBytes: limits.maxMessageBytes, now: () => context.now() });
+    this.#arriving = memory && new ArrivingRequests({ memory, now: () => context.now() });
     const interceptors = this.#arriving === undefined ? [] : [this.#arriving.interceptor];
     this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors });
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
