@@ -56,7 +56,7 @@ export class ArrivingRequests {
           onReceiveMessage: (message: unknown, pass) => {
             if (input.deliver(message instanceof Uint8Array ? message.length : 0)) pass(message);
           },
-          // Closing a refused stream ends its input, and grpc-js would run the call then.
+          // grpc-js notices a refusal a tick later. It would run the call if the end of its input came first.
           onReceiveHalfClose: (pass) => {
             if (!input.isReleased) pass();
           },
@@ -179,7 +179,7 @@ class CallInput {
   }
 
   /**
-   * The handler gets a message. A single request counts until its call ends. The handler of a stream has its own limits.
+   * The handler gets a message. A single request counts until its call ends; a stream has its own limits.
    * @returns false if the call was refused. Then it must not run.
    */
   deliver(bytes: number): boolean {
