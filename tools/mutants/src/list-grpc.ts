@@ -19,6 +19,20 @@ export const GRPC: readonly Mutant[] = [
     'void [served, isLate, DeadlineExceededError, AbortedError];',
   ),
   grpc(
+    'unfinished-requests-over-grpc-are-not-bounded',
+    'no client can exhaust the memory of a node',
+    'serve/arriving-requests',
+    '!this.unfinished.allows(bytes)',
+    '!this.unfinished.allows(bytes) && bytes < 0',
+  ),
+  grpc(
+    'decompressed-requests-over-grpc-are-not-bounded',
+    'no client can exhaust the memory of a node',
+    'serve/arriving-requests',
+    'this.#connection.complete.allows(bytes);',
+    'this.#connection.complete.allows(bytes) || bytes > 0;',
+  ),
+  grpc(
     'calls-over-grpc-are-not-bounded',
     'rule 18',
     'serve/calls',

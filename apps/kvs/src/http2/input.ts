@@ -1,5 +1,5 @@
 import { ErrorCode, Http2Error } from './frames.js';
-import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from './memory.js';
+import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from '../api/memory-budget.js';
 import type { StreamHandler } from './stream.js';
 
 /** Bytes that a client may send on a new stream. It is small, since every stream of a connection may use it. */
@@ -133,6 +133,11 @@ export class StreamInput {
   /** Whether the rest of a message is due. While data waits here, or the client waits for its window, it is not. */
   get waitsForClient(): boolean {
     return this.#isUnfinished && !this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited';
+  }
+
+  /** Whether the client cannot finish its request before `widen`. */
+  get waitsForWindow(): boolean {
+    return this.#end === 'open' && this.#size === 'awaited';
   }
 
   /** Counts a periodic check. @returns for how many checks in a row the client has left a message unfinished. */

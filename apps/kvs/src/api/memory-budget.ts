@@ -4,6 +4,8 @@ export const MAX_BUDGET_BYTES = 512 * 1024 * 1024;
 const GUARANTEED_BYTES = 64 * 1024;
 /** What a buffer costs beside its bytes. */
 export const BUFFER_OVERHEAD_BYTES = 256;
+/** A long response fails if its caller reads nothing for so long (milliseconds): it keeps memory meanwhile. */
+export const STALL_MS = 30_000;
 /** A view may keep a buffer alive that is this many times as long. */
 const MAX_VIEW_RATIO = 5;
 
@@ -46,7 +48,9 @@ export class MemoryBudget {
   check(): void {
     if (this.#isChecking || this.#missingBytes <= 0) return;
     this.#isChecking = true;
-    const goals = new Map(Array.from(this.holders, (each) => [each, each.released + each.bytes * DRAINED_PART]));
+    const goals = new Map(
+      Array.from(this.holders, (each) => [each, each.released + each.evictableBytes() * DRAINED_PART]),
+    );
     setTimeout(() => {
       this.#isChecking = false;
       this.#evict([...goals].flatMap(([each, goal]) => (this.holders.has(each) && each.released < goal ? each : [])));
@@ -59,9 +63,10 @@ export class MemoryBudget {
     let missing = this.#missingBytes;
     if (missing <= 0) return;
     missing += this.share / 2;
-    for (const account of stalled.sort((a, b) => b.bytes - a.bytes)) {
-      if (missing <= 0 || account.bytes < this.share * EVICTED_PART) return;
-      missing -= account.bytes;
+    const sized = stalled.map((account) => ({ account, bytes: account.evictableBytes() }));
+    for (const { account, bytes } of sized.sort((a, b) => b.bytes - a.bytes)) {
+      if (missing <= 0 || bytes < this.share * EVICTED_PART) return;
+      missing -= bytes;
       account.evict?.();
     }
   }
@@ -71,15 +76,19 @@ export class MemoryBudget {
 export class MemoryAccount {
   /** Ends what the client has left unread or unfinished. */
   readonly evict: (() => void) | undefined;
+  /** What `evict` would release. */
+  readonly evictableBytes: () => number;
   readonly #budget: MemoryBudget;
   readonly #leftFree: number;
   #bytes = 0;
   #released = 0;
 
-  constructor(budget: MemoryBudget, kind: keyof typeof LEFT_FREE, evict?: () => void) {
+  /** @param evictableBytes Default: all bytes of the account. */
+  constructor(budget: MemoryBudget, kind: keyof typeof LEFT_FREE, evict?: () => void, evictableBytes?: () => number) {
     this.#budget = budget;
     this.#leftFree = budget.bytes * LEFT_FREE[kind];
     this.evict = evict;
+    this.evictableBytes = evictableBytes ?? (() => this.#bytes);
   }
 
   get bytes(): number {
