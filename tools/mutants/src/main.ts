@@ -25,6 +25,7 @@ interface Options {
   readonly suites: readonly string[];
   readonly seeds: number;
   readonly budget: number | undefined;
+  readonly unrecorded: boolean;
   readonly all: boolean;
   readonly write: boolean;
   readonly json: boolean;
@@ -61,6 +62,7 @@ const program = new Command('mutants')
     suiteNames,
     ['tests'],
   )
+  .option('--unrecorded', 'only mutants that record.json does not have yet', false)
   .option('--seeds <number>', 'seeds of the simulator for each mutant', positive, 300)
   .option('--budget <seconds>', 'begin no further mutant after this time', positive)
   .option('--all', 'run every suite to its end on every mutant, not only up to the first kill', false)
@@ -78,7 +80,8 @@ const say = (line: string): void => {
 
 function choose(options: Options, record: KillRecord): readonly Mutant[] {
   const text = options.only ?? '';
-  const named = MUTANTS.filter(
+  const listed = options.unrecorded ? MUTANTS.filter(({ name }) => record.get(name) === undefined) : MUTANTS;
+  const named = listed.filter(
     ({ name, breaks, edits }) =>
       name.includes(text) || breaks.includes(text) || edits.some((e) => e.file.includes(text)),
   );
