@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kit = mutantsOf('packages/health-kit/src/http');
 const kvs = mutantsOf('apps/kvs/src/http');
 const client = mutantsOf('packages/lock-client/src/client');
+const OWN_WRITES = 'HTTP: a node shows the writes that it has acknowledged';
 const ROLES = 'HTTP: a caller does what its role allows, as on the Raft port';
 
 /** Faults of what apps serve over HTTP, and of locks that are held for at least some time. */
@@ -14,6 +15,20 @@ export const HTTP: readonly Mutant[] = [
     'group-store',
     'key && { ...range, key, revision }',
     'key && { ...range, key, revision: Math.min(revision, 0) }',
+  ),
+  kvs(
+    'a-shard-write-is-acknowledged-before-the-own-replica-has-it',
+    OWN_WRITES,
+    'own-writes',
+    'replica.status().appliedIndex >= index',
+    'replica.status().appliedIndex >= index - 1',
+  ),
+  kvs(
+    'a-local-read-of-a-shard-misses-native-writes',
+    OWN_WRITES,
+    'own-writes',
+    'Math.max(level.minIndex, applied, ',
+    'Math.max(level.minIndex, Math.min(0, applied), ',
   ),
   kit(
     'a-page-of-another-site-changes-what-it-likes',

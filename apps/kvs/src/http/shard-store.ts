@@ -17,6 +17,7 @@ import {
 import {
   AppError,
   DEFAULT_GROUP,
+  groupId,
   InvalidArgumentError,
   RaftError,
   type ReadLevel,
@@ -25,14 +26,15 @@ import {
 } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
+import type { OwnWrites } from './own-writes.js';
 import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from '../api/store-calls.js';
 
 /** A store with shards, by a client that finds them: so every node answers, whatever it leads. */
-export function shardStores(client: KvsClient): OpenStore {
+export function shardStores(client: KvsClient, writes: OwnWrites): OpenStore {
   return (group, signal) => {
     if (group !== DEFAULT_GROUP)
       throw new NotOnShardsError('this store has shards, and finds the group of a key by itself: leave group out');
-    return new ShardStore(client, signal);
+    return new ShardStore(client, writes, signal);
   };
 }
 
@@ -43,18 +45,20 @@ interface CallTerms {
 
 class ShardStore extends StoreCalls implements HttpStore {
   readonly #client: KvsClient;
+  readonly #writes: OwnWrites;
   readonly #signal: AbortSignal;
 
-  constructor(client: KvsClient, signal: AbortSignal) {
-    super(DEFAULT_GROUP, groupOf(client), lessorOf(client), signal);
+  constructor(client: KvsClient, writes: OwnWrites, signal: AbortSignal) {
+    super(DEFAULT_GROUP, groupOf(client, writes), lessorOf(client), signal);
     this.#client = client;
+    this.#writes = writes;
     this.#signal = signal;
   }
 
   /** The group of the session, wherever the keys are now: it alone knows whether it has made the change before. */
   protected override homeOf(session: string): SessionHome {
     const { number, group } = homeOf(session);
-    const home = groupOf(this.#client, group);
+    const home = groupOf(this.#client, this.#writes, group);
     const write: KvsGroup['write'] = (payload, options) => orExpired(number, () => home.write(payload, options));
     return { number, group: { ...home, write } };
   }
@@ -143,16 +147,22 @@ async function orExpired<T>(session: number, run: () => Promise<T>): Promise<T> 
 }
 
 /** All shards, as if they were one group; or one of them. */
-function groupOf({ calls }: KvsClient, home?: string): KvsGroup {
+function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGroup {
   const terms = ({ signal }: { readonly signal?: AbortSignal | undefined }): CallTerms => ({
     timeout: CALL_MS,
     ...(signal && { signal }),
   });
   return {
-    write(payload, { session = 0, sequence = 0, ...options } = {}) {
-      if (home !== undefined) return calls.appendIn(home, payload, { ...terms(options), place: { session, sequence } });
-      if (sequence !== 0) return Promise.reject(new InvalidArgumentError('a sequence is that of a session: name both'));
-      return calls.append(payload, terms(options));
+    async write(payload, { session = 0, sequence = 0, ...options } = {}) {
+      if (home === undefined && sequence !== 0)
+        throw new InvalidArgumentError('a sequence is that of a session: name both');
+      const place = { session, sequence };
+      const { group, ...result } =
+        home === undefined
+          ? await calls.appendWithGroup(payload, terms(options))
+          : { ...(await calls.appendIn(home, payload, { ...terms(options), place })), group: home };
+      await writes.applied(groupId(group), result.index, options.signal);
+      return result;
     },
     read: (payload, options) =>
       calls.ask(payload, { ...terms(options ?? {}), level: options?.level ?? 'linearizable' }),

@@ -13,6 +13,7 @@ import {
 import { DIRECTORY, directoryCodec, encodeQuestion, ShardDuties } from '@lolraft/sharding';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
+import { OwnWrites } from '../http/own-writes.js';
 import { heapWarning } from '../quota.js';
 import { quotaReport } from '../quota-report.js';
 import { type QuotaUse, QuotaWarnings } from '../quota-use.js';
@@ -198,7 +199,8 @@ export function composeSharded(
       security.onTls((tls) => clients.reload(tls));
       const caller = credential === undefined ? {} : { credential };
       await duties.begin(host, { clients, ...caller });
-      const own = new KvsClient({ ...caller, transport: clients, endpoints });
+      const writes = new OwnWrites((group) => host.groups.get(group), STANDING);
+      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints });
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([
@@ -206,7 +208,7 @@ export function composeSharded(
           import('../http/shard-store.js'),
         ]);
         const authorize = http.authorize.bind(http);
-        http.mount(kvsRoutes({ authorize, open: shardStores(own), maxValueBytes, memory: clientMemory, warn }));
+        http.mount(kvsRoutes({ authorize, open: shardStores(own, writes), maxValueBytes, memory: clientMemory, warn }));
       }
       return async () => {
         service.close();

@@ -1,4 +1,6 @@
+import { encodeQuery, getKey, resultOf } from '@lolraft/kvs-client';
 import { findFreePorts } from '@lolraft/node-kit/local';
+import { groupId } from '@lolraft/raft-core';
 import { makeDataFolder } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
@@ -71,6 +73,34 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
       expect([refused, why.code, why.details.current.modRevision]).to.deep.equal([409, 'NOT_AS_EXPECTED', revision]);
       expect((await ask(one, 'DELETE', pathOf(key)))[1]).to.include({ deleted: 1 });
       expect((await ask(other, 'GET', pathOf(key)))[0]).to.equal(404);
+    }
+  });
+
+  it('shows a write that a node has acknowledged in its next local read, native or over HTTP', async () => {
+    const { shards } = await store.admin.map();
+    for (const [node, id] of ['n1', 'n2'].entries()) {
+      const connection = await store.fleet.transport.connect(store.fleet.node(id).address);
+      for (const [key, shard] of [
+        ['1', shards[0]],
+        ['z', shards.at(-1)],
+      ] as const) {
+        const level = { type: 'local', minIndex: 0 } as const;
+        const query = {
+          type: 'query',
+          group: groupId(shard!.group),
+          level,
+          payload: encodeQuery(getKey(key)),
+        } as const;
+        for (let i = 0; i < 3; i++) {
+          const [, first] = await ask(node, 'PUT', pathOf(key), 'v');
+          const { value } = (await connection.call(query, { credential: reader.token })) as { value: Uint8Array };
+          expect(resultOf('range', value).result.kvs[0]?.modRevision, `native, at ${id}`).to.equal(first.revision);
+          const [, second] = await ask(node, 'PUT', pathOf(key), 'v');
+          expect((await ask(node, 'GET', `${pathOf(key)}?level=local`))[1].modRevision, id).to.equal(second.revision);
+        }
+        await ask(node, 'DELETE', pathOf(key));
+      }
+      await connection.close();
     }
   });
 

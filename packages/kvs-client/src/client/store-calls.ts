@@ -113,6 +113,25 @@ export class StoreCalls {
     },
   };
 
+  /** As `append`, and names the group in whose log the index is. @throws {KvsError | RaftError} */
+  async appendWithGroup(payload: Uint8Array, options: CallerOptions): Promise<Answer & { readonly group: string }> {
+    let group = this.#group;
+    const atShards: Way<WriteOptions>['atShards'] = async (shards, command) => {
+      const asked = decodeCommand(command);
+      await this.checkLeases(leasesOf(asked), options);
+      const write = async (client: RaftClient, at: string, timeout: number): Promise<Answer> => {
+        const answer = await client.write(command, { ...options, timeout });
+        // Throws `NOT_HERE` if the keys have moved: then `callAt` follows them.
+        readAnswer(answer.value);
+        group = at;
+        return answer;
+      };
+      return shards.callAt(placeOf(asked), write, options);
+    };
+    const answer = await this.#ask({ ...this.#writes, atShards }, payload, options);
+    return { ...answer, group };
+  }
+
   /**
    * As `append`, to a group of a store with shards: `place` is that of a session there. If the group does not serve the keys, it does not have them.
    * @throws {AppError} `NOT_HERE` then: it will never make this change.
