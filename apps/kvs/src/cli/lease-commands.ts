@@ -3,6 +3,8 @@ import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, who
 import type { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
+import { hasShards } from '../shards/gathering.js';
+import { countOnShards } from '../shards/revoked-keys.js';
 import { jsonBytes, printBytes, shown } from './io.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';
 
@@ -50,8 +52,13 @@ function revoke(): Command {
     .argument('<lease>', ID)
     .action(async (text: string, options: ClientOptions) => {
       await withClient(options, async (client) => {
-        const { revision, deleted } = await client.leases.revoke(leaseId(text));
-        print(options.json === true ? JSON.stringify({ revision, deleted }) : `deleted ${String(deleted)}`);
+        const id = leaseId(text);
+        // First, so that a revocation that has succeeded is not reported as a failure.
+        const isSharded = await hasShards(client);
+        const { revision, deleted } = await client.leases.revoke(id);
+        const count = isSharded ? countOnShards(deleted) : deleted;
+        if (options.json === true) print(JSON.stringify({ revision, deleted: count }));
+        else print(count === undefined ? 'revoked; the shards delete its keys in a moment' : `deleted ${count}`);
         return EXIT.ok;
       });
     });

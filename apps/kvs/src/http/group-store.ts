@@ -7,7 +7,7 @@ import {
   type RaftGroup,
   type ReadLevel,
 } from '@lolraft/raft-core';
-import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
+import type { HttpStore, ListedPage, OpenedSession, OpenStore, RevokedLease } from './http-store.js';
 import { CALL_MS, type KvsGroup, type Lessor, numberOf, StoreCalls } from '../api/store-calls.js';
 
 export type SessionGroup = KvsGroup & Pick<RaftGroup, 'session'>;
@@ -41,6 +41,11 @@ class GroupStore extends StoreCalls implements HttpStore {
 
   async closeSession(session: string): Promise<void> {
     await this.#group.session('close', numberOf(session), this.#terms);
+  }
+
+  async revokeLease(id: number): Promise<RevokedLease> {
+    const { revision, result } = await this.write({ type: 'leaseRevoke', id });
+    return { revision, deleted: result.deleted };
   }
 
   async page(range: RangeRequest, level?: ReadLevel['type']): Promise<ListedPage> {

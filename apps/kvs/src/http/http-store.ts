@@ -18,8 +18,15 @@ export interface HttpStore extends Pick<StoreCalls, 'change' | 'write' | 'read' 
   keepSession(session: string): Promise<number>;
   closeSession(session: string): Promise<void>;
   grantLease(ttl: number, id?: number): Promise<{ readonly id: number }>;
+  /** `deleted` is undefined if the keys are deleted after the response, and so are not counted. */
+  revokeLease(id: number): Promise<RevokedLease>;
   /** The next page is of the moment of this one, as far as that goes. */
   page(range: RangeRequest, level?: ReadLevel['type']): Promise<ListedPage>;
+}
+
+export interface RevokedLease {
+  readonly revision: number;
+  readonly deleted: number | undefined;
 }
 
 export interface OpenedSession {

@@ -29,8 +29,7 @@ export async function renew({ store, query, request }: Asked): Promise<HttpAnswe
 /** `DELETE /v1/leases/:lease`: ends it, and deletes its keys. */
 export async function revoke({ store, query, request }: Asked): Promise<HttpAnswer> {
   query.end();
-  const { revision, result } = await store.write({ type: 'leaseRevoke', id: leaseOf(request.parameters['lease']) });
-  return json(200, { revision, deleted: result.deleted });
+  return json(200, await store.revokeLease(leaseOf(request.parameters['lease'])));
 }
 
 /** `GET /v1/leases/:lease`: with the time that is left, and its first keys. */

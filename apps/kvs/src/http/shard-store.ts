@@ -25,9 +25,10 @@ import {
   type SessionOperation,
 } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding';
-import type { HttpStore, ListedPage, OpenedSession, OpenStore } from './http-store.js';
+import type { HttpStore, ListedPage, OpenedSession, OpenStore, RevokedLease } from './http-store.js';
 import type { OwnWrites } from './own-writes.js';
 import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from '../api/store-calls.js';
+import { countOnShards } from '../shards/revoked-keys.js';
 
 /** A store with shards, by a client that finds them: so every node answers, whatever it leads. */
 export function shardStores(client: KvsClient, writes: OwnWrites): OpenStore {
@@ -82,6 +83,11 @@ class ShardStore extends StoreCalls implements HttpStore {
 
   async closeSession(session: string): Promise<void> {
     await this.#operate('close', session);
+  }
+
+  async revokeLease(id: number): Promise<RevokedLease> {
+    const { revision, result } = await this.write({ type: 'leaseRevoke', id });
+    return { revision, deleted: countOnShards(result.deleted) };
   }
 
   #operate(operation: SessionOperation, session: string): Promise<{ readonly ttl: number }> {

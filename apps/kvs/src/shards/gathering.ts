@@ -4,7 +4,8 @@ import type { Gathering } from '@lolraft/node-kit';
 
 /** How the command line saves a store that has shards. Undefined: it has none. */
 export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {
-  if (!(await hasShards(connection))) return undefined;
+  await using probe = new KvsClient(connection);
+  if (!(await hasShards(probe))) return undefined;
   return async function* (options) {
     const { saveShards } = await import('./save-shards.js');
     await using client = new KvsClient(connection);
@@ -19,8 +20,8 @@ export async function gatheringOf(connection: Connection): Promise<Gathering | u
   };
 }
 
-async function hasShards(connection: Connection): Promise<boolean> {
-  await using client = new KvsClient(connection);
+/** @throws {RaftError} */
+export async function hasShards(client: KvsClient): Promise<boolean> {
   try {
     await client.stats();
     return false;

@@ -143,7 +143,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     expect((await ask(0, 'GET', `/v1/leases/${lease}`))[1]).to.deep.include(described);
     const listed = { leases: [{ lease, ttl: 60_000, count: 2 }], more: false };
     expect((await ask(1, 'GET', '/v1/leases'))[1]).to.deep.equal(listed);
-    expect((await ask(1, 'DELETE', `/v1/leases/${lease}`))[0]).to.equal(200);
+    expect((await ask(1, 'DELETE', `/v1/leases/${lease}`))[1]).to.have.all.keys('revision');
     await until(async () => (await ask(1, 'GET', pathOf('leased')))[0] === 404, 'the key has gone with its lease');
     expect((await ask(0, 'PUT', `/v1/leases/${lease}`))[0]).to.equal(404);
   });

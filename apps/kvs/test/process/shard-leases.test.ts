@@ -67,7 +67,14 @@ describe('leases of a store with shards', function () {
     expect(granted.code, granted.err).to.equal(0);
     const [id = ''] = /\d+/.exec(granted.out.toString()) ?? [];
     expect((await kvs(['put', 'z/cli', 'v', '--lease', id])).code).to.equal(0);
-    expect((await kvs(['lease', 'revoke', id])).code).to.equal(0);
+    const ended = await kvs(['lease', 'revoke', id]);
+    expect([ended.code, ended.out.toString()]).to.deep.equal([
+      0,
+      'revoked; the shards delete its keys in a moment\n',
+    ]);
+    const other = await client.leases.grant(60_000);
+    const { out } = await kvs(['lease', 'revoke', String(other.id), '--json']);
+    expect(JSON.parse(out.toString())).to.have.all.keys('revision');
     await gone(client, '/cli');
     await early.revoke();
     await gone(client, '/early');

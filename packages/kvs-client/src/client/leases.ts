@@ -95,7 +95,8 @@ export class Leases {
   }
 
   /**
-   * Ends a lease, and deletes its keys. If the store has shards, these are deleted a moment later, and not counted.
+   * Ends a lease, and deletes its keys. If the store has shards, these are deleted a moment later, and not counted:
+   * `deleted` is 0 then, however many there are.
    * @throws {KvsError} `LEASE_NOT_FOUND`
    */
   async revoke(id: number, options?: WriteOptions): Promise<{ revision: number; deleted: number }> {
