@@ -1,4 +1,4 @@
-import type { RaftHost } from '@lolraft/raft-core';
+import { PermissionDeniedError, type RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import {
   type Check,
@@ -12,6 +12,7 @@ import {
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 import { connectionLimits } from './descriptors.js';
+import type { HttpCaller } from './http-access.js';
 import type { Composition } from './node-app.js';
 import type { FileProblems } from './security.js';
 import type { Settings } from './settings.js';
@@ -72,6 +73,14 @@ export class Operations {
   /** Serves these too. */
   mount(routes: readonly Route[]): void {
     this.#http.mount(routes);
+  }
+
+  /** For a node without an access policy. @throws {PermissionDeniedError} */
+  refuseRebinding({ headers }: HttpCaller): void {
+    if (this.#http.mayBeRebound(headers))
+      throw new PermissionDeniedError(
+        'a browser may use this node only as localhost or by its IP address: for other names, give it an access file',
+      );
   }
 
   /** Connections that begin from now on see these certificates. */

@@ -161,7 +161,10 @@ function movedMembers(
 function httpOf(operations: Operations, access: HttpAccess, passOn: HttpPassOn): AppHttp {
   return {
     mount: (routes) => operations.mount(routes),
-    authorize: (role, caller) => access.authorize(role, caller),
+    authorize(role, caller) {
+      if (!access.isOn) operations.refuseRebinding(caller);
+      return access.authorize(role, caller);
+    },
     passOn: (url, request) => passOn.ask(url, request),
   };
 }

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { get, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -101,6 +103,30 @@ describe('a node of an app', () => {
     expect(await (await fetch(`${url}/colour`)).json()).to.deep.equal({ colour: 'red', node: 'n1' });
     expect((await fetch(`${url}/livez`)).status).to.equal(200);
     expect(await (await fetch(`${url}/metrics`)).text()).to.include('raft_');
+  });
+
+  it('refuses a browser that uses a DNS name, unless it has an access policy', async () => {
+    const ask = async (headers: OutgoingHttpHeaders, page = '/colour'): Promise<number | undefined> => {
+      const [response] = (await once(get(urlOf() + page, { headers, agent: false }), 'response')) as [IncomingMessage];
+      return response.resume().statusCode;
+    };
+    const host = 'page.example:8080';
+    const origin = `http://${host}`;
+    const open = await start({});
+    expect([await ask({ host, origin }), await ask({ host, 'sec-fetch-site': 'same-origin' })]).to.deep.equal([
+      403, 403,
+    ]);
+    expect([await ask({ host }), await ask({ origin }), await ask({ host, origin }, '/livez')]).to.deep.equal([
+      200, 200, 200,
+    ]);
+    await open.close();
+    lines = [];
+
+    const { record, token } = createToken('writer', 'write', Infinity);
+    const accessFile = path.join(folder, 'access');
+    writeFileSync(accessFile, `${formatToken(record)}\n`);
+    await start({ accessFile });
+    expect(await ask({ host, origin, authorization: `Bearer ${token}` })).to.equal(200);
   });
 
   it('tells its metrics to clients, from the counts of its page, and those of the app behind them', async () => {

@@ -38,6 +38,13 @@ export const HTTP: readonly Mutant[] = [
     "if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === '')",
   ),
   kit(
+    'a-rebound-page-is-taken-for-a-program',
+    'HTTP: a web page changes nothing by DNS rebinding',
+    'rebinding',
+    '(site === undefined && origin === undefined) ||',
+    'site === undefined || origin === undefined ||',
+  ),
+  kit(
     'large-bodies-of-strangers-are-read',
     'HTTP: a stranger costs no memory',
     'responder',

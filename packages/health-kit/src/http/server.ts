@@ -1,5 +1,12 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type Server,
+  type ServerOptions,
+  type ServerResponse,
+} from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -7,6 +14,7 @@ import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { listenAddress, localUrl } from './address.js';
 import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
+import { isBrowserAtDnsName, isLoopback } from './rebinding.js';
 import { type RawHttpRequest, type RawHttpResponse, Responder, type ResponderOptions } from './responder.js';
 import type { Route } from './route.js';
 import { endWith, LINGER_MS, parserFailure, WebSocketOnlyMessage } from './sockets.js';
@@ -60,6 +68,7 @@ export class HttpServer implements AsyncDisposable {
   /** The memory of the pipelined requests that wait on each connection. */
   readonly #waitingBytes = new WeakMap<Socket, number>();
   #url = '';
+  #isLoopback = false;
   #closed: Promise<void> | undefined;
 
   private constructor(options: HttpServerOptions) {
@@ -124,12 +133,21 @@ export class HttpServer implements AsyncDisposable {
     }
     const { address: host, port } = http.#server.address() as AddressInfo;
     http.#url = localUrl({ host, port }, http.#isTls);
+    http.#isLoopback = isLoopback(host);
     return http;
   }
 
   /** Where this machine reaches it. */
   get url(): string {
     return this.#url;
+  }
+
+  /**
+   * Whether a request may come from a web page by DNS rebinding. Refuse it if callers need no credentials. False unless
+   * the server is on loopback without TLS: others have DNS names of their own, and with TLS browsers check the name.
+   */
+  mayBeRebound(headers: IncomingHttpHeaders): boolean {
+    return this.#isLoopback && !this.#isTls && isBrowserAtDnsName(headers);
   }
 
   /** Answers for these too, from now on. @throws {InvalidArgumentError} where one of them is there already. */

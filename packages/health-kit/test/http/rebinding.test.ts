@@ -1,0 +1,24 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { isLoopback } from '../../src/http/rebinding.js';
+import { HttpServer } from '../../src/index.js';
+
+describe('DNS rebinding', () => {
+  const browsers = [{ origin: 'http://page.example' }, { origin: 'null' }, { 'sec-fetch-site': 'same-origin' }];
+
+  it('is suspected only if a browser uses a name other than localhost', async () => {
+    await using server = await HttpServer.start({ listen: '127.0.0.1:0', routes: [] });
+    for (const host of ['page.example', 'page.example:80', 'localhost.example', '127.0.0.1.example:1', '[x]', '']) {
+      for (const browser of browsers) expect(server.mayBeRebound({ ...browser, host }), host).to.equal(true);
+      // Node's fetch sends this header.
+      expect(server.mayBeRebound({ host, 'sec-fetch-mode': 'cors' }), host).to.equal(false);
+    }
+    for (const host of ['localhost', 'LOCALHOST:80', '127.0.0.1:8080', '192.0.2.1', '[::1]', '[::1]:8080'])
+      for (const browser of browsers) expect(server.mayBeRebound({ ...browser, host }), host).to.equal(false);
+  });
+
+  it('concerns only servers on loopback', () => {
+    expect(['127.0.0.1', '127.1.2.3', '::1', '::ffff:127.0.0.1'].filter((one) => !isLoopback(one))).to.deep.equal([]);
+    expect(['0.0.0.0', '::', '192.0.2.127', '2001:db8::1'].filter(isLoopback)).to.deep.equal([]);
+  });
+});
