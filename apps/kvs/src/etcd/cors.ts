@@ -12,17 +12,21 @@ const PREFLIGHT = {
  * Decides which web pages may use the port. A browser sends a POST of plain text, and opens a WebSocket, for a page of
  * any origin without asking first. So the server has to refuse them itself.
  * @param origins Such as `https://app.example`, or `*` for all.
+ * @param mayBeRebound See `HttpServer.mayBeRebound`; false if callers need credentials.
  * @returns the headers that let the page read the response.
  * @throws {HttpError} 403
  */
 export function checkOrigin(
   origins: readonly string[],
   { method, headers }: Pick<RawHttpRequest, 'method' | 'headers'>,
+  mayBeRebound: boolean,
 ): Record<string, string> {
   const { origin } = headers;
   if (origin === undefined) {
     if (method === 'POST' && headers['sec-fetch-site'] === 'cross-site' && headers.authorization === undefined)
       throw new HttpError(403, 'a page of another site has to name its origin');
+    if (method === 'POST' && mayBeRebound && !origins.includes('*'))
+      throw new HttpError(403, 'a page that uses another name than localhost has to name its origin');
     return {};
   }
   if (!origins.includes('*') && !origins.includes(origin) && !isOwnAddress(headers))

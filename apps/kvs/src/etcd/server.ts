@@ -130,7 +130,7 @@ export class EtcdServer implements AsyncDisposable {
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
       onHttp2: (socket) => grpc.take(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
       onWebSocket: (request, head) => webSockets.accept(request, head),
-      cors: (request) => checkOrigin(cors, request),
+      cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
       errorAnswer: httpFailure,
       onError: onFault,
     });

@@ -62,6 +62,10 @@ describe("etcd's port for web clients", () => {
       expect((await send('/v3/kv/put', '', headers, 'OPTIONS')).status).to.equal(403);
       expect(await openSocket(url('/v3/watch', 'ws'), [], { headers }).catch(String)).to.include('403');
     }
+    const host = 'other.example:2379';
+    expect((await send('/v3/kv/put', put, { host, 'sec-fetch-site': 'same-origin' })).status).to.equal(403);
+    for (const headers of [{ host }, { host, origin: ALLOWED }])
+      expect((await send('/v3/kv/range', { key: put.key }, headers)).status).to.equal(200);
     expect((await send('/v3/kv/range', { key: put.key })).json.kvs).to.equal(undefined);
   });
 
