@@ -51,8 +51,15 @@ export const LOCK_SERVICE: readonly Mutant[] = [
     'a-repetition-is-answered-by-who-may-be-deposed',
     'lock: a request is decided once',
     'acquiring',
-    '    // Where another node leads, it knows better.\n    await leadership.confirm();\n',
+    '    await keeper.keepAlive([command.session]);\n',
     '',
+  ),
+  service(
+    'a-repetition-leaves-the-checkpoint-of-its-session',
+    'lock: a session never ends early',
+    'acquiring',
+    'await keeper.keepAlive([command.session]);',
+    'await leadership.confirm();',
   ),
   service(
     'a-repetition-is-another-entry-of-the-log',

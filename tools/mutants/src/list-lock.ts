@@ -40,6 +40,27 @@ export const LOCK: readonly Mutant[] = [
     'epoch: session.epoch, floor',
   ),
   machine(
+    'a-command-leaves-the-checkpoint-of-its-session',
+    'lock: a session never ends early',
+    'state/step',
+    '    this.store.clearCheckpoint(id);\n',
+    '',
+  ),
+  machine(
+    'a-session-checkpoint-counts-after-a-later-command',
+    'lock: a session never ends early',
+    'state/checkpoints',
+    'store.session(session)?.epoch === epoch',
+    '(store.session(session)?.epoch ?? 0) >= epoch',
+  ),
+  machine(
+    'a-session-checkpoint-counts-in-a-later-term',
+    'lock: a session never ends early',
+    'state/checkpoints',
+    'command.term === step.term',
+    'command.term <= step.term',
+  ),
+  machine(
     'one-expiry-grants-to-sessions-that-it-takes',
     'lock: a token is granted once',
     'state/sessions',

@@ -42,6 +42,8 @@ export class LockApp implements RaftApp {
   readonly #onEvents: LockListener;
   readonly #slices: () => Pick<Slices, 'areDue' | 'pause'>;
   #store = Store.empty();
+  /** @internal The service of this node sets it. */
+  onHandover: (() => Promise<void>) | undefined;
 
   constructor({ onEvents = () => undefined, slices = () => new Slices() }: LockAppOptions = {}) {
     this.#onEvents = onEvents;
@@ -94,6 +96,11 @@ export class LockApp implements RaftApp {
   validate(payload: Uint8Array, { clusterVersion }: CommandTerms): void {
     const command = decodeCommand(payload);
     requireClusterVersion(sinceOf(command), clusterVersion, `a command of kind ${command.type}`);
+  }
+
+  /** Records the time that sessions have left. @throws {RaftError} if a write fails. */
+  async prepareHandover(): Promise<void> {
+    await this.onHandover?.();
   }
 
   /** SHA-256 of the state, in hexadecimal: equal on members that have applied the same commands. Costs as much as a snapshot. */

@@ -89,8 +89,8 @@ export class Acquiring {
     // Until it has applied what its predecessors have committed, a new leader takes repetitions for new.
     if (!keeper.hasBegun) await leadership.confirm();
     if (app.decided(command) === undefined) return undefined;
-    // Where another node leads, it knows better.
-    await leadership.confirm();
+    // Confirms that this node leads, and clears a checkpoint: the response promises the session its full time.
+    await keeper.keepAlive([command.session]);
     return app.decided(command);
   }
 

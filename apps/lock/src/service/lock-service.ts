@@ -19,6 +19,7 @@ import { LockMethods } from './methods.js';
 import { Tally } from './metrics/tally.js';
 import { mountedService } from './mount.js';
 import { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
+import { sessionCheckpoints } from './sessions/session-checkpoints.js';
 import { SessionKeeper } from './sessions/session-keeper.js';
 import { WaitRoom } from './waiting/wait-room.js';
 import { Watches } from './watching/watches.js';
@@ -86,9 +87,11 @@ export class LockService implements Disposable {
         confirm: () => leadership.confirm(),
         notLeader: () => leadership.notLeader(),
         expire: (command) => commands.expire(command),
+        checkpoints: sessionCheckpoints(app, group, commands),
       },
       options.sessions,
     );
+    app.onHandover = () => this.#keeper.checkpoint();
     this.#room = new WaitRoom({
       clock,
       maxWaiting: options.maxWaiting,

@@ -55,7 +55,7 @@ describe('the lock service in the simulator', function () {
       ['operations', 10],
     ] as const)
       expect(all.get(what), told()).to.be.above(least * SEEDS);
-    for (const what of ['expired', 'spared', 'installs']) expect(all.get(what), told()).to.be.above(0);
+    for (const what of ['expired', 'spared', 'installs', 'checkpoints']) expect(all.get(what), told()).to.be.above(0);
     // Histories that no search of seconds can judge; two of the first 5,000 seeds have one. Everything else is checked there too.
     expect(all.get('undecided'), told()).to.be.at.most(SEEDS / 1_000);
   });

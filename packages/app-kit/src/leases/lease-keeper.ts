@@ -32,7 +32,10 @@ export interface KeeperSite<Id> {
   notLeader(): RaftError;
   /** Through the log, here and not at another leader. Resolves when it is applied here. */
   expire(expiry: Expiry<Id>): Promise<void>;
-  /** Without checkpoints, each new leader gives every lease its full time. With them, only `keepAlive` may renew. */
+  /**
+   * Without checkpoints, each new leader gives every lease its full time. With them, only `keepAlive` may renew, or a
+   * command that changes the lease's epoch and clears its checkpoint.
+   */
   readonly checkpoints?: CheckpointSite<Id>;
 }
 

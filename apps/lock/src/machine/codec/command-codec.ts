@@ -1,5 +1,5 @@
 import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
-import { findFault } from '../model/check.js';
+import { findFault, MAX_CHECKPOINT_BATCH } from '../model/check.js';
 import type { Command } from '../model/commands.js';
 import { MAX_EXPIRY_BATCH } from '../model/quotas.js';
 import { decodeAs, encodeAs, unknownVariant } from './envelope.js';
@@ -8,6 +8,7 @@ import { quotas, request, session, token, want } from './shapes.js';
 
 const floor = number();
 const expiry = struct({ session, epoch: number() });
+const checkpoint = struct({ session, epoch: number(), deadline: number() });
 
 const command = union<Command, 'type'>(
   'type',
@@ -23,6 +24,15 @@ const command = union<Command, 'type'>(
     proclaim: [9, { session, name: text, token, value: bytes }],
     break: [10, { namespace: text, name: text, token }],
     setQuotas: [11, { namespace: text, quotas: optional(quotas) }],
+    checkpointSessions: [
+      12,
+      {
+        term: number(),
+        clock: number(),
+        sessions: list(checkpoint, MAX_CHECKPOINT_BATCH),
+        cleared: list(session, MAX_CHECKPOINT_BATCH),
+      },
+    ],
   },
   unknownVariant('the command'),
 );

@@ -30,6 +30,7 @@ export const result = union<Result, 'type'>(
     proclaimed: [17, {}],
     broken: [18, { holds: number() }],
     quotasSet: [19, {}],
+    checkpointed: [20, {}],
   },
   unknownVariant('the result'),
 );

@@ -1,4 +1,4 @@
-import type { Command, Want } from './commands.js';
+import type { CheckpointSessions, Command, Want } from './commands.js';
 import { isNamespace, isPositive, isSessionId } from './ids.js';
 import { MAX_LIST, type Query } from './queries.js';
 import {
@@ -10,6 +10,9 @@ import {
   MIN_TTL_MS,
   QUOTA_NAMES,
 } from './quotas.js';
+
+/** Checkpoints that one command sets at most, and that it clears at most: the batch of app-kit's `Checkpointer`. */
+export const MAX_CHECKPOINT_BATCH = 1_024;
 
 const encoder = new TextEncoder();
 /** Half of a surrogate pair: not a text that UTF-8 can hold. */
@@ -102,6 +105,8 @@ export function findFault(command: Command): string | undefined {
       );
     case 'expireSessions':
       return faultOfExpiry(command.term, command.sessions);
+    case 'checkpointSessions':
+      return faultOfCheckpoints(command);
     case 'acquire':
       return faultOfWant(command.want);
     case 'proclaim':
@@ -136,6 +141,20 @@ function faultOfExpiry(
       .map(({ session, epoch }) => faultOfSession(session) ?? faultOfNumber('epoch', epoch, 1, ANY))
       .find((fault) => fault !== undefined)
   );
+}
+
+function faultOfCheckpoints({ term, clock, sessions, cleared }: CheckpointSessions): string | undefined {
+  if (Math.max(sessions.length, cleared.length) > MAX_CHECKPOINT_BATCH)
+    return `a command sets at most ${MAX_CHECKPOINT_BATCH} checkpoints, and clears at most as many`;
+  return [
+    faultOfNumber('term', term, 1, ANY),
+    faultOfNumber('clock', clock, 0, ANY),
+    ...sessions.map(
+      ({ session, epoch, deadline }) =>
+        faultOfSession(session) ?? faultOfNumber('epoch', epoch, 1, ANY) ?? faultOfNumber('deadline', deadline, 0, ANY),
+    ),
+    ...cleared.map(faultOfSession),
+  ].find((fault) => fault !== undefined);
 }
 
 /** Why a query cannot be answered, whatever the state is; undefined where it can. */

@@ -1,5 +1,7 @@
 import type { Command } from './commands.js';
 
+export const CHECKPOINTS_SINCE = 5;
+
 /**
  * The cluster version since which each kind of command may be in the log (rule 20). A new kind gets a line with the next version; so does
  * what is new within a command, beside the kind, in `sinceOf`.
@@ -16,6 +18,7 @@ const SINCE: Readonly<Record<Command['type'], number>> = {
   proclaim: 1,
   break: 1,
   setQuotas: 1,
+  checkpointSessions: CHECKPOINTS_SINCE,
 };
 
 /** The cluster version that a command needs. */

@@ -58,6 +58,21 @@ export interface ExpireSessions {
   readonly sessions: readonly { readonly session: SessionId; readonly epoch: number }[];
 }
 
+/**
+ * The leader of `term` records how long idle sessions still live, so that the next leader does not give them their full
+ * time. Times are milliseconds on the lease clock, which runs while a leader can take renewals.
+ */
+export interface CheckpointSessions {
+  readonly type: 'checkpointSessions';
+  readonly term: number;
+  /** The new value of the lease clock. */
+  readonly clock: number;
+  /** At most 1,024. Each counts only if the session still has this epoch. */
+  readonly sessions: readonly { readonly session: SessionId; readonly epoch: number; readonly deadline: number }[];
+  /** Sessions that lose their checkpoints; at most 1,024. */
+  readonly cleared: readonly SessionId[];
+}
+
 /** Acquire, campaign, or enter. */
 export interface Acquire extends Request {
   readonly type: 'acquire';
@@ -120,6 +135,7 @@ export type Command =
   | OpenSession
   | CloseSession
   | ExpireSessions
+  | CheckpointSessions
   | Acquire
   | Release
   | ReleaseToken

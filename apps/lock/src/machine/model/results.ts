@@ -114,10 +114,15 @@ export type BreakResult = { readonly type: 'broken'; readonly holds: number } | 
 
 export type SetQuotasResult = { readonly type: 'quotasSet' } | QuotaExceeded;
 
+export interface CheckpointResult {
+  readonly type: 'checkpointed';
+}
+
 export type Result =
   | OpenResult
   | CloseResult
   | ExpireResult
+  | CheckpointResult
   | AcquireResult
   | ReleaseResult
   | LeaveResult
@@ -131,6 +136,7 @@ export interface ResultOf {
   readonly openSession: OpenResult;
   readonly closeSession: CloseResult;
   readonly expireSessions: ExpireResult;
+  readonly checkpointSessions: CheckpointResult;
   readonly acquire: AcquireResult;
   readonly release: ReleaseResult;
   readonly releaseToken: ReleaseResult;

@@ -1,7 +1,7 @@
 import { ItemSplitter, Slices } from '@lolraft/app-kit';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
-import { MAX_ITEM_BYTES, STATE_VERSION } from './format.js';
+import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS } from './format.js';
 import { StateBuilder } from './state-builder.js';
 
 /**
@@ -13,8 +13,11 @@ export async function decodeState(
   source: AsyncIterable<Uint8Array>,
   slices: Pick<Slices, 'areDue' | 'pause'> = new Slices(),
 ): Promise<Store> {
-  const items = new ItemSplitter(checkVersion, MAX_ITEM_BYTES);
   const builder = new StateBuilder();
+  const items = new ItemSplitter((version) => {
+    checkVersion(version);
+    if (version > VERSION_WITHOUT_CHECKPOINTS) builder.expectCheckpoints();
+  }, MAX_ITEM_BYTES);
   for await (const piece of source) {
     for (const item of items.add(piece)) {
       builder.add(item, items.checksum);
@@ -25,8 +28,9 @@ export async function decodeState(
 }
 
 function checkVersion(version: number): void {
-  if (version === STATE_VERSION) return;
+  if (version >= VERSION_WITHOUT_CHECKPOINTS && version <= STATE_VERSION) return;
   throw new UnknownEntryError(
-    `the state in a snapshot has version ${String(version)}, and this build knows version ${String(STATE_VERSION)}: run another build`,
+    `the state in a snapshot has version ${String(version)}, and this build knows versions 1 to ` +
+      `${String(STATE_VERSION)}: run another build`,
   );
 }

@@ -1,16 +1,28 @@
 import { itemPieces } from '@lolraft/app-kit';
 import { ByteWriter } from '../codec/byte-writer.js';
 import type { Shape } from '../codec/shape.js';
-import type { RequestId } from '../model/ids.js';
+import type { RequestId, SessionId } from '../model/ids.js';
 import type { Store } from '../state/store.js';
-import { claimItem, head, namespaceItem, objectItem, sessionItem, STATE_VERSION, stakeItem } from './format.js';
+import {
+  checkpointItem,
+  claimItem,
+  clockItem,
+  head,
+  namespaceItem,
+  objectItem,
+  sessionItem,
+  STATE_VERSION,
+  stakeItem,
+  VERSION_WITHOUT_CHECKPOINTS,
+} from './format.js';
 
 /**
  * The bytes of a state (see `format.ts`) in pieces of at most 64 KiB, each made when it is asked for. The store must not change meanwhile: give a
  * clone.
  */
 export function encodeState(store: Store): Generator<Uint8Array, void, undefined> {
-  return itemPieces(STATE_VERSION, itemsOf(store));
+  const version = store.trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : STATE_VERSION;
+  return itemPieces(version, itemsOf(store));
 }
 
 function item<T>(shape: Shape<T>, value: T): Uint8Array {
@@ -19,8 +31,8 @@ function item<T>(shape: Shape<T>, value: T): Uint8Array {
   return writer.finish();
 }
 
-function* itemsOf({ trees }: Store): Generator<Uint8Array, void, undefined> {
-  const { namespaces, sessions, objects, stakes, claims } = trees;
+function* itemsOf({ trees, clock }: Store): Generator<Uint8Array, void, undefined> {
+  const { namespaces, sessions, objects, stakes, claims, checkpoints } = trees;
   yield item(head, {
     namespaces: namespaces.size,
     sessions: sessions.size,
@@ -28,10 +40,12 @@ function* itemsOf({ trees }: Store): Generator<Uint8Array, void, undefined> {
     stakes: stakes.size,
     claims: claims.size,
   });
+  if (checkpoints.size > 0) yield item(clockItem, { clock, checkpoints: checkpoints.size });
   for (const namespace of namespaces.values()) yield item(namespaceItem, namespace);
   for (const session of sessions.values()) yield item(sessionItem, session);
   for (const object of objects.values()) yield item(objectItem, object);
   for (const stake of stakes.values()) yield item(stakeItem, stake);
   for (const [[sessionNo = 0, request = 0], claim] of claims.entries())
     yield item(claimItem, { sessionNo, request: request as RequestId, claim });
+  for (const [id, deadline] of checkpoints.entries()) yield item(checkpointItem, { id: id as SessionId, deadline });
 }

@@ -8,22 +8,26 @@ import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { Claim } from '../state/records.js';
 
 /**
- * The state as bytes: what the app gives to a snapshot, version 1. Items as `itemPieces` of app-kit writes them:
+ * The state as bytes: what the app gives to a snapshot. Items as `itemPieces` of app-kit writes them:
  *
  * | item | holds |
  * |---|---|
  * | head, 1 | how many there are of each of the others |
+ * | clock, 1, since version 2 | the lease clock, and the number of checkpoints |
  * | namespace, by name | name, quotas of its own |
  * | session, by id | number, id, namespace, owner, ttlMs, epoch, floor |
  * | object, by namespace and name | number, namespace, name, kind, size |
  * | stake, by number | number, numbers of object and session, want, token, requests, leaves |
  * | claim, by session and request | number of the session, request, and the number of the stake or the result |
+ * | checkpoint, by id, since version 2 | id of the session, deadline |
  * | end, 1 | CRC-32C |
  *
  * Everything else of the state (counts, queues) follows from these. The bytes follow from the state alone: members that
  * have the same one, whatever led there, write the same bytes.
  */
-export const STATE_VERSION = 1;
+export const STATE_VERSION = 2;
+/** A state without checkpoints is written in this version, which builds before cluster version 5 read too. */
+export const VERSION_WITHOUT_CHECKPOINTS = 1;
 
 /** No item is longer. */
 export const MAX_ITEM_BYTES = PIECE_BYTES;
@@ -43,6 +47,10 @@ export const head = struct<Head>({
   stakes: number(),
   claims: number(),
 });
+
+export const clockItem = struct({ clock: number(), checkpoints: number() });
+
+export const checkpointItem = struct({ id: hex128<SessionId>(), deadline: number() });
 
 export const namespaceItem = struct({ name: text, quotas: optional(quotas) });
 

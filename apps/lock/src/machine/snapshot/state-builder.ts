@@ -6,7 +6,17 @@ import { isFree } from '../state/grants.js';
 import { objectKey } from '../state/keys.js';
 import { type LockObject, type Session, sizeOfObject } from '../state/records.js';
 import { Store } from '../state/store.js';
-import { claimItem, type Head, head, namespaceItem, objectItem, sessionItem, stakeItem } from './format.js';
+import {
+  checkpointItem,
+  claimItem,
+  clockItem,
+  type Head,
+  head,
+  namespaceItem,
+  objectItem,
+  sessionItem,
+  stakeItem,
+} from './format.js';
 
 /**
  * Puts a store together, item by item. What no sequence of commands leads to is refused, wherever it can be seen: a state
@@ -15,8 +25,10 @@ import { claimItem, type Head, head, namespaceItem, objectItem, sessionItem, sta
 export class StateBuilder {
   readonly #store = Store.empty();
   #head: Head | undefined;
+  /** How many the state has; undefined until its clock is read. */
+  #checkpoints: number | undefined = 0;
   /** What is read so far of each. */
-  readonly #read = { namespaces: 0, sessions: 0, objects: 0, stakes: 0, claims: 0 };
+  readonly #read = { namespaces: 0, sessions: 0, objects: 0, stakes: 0, claims: 0, checkpoints: 0 };
   #liveClaims = 0;
   #stakeRequests = 0;
   #last: string | number | undefined;
@@ -24,22 +36,34 @@ export class StateBuilder {
   readonly #objects = new Map<number, { key: string; object: LockObject }>();
   #ended = false;
 
+  /** Called before the first item if the state has a version with checkpoints. */
+  expectCheckpoints(): void {
+    this.#checkpoints = undefined;
+  }
+
   /** @param checksum of everything before the item. */
   add(item: Uint8Array, checksum: number): void {
     const reader = new ByteReader(item, damaged);
     const expected = this.#head;
     if (expected === undefined) this.#head = head.read(reader);
+    else if (this.#checkpoints === undefined) this.#addClock(reader);
     else if (this.#read.namespaces < expected.namespaces) this.#addNamespace(reader);
     else if (this.#read.sessions < expected.sessions) this.#addSession(reader);
     else if (this.#read.objects < expected.objects) this.#addObject(reader);
     else if (this.#read.stakes < expected.stakes) this.#addStake(reader);
     else if (this.#read.claims < expected.claims) this.#addClaim(reader);
+    else if (this.#read.checkpoints < this.#checkpoints) this.#addCheckpoint(reader);
     else this.#end(reader, checksum);
     reader.end();
   }
 
   /** Reads one item and sees that its key is behind that of the one before. */
-  #next<T>(what: keyof Head, shape: Shape<T>, reader: ByteReader, keyOf: (value: T) => string | number): T {
+  #next<T>(
+    what: keyof Head | 'checkpoints',
+    shape: Shape<T>,
+    reader: ByteReader,
+    keyOf: (value: T) => string | number,
+  ): T {
     const value = shape.read(reader);
     const key = keyOf(value);
     const isFirst = this.#read[what]++ === 0;
@@ -110,6 +134,19 @@ export class StateBuilder {
       this.#liveClaims++;
     } else check(request >= session.floor, 'a request is remembered for nothing');
     this.#store.putClaim(session.id, request, claim);
+  }
+
+  #addClock(reader: ByteReader): void {
+    const { clock, checkpoints } = clockItem.read(reader);
+    check(checkpoints > 0, 'it has a clock without checkpoints');
+    this.#store.clock = clock;
+    this.#checkpoints = checkpoints;
+  }
+
+  #addCheckpoint(reader: ByteReader): void {
+    const { id, deadline } = this.#next('checkpoints', checkpointItem, reader, (one) => one.id);
+    check(this.#store.session(id) !== undefined, 'a checkpoint has no session');
+    this.#store.setCheckpoint(id, deadline);
   }
 
   #end(reader: ByteReader, checksum: number): void {

@@ -2,6 +2,7 @@ import type { Command } from '../model/commands.js';
 import type { LockEvent } from '../model/events.js';
 import type { Result } from '../model/results.js';
 import { acquire } from './acquire.js';
+import { checkpointSessions } from './checkpoints.js';
 import { leave } from './leave.js';
 import { setQuotas } from './quotas.js';
 import { breakHolds, cancel, proclaim, release, releaseToken } from './release.js';
@@ -38,6 +39,8 @@ function perform(step: Step, command: Command): Result {
       return closeSession(step, command);
     case 'expireSessions':
       return expireSessions(step, command);
+    case 'checkpointSessions':
+      return checkpointSessions(step, command);
     case 'acquire':
       return acquire(step, command);
     case 'release':

@@ -26,6 +26,7 @@ export class Step {
     const session = this.store.session(id);
     if (session === undefined) return undefined;
     this.store.putSession({ ...session, epoch: this.index, floor: Math.max(session.floor, floor) });
+    this.store.clearCheckpoint(id);
     if (floor > session.floor) this.store.forgetSettled(id, session.floor, floor);
     return this.store.session(id);
   }

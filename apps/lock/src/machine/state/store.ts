@@ -13,6 +13,8 @@ export interface Trees {
   readonly stakes: Tree<number, Stake>;
   /** By session and request. */
   readonly claims: Tree<Numbers, Claim>;
+  /** The deadlines of idle sessions on the lease clock, in milliseconds. */
+  readonly checkpoints: Tree<string, number>;
   // ----
   /** Sessions by namespace and id: `objectKey` of the two. */
   readonly members: Tree<string, SessionId>;
@@ -31,6 +33,7 @@ function emptyTrees(): Trees {
     objects: newTree(compareTexts),
     stakes: newTree((a: number, b: number) => a - b),
     claims: newTree(compareNumbers),
+    checkpoints: newTree(compareTexts),
     members: newTree(compareTexts),
     waiting: newTree(compareNumbers),
     held: newTree(compareNumbers),
@@ -45,29 +48,33 @@ function emptyTrees(): Trees {
 export class Store {
   /** For reading; changed by the methods only. */
   readonly trees: Trees;
+  #clock: number;
 
-  private constructor(trees: Trees) {
+  private constructor(trees: Trees, clock: number) {
     this.trees = trees;
+    this.#clock = clock;
   }
 
   static empty(): Store {
-    return new Store(emptyTrees());
+    return new Store(emptyTrees(), 0);
   }
 
   /** A view of this moment. Costs the same however large the state is; neither of the two sees the other change. */
   clone(): Store {
     const { trees } = this;
-    return new Store({
+    const clones = {
       namespaces: trees.namespaces.clone(),
       sessions: trees.sessions.clone(),
       objects: trees.objects.clone(),
       stakes: trees.stakes.clone(),
       claims: trees.claims.clone(),
+      checkpoints: trees.checkpoints.clone(),
       members: trees.members.clone(),
       waiting: trees.waiting.clone(),
       held: trees.held.clone(),
       ofSession: trees.ofSession.clone(),
-    });
+    };
+    return new Store(clones, this.#clock);
   }
 
   // ---- namespaces ----
@@ -113,8 +120,28 @@ export class Store {
       this.#count(session.namespace, 'requests', -1);
     }
     this.trees.sessions.delete(session.id);
+    this.clearCheckpoint(session.id);
     this.trees.members.delete(objectKey(session.namespace, session.id));
     this.#count(session.namespace, 'sessions', -1);
+  }
+
+  // ---- checkpoints ----
+
+  /** The lease clock, in milliseconds. It is 0 without checkpoints, so that such a state has nothing to store. */
+  get clock(): number {
+    return this.trees.checkpoints.size === 0 ? 0 : this.#clock;
+  }
+
+  set clock(value: number) {
+    this.#clock = value;
+  }
+
+  setCheckpoint(id: SessionId, deadline: number): void {
+    this.trees.checkpoints.set(id, deadline);
+  }
+
+  clearCheckpoint(id: SessionId): void {
+    if (this.trees.checkpoints.size > 0) this.trees.checkpoints.delete(id);
   }
 
   // ---- claims ----

@@ -1,7 +1,9 @@
-import { type KeeperOptions, LeaseKeeper } from '@lolraft/app-kit';
+import { type KeeperOptions, type KeeperSite, LeaseKeeper } from '@lolraft/app-kit';
 import type { Clock, RaftError } from '@lolraft/raft-core';
 import type { ExpireResult, ExpireSessions, LockEvent, SessionId, SessionInfo } from '../../machine/index.js';
 import { MAX_EXPIRY_BATCH } from '../../machine/index.js';
+
+export type SessionCheckpoints = NonNullable<KeeperSite<SessionId>['checkpoints']>;
 
 /** What the keeper needs of its node: see `KeeperSite`. */
 export interface SessionSite {
@@ -14,6 +16,7 @@ export interface SessionSite {
   notLeader(): RaftError;
   /** Through the log, here and not at another leader. */
   expire(command: ExpireSessions): Promise<ExpireResult>;
+  readonly checkpoints?: SessionCheckpoints;
 }
 
 /** The sessions of the lock service, as leases of their clients. */
@@ -34,6 +37,7 @@ export class SessionKeeper extends LeaseKeeper<SessionId> {
           const sessions = leases.map(({ id: session, epoch }) => ({ session, epoch }));
           await site.expire({ type: 'expireSessions', term, sessions });
         },
+        ...(site.checkpoints && { checkpoints: site.checkpoints }),
       },
       { expiryBatch: MAX_EXPIRY_BATCH, ...options },
     );

@@ -177,6 +177,8 @@ export class Naive {
         for (const { session } of dead) this.#end(session);
         return { type: 'expired', expired: dead.length, stale: command.sessions.length - dead.length };
       }
+      case 'checkpointSessions':
+        return { type: 'checkpointed' };
       case 'setQuotas':
         if (command.quotas === undefined) this.quotas.delete(command.namespace);
         else if (!this.#namespaces().has(command.namespace) && this.#namespaces().size >= MAX_NAMESPACES)

@@ -40,6 +40,7 @@ export class ThreeProcesses implements AsyncDisposable {
   readonly #pages: readonly string[];
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'lol-lock-three-'));
   readonly #nodes: NodeProcess[] = [];
+  readonly #args: string[][] = [];
   readonly #client: RaftClient;
 
   private constructor(base: number) {
@@ -49,7 +50,7 @@ export class ThreeProcesses implements AsyncDisposable {
   }
 
   /** @param flags of each node, besides those that it needs. */
-  static async start(flags: readonly string[] = []): Promise<ThreeProcesses> {
+  static async start(flags: readonly string[] = [], program = PROGRAM): Promise<ThreeProcesses> {
     const base = await findFreePorts(2 * NODES.length);
     const cluster = new ThreeProcesses(base);
     try {
@@ -57,7 +58,8 @@ export class ThreeProcesses implements AsyncDisposable {
       for (const n of NODES) {
         const args = ['--id', `n${n}`, '--members', members, '--data-dir', path.join(cluster.#folder, `n${n}`)];
         args.push('--http-listen', `${LOOPBACK}:${base + NODES.length + n}`, ...flags);
-        cluster.#nodes.push(await NodeProcess.start(PROGRAM, args, path.join(cluster.#folder, `n${n}.log`)));
+        cluster.#args.push(args);
+        await cluster.#launch(n, program);
       }
       await until(async () => (await cluster.led()) !== undefined, 'somebody leads, and all follow', 60_000);
       return cluster;
@@ -65,6 +67,17 @@ export class ThreeProcesses implements AsyncDisposable {
       await cluster[Symbol.asyncDispose]();
       throw error;
     }
+  }
+
+  async #launch(n: number, program: string): Promise<void> {
+    this.#nodes[n] = await NodeProcess.start(program, this.#args[n]!, path.join(this.#folder, `n${n}.log`));
+  }
+
+  /** Ends a node, starts it with this program, and waits until it follows or leads. */
+  async restart(n: number, program = PROGRAM): Promise<void> {
+    await this.#nodes[n]?.stop(10_000);
+    await this.#launch(n, program);
+    await until(async () => (await this.led()) !== undefined, 'somebody leads, and all follow', 60_000);
   }
 
   /** The number of the node that all say leads; undefined where they do not agree. */

@@ -42,6 +42,7 @@ export class LockLog {
   expired = 0;
   /** Sessions that an expiry named in vain: they were heard of in time. */
   spared = 0;
+  checkpoints = 0;
   #applied = 0;
 
   constructor(kernel: Kernel) {
@@ -86,6 +87,7 @@ export class LockLog {
       this.#sessions.set(command.session, { terms: command, promised: 0, ended: undefined });
     for (const event of events) this.#happens(event);
     if (command.type === 'acquire' && result.type === 'queued') this.#queued(command.name, command, result.position);
+    if (command.type === 'checkpointSessions') this.checkpoints += command.sessions.length;
     if (command.type === 'expireSessions' && result.type === 'expired') this.spared += result.stale;
     for (const [
       name,

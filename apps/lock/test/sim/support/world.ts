@@ -1,5 +1,15 @@
 import type { Lock } from '@lolraft/lock-client';
-import type { AppliedCommand, CallContext, MountedService, RaftApp, RaftHost, WriteOptions } from '@lolraft/raft-core';
+import {
+  type AppliedCommand,
+  type CallContext,
+  type Clock,
+  type MountedService,
+  type RaftApp,
+  RaftError,
+  type RaftGroup,
+  type RaftHost,
+  type WriteOptions,
+} from '@lolraft/raft-core';
 import { SimCluster, type SimNode, SimRandom } from '@lolraft/raft-testkit';
 import {
   decodeCommand,
@@ -11,6 +21,7 @@ import {
   LockService,
   type SessionId,
 } from '../../../src/index.js';
+import { CHECKPOINTS_SINCE } from '../../../src/machine/model/commands-since.js';
 import { FencedRegister } from './fenced-register.js';
 import { Ghost } from './ghost.js';
 import { Harm, type HarmSite } from './harm.js';
@@ -30,6 +41,7 @@ export interface Seen {
   /** Looks of a client that found what it holds held. */
   looks: number;
   terms: number;
+  checkpoints: number;
   installs: number;
   refused: number;
   operations: number;
@@ -66,7 +78,7 @@ export class LockWorld implements HarmSite {
   constructor(seed: number, change: Partial<LockScenario> = {}) {
     const random = new SimRandom(seed);
     this.#random = random;
-    const scenario = { ...drawScenario(random), ...change };
+    const scenario = { ...drawScenario(random), hasCheckpoints: seed % 2 === 0, ...change };
     this.scenario = scenario;
     this.cluster = new SimCluster({
       seed: random.bits(),
@@ -126,6 +138,7 @@ export class LockWorld implements HarmSite {
       install: (snapshot) => app.install(snapshot),
       snapshot: () => app.snapshot(),
       validate: (payload, terms) => app.validate(payload, terms),
+      prepareHandover: () => app.prepareHandover(),
     };
   }
 
@@ -137,6 +150,7 @@ export class LockWorld implements HarmSite {
       this.#installs++;
       this.#harm.installed(node);
     });
+    if (this.scenario.hasCheckpoints) raiseVersion(host.group('g1'), clock);
     const group = this.#watched(node, host.group('g1'));
     const options = { sessions: this.scenario.keeper };
     return [new LockService({ ...life, group, events: host.events, clock }, options).mounted];
@@ -256,6 +270,7 @@ export class LockWorld implements HarmSite {
       grants: log.grants,
       expired: log.expired,
       spared: log.spared,
+      checkpoints: log.checkpoints,
       promises: this.#promises,
       looks: this.#looks,
       terms: cluster.leader()?.group(0)?.consensusState.term ?? 0,
@@ -265,4 +280,17 @@ export class LockWorld implements HarmSite {
       undecided: history.undecided,
     };
   }
+}
+
+/** Tries until the version is raised: only a leader that all members are connected with can do it. */
+function raiseVersion(group: RaftGroup, clock: Clock): void {
+  clock.setTimer(100, () => {
+    const { role, configuration } = group.consensusState;
+    if (configuration.clusterVersion >= CHECKPOINTS_SINCE || group.failure !== undefined) return;
+    if (role === 'leader')
+      group.raiseClusterVersion(CHECKPOINTS_SINCE).catch((error: unknown) => {
+        if (!(error instanceof RaftError)) throw error;
+      });
+    raiseVersion(group, clock);
+  });
 }
