@@ -1,4 +1,6 @@
+import { encodeQuery, getKey, resultOf } from '@lolraft/kvs-client';
 import { findFreePorts } from '@lolraft/node-kit/local';
+import { groupId } from '@lolraft/raft-core';
 import { makeDataFolder } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
@@ -74,6 +76,34 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     }
   });
 
+  it('shows a write that a node has acknowledged in its next local read, native or over HTTP', async () => {
+    const { shards } = await store.admin.map();
+    for (const [node, id] of ['n1', 'n2'].entries()) {
+      const connection = await store.fleet.transport.connect(store.fleet.node(id).address);
+      for (const [key, shard] of [
+        ['1', shards[0]],
+        ['z', shards.at(-1)],
+      ] as const) {
+        const level = { type: 'local', minIndex: 0 } as const;
+        const query = {
+          type: 'query',
+          group: groupId(shard!.group),
+          level,
+          payload: encodeQuery(getKey(key)),
+        } as const;
+        for (let i = 0; i < 3; i++) {
+          const [, first] = await ask(node, 'PUT', pathOf(key), 'v');
+          const { value } = (await connection.call(query, { credential: reader.token })) as { value: Uint8Array };
+          expect(resultOf('range', value).result.kvs[0]?.modRevision, `native, at ${id}`).to.equal(first.revision);
+          const [, second] = await ask(node, 'PUT', pathOf(key), 'v');
+          expect((await ask(node, 'GET', `${pathOf(key)}?level=local`))[1].modRevision, id).to.equal(second.revision);
+        }
+        await ask(node, 'DELETE', pathOf(key));
+      }
+      await connection.close();
+    }
+  });
+
   it('lists keys page by page over all shards, and each shard as of one moment', async () => {
     for (const key of KEYS) expect((await ask(1, 'PUT', pathOf(key), 'old'))[0]).to.equal(200);
     let [, page] = await ask(1, 'GET', '/v1/keys?limit=5');
@@ -113,7 +143,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     expect((await ask(0, 'GET', `/v1/leases/${lease}`))[1]).to.deep.include(described);
     const listed = { leases: [{ lease, ttl: 60_000, count: 2 }], more: false };
     expect((await ask(1, 'GET', '/v1/leases'))[1]).to.deep.equal(listed);
-    expect((await ask(1, 'DELETE', `/v1/leases/${lease}`))[0]).to.equal(200);
+    expect((await ask(1, 'DELETE', `/v1/leases/${lease}`))[1]).to.have.all.keys('revision');
     await until(async () => (await ask(1, 'GET', pathOf('leased')))[0] === 404, 'the key has gone with its lease');
     expect((await ask(0, 'PUT', `/v1/leases/${lease}`))[0]).to.equal(404);
   });
