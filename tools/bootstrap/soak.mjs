@@ -109,9 +109,12 @@ function steps(scale) {
     },
     {
       name: 'upgrade',
-      what: 'rolling upgrades of kvs from the released 9881a79 under load, with leases and the comparison of replicas',
-      command: npm('apps/kvs', '--grep', 'leases of a released build|the comparison of replicas'),
-      prepare: async () => ({ LOL_RELEASED_KVS: await releasedKvs('9881a79') }),
+      what: 'rolling upgrades of kvs and lock from the released 9881a79, under load',
+      command: [
+        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'apps/lock', '--'],
+        ...['--grep', 'of a released build|the comparison of replicas'],
+      ],
+      prepare: () => releasedPrograms('9881a79'),
       tells: /upgrade|passing|pending|failing/,
     },
     {
@@ -209,10 +212,11 @@ function steps(scale) {
   ];
 }
 
-/** Builds the program `kvs` of a commit, and returns its path. */
-async function releasedKvs(commit) {
+/** Builds a commit, and returns the variables that name its programs. */
+async function releasedPrograms(commit) {
   const { prepareRuntimes } = await import('../chaos/dist/src/cluster/runtimes.js');
-  return (await prepareRuntimes([], commit)).released.file;
+  const kvs = (await prepareRuntimes([], commit)).released.file;
+  return { LOL_RELEASED_KVS: kvs, LOL_RELEASED_LOCK: path.join(kvs, '../../../lock/bin/lock.cjs') };
 }
 
 function run({ command: [program, ...args], env, tells }) {

@@ -91,7 +91,7 @@ async function buildCommit(commit: string): Promise<Executable> {
     await exec('git', ['archive', '--output', path.join(cwd, 'source.tar'), hash], { cwd: REPO });
     await exec('tar', ['-xf', 'source.tar'], { cwd });
     await exec('npm', ['ci', '--no-audit', '--no-fund'], { cwd });
-    await exec('npm', ['exec', '--', 'tsc', '-b', 'apps/kvs'], { cwd });
+    await exec('npm', ['exec', '--', 'tsc', '-b', 'apps/kvs', 'apps/lock'], { cwd });
     writeFileSync(built, '');
   }
   return { name: `build ${hash.slice(0, 7)}`, file: path.join(cwd, KVS) };
