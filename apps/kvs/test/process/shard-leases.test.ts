@@ -68,10 +68,7 @@ describe('leases of a store with shards', function () {
     const [id = ''] = /\d+/.exec(granted.out.toString()) ?? [];
     expect((await kvs(['put', 'z/cli', 'v', '--lease', id])).code).to.equal(0);
     const ended = await kvs(['lease', 'revoke', id]);
-    expect([ended.code, ended.out.toString()]).to.deep.equal([
-      0,
-      'revoked; the shards delete its keys in a moment\n',
-    ]);
+    expect([ended.code, ended.out.toString()]).to.deep.equal([0, 'revoked; the shards delete its keys in a moment\n']);
     const other = await client.leases.grant(60_000);
     const { out } = await kvs(['lease', 'revoke', String(other.id), '--json']);
     expect(JSON.parse(out.toString())).to.have.all.keys('revision');
