@@ -3,7 +3,7 @@ import type { NodeMemory } from '../api/node-memory.js';
 import { GrpcStatus } from '../grpc/status.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../watch/watch-service.js';
-import type { EtcdError } from './errors.js';
+import { type EtcdError, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { numberOf } from './members.js';
 import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdStream } from './contract.js';
@@ -111,7 +111,10 @@ export class EtcdService {
     const { readiness } = this.#options;
     const open = (): EtcdConversation => stream.open(this.#callOf(caller), reader);
     if (readiness.isReady) return open();
-    const ready = this.#patiently(caller, () => readiness.wait());
+    // etcd does not respond before it is ready. Its clients end a watch after "no leader", but not after a timeout.
+    const ready = this.#patiently({ needsLeader: false }, () => readiness.wait()).catch((error: unknown) => {
+      throw wantsLeader(error) ? refusal('timedOut', error) : error;
+    });
     return this.#waitingStreams.add(stream, reader, ready, open);
   }
 

@@ -10,7 +10,15 @@ import { MAX_HELD_BYTES, WaitingStreams } from '../../src/etcd/waiting-streams.j
 import { proto } from '../../src/etcd/wire.js';
 import { PROGRAM } from '../support/program.js';
 import { ApiClient } from './api-client.js';
-import { etcdctl, leaderOf, type Served, serveKvs, skipWithout } from './support.js';
+import { etcdctl, leaderOf, RunningCtl, type Served, serveKvs, skipWithout } from './support.js';
+
+/** Undefined if nothing listens there. */
+function statusOf(url: string): Promise<number | undefined> {
+  return fetch(url).then(
+    ({ status }) => status,
+    () => undefined,
+  );
+}
 
 describe("the readiness of a node for etcd's API", () => {
   const RESTARTED = {
@@ -108,6 +116,34 @@ describe('a stream that is opened before the node is ready', () => {
   });
 });
 
+describe('a node that waits for the bootstrap', () => {
+  it('keeps a watch of etcdctl until the cluster is there', async function () {
+    skipWithout(this, 'etcdctl');
+    const ports = await freePorts(3);
+    const [first = '', second = '', endpoint = ''] = ports.map((port) => `127.0.0.1:${port}`);
+    const folder = makeDataFolder(undefined, 'etcd-waiting');
+    const start = (id: string, ...more: string[]): Promise<ServerProcess> => {
+      const place = ['--members', `n1=ws://${first},n2=ws://${second}`, '--data-dir', path.join(folder.path, id)];
+      const log = path.join(folder.path, `${id}.log`);
+      return ServerProcess.start(id, process.execPath, [PROGRAM, 'serve', '--id', id, ...place, ...more], log);
+    };
+    const nodes = [await start('n1', '--etcd-listen', endpoint)];
+    try {
+      await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
+      await using watch = new RunningCtl([endpoint], ['watch', 'key', '--rev', '1']);
+      // The watch reaches the node while another etcdctl does.
+      await etcdctl([endpoint], ['endpoint', 'status']);
+      nodes.push(await start('n2'));
+      await until(async () => (await etcdctl([endpoint], ['put', 'key', 'value'])).code === 0, 'a put succeeds');
+      await until(() => watch.hasEnded || watch.stdout.includes('value'), 'the watch has an event');
+      expect(watch.hasEnded).to.equal(false);
+    } finally {
+      await Promise.all(nodes.map((node) => node.stop('SIGTERM')));
+      folder.remove();
+    }
+  });
+});
+
 describe("a node of a cluster with etcd's users", () => {
   const ROOT = ['--user', 'root:secret'];
   const KEY = btoa('early');
@@ -118,11 +154,6 @@ describe("a node of a cluster with etcd's users", () => {
       await fetch(`http://${endpoint}/v3/${route}`, { method: 'POST', body: JSON.stringify(request), headers })
     ).text();
   };
-  const statusOf = (url: string): Promise<number | undefined> =>
-    fetch(url).then(
-      ({ status }) => status,
-      () => undefined,
-    );
   const logIn = async (endpoint: string): Promise<string> =>
     (JSON.parse(await post(endpoint, 'auth/authenticate', { name: 'root', password: 'secret' })) as { token: string })
       .token;
