@@ -29,6 +29,7 @@ import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/com
 import { findFault } from './state/check.js';
 import { checkReturnedKeys } from './state/large-deletes.js';
 import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
+import { STATS_QUERY } from './state/stats-query.js';
 import { Store } from './state/store.js';
 import {
   answeringAsked,
@@ -60,6 +61,8 @@ export interface KvsAppOptions {
   readonly onChange?: () => void;
   /** Told before a command that gives up some of the past of `store`. Must not throw. */
   readonly onCompaction?: () => void;
+  /** @internal A promise while local reads of keys have to wait: see `Readiness`. */
+  readonly whenReady?: () => Promise<void> | undefined;
 }
 
 /** Told of what the state machine of a node does to leases, right after it. */
@@ -99,6 +102,7 @@ export class KvsApp implements RaftApp {
   readonly #othersBytes: () => number;
   readonly #onChange: () => void;
   readonly #onCompaction: () => void;
+  readonly #whenReady: KvsAppOptions['whenReady'];
   readonly #own = new WeakSet<Uint8Array>();
   #store = Store.empty();
   #node: KvsAppNode | undefined;
@@ -118,6 +122,7 @@ export class KvsApp implements RaftApp {
     this.#othersBytes = options.othersBytes ?? (() => 0);
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
+    this.#whenReady = options.whenReady;
     const needed = heapWarning(quotaBytes);
     if (needed !== undefined) warn(needed);
   }
@@ -208,6 +213,12 @@ export class KvsApp implements RaftApp {
     else if (command.type === 'leaseRevoke' && !leases.has(command.id)) this.#node?.leases.ended(command.id);
     else if (command.type === 'leaseExpire')
       for (const { id } of command.leases) if (!leases.has(id)) this.#node?.leases.ended(id);
+  }
+
+  /** @internal The statistics show no keys, and an operator needs them most while a node catches up. */
+  beforeLocalRead(request: Uint8Array): Promise<void> | undefined {
+    const isStats = request.length === STATS_QUERY.length && Buffer.compare(request, STATS_QUERY) === 0;
+    return isStats ? undefined : this.#whenReady?.();
   }
 
   /**

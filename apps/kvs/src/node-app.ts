@@ -222,18 +222,24 @@ export const KVS: NodeApp<KvsSettings> = {
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;
-    const [{ KvsApp: App }, { KvsService }, { WatchService }, { NodeMemory }] = await Promise.all([
+    const [{ KvsApp: App }, { KvsService }, { WatchService }, { NodeMemory }, { Readiness }] = await Promise.all([
       import('./app.js'),
       import('./service/kvs-service.js'),
       import('./watch/watch-service.js'),
       import('./api/node-memory.js'),
+      import('./api/readiness.js'),
     ]);
-    const watches = new WatchService();
+    let readiness: InstanceType<typeof Readiness> | undefined;
+    // Only the default group has etcd's users.
+    const whenReady = (id: GroupId): Promise<void> | undefined =>
+      id === DEFAULT_GROUP ? readiness?.wait() : undefined;
+    const watches = new WatchService(undefined, whenReady);
     const quota = Math.ceil(quotaBytes / groups.length);
     const warnings = new EarlyWarnings();
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
-      const app: KvsApp = new App({ maxValueBytes, quotaBytes: quota, onWarning, ...watches.add(id, () => app.store) });
+      const options = { maxValueBytes, quotaBytes: quota, onWarning, whenReady: () => whenReady(id) };
+      const app: KvsApp = new App({ ...options, ...watches.add(id, () => app.store) });
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
@@ -259,6 +265,11 @@ export const KVS: NodeApp<KvsSettings> = {
       services(host) {
         const stores = Array.from(apps, ([id, app]) => ({ group: host.group(id), app }));
         service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
+        const main = apps.get(DEFAULT_GROUP);
+        if (main !== undefined) {
+          readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
+          readiness.follow(host.events, warnings.warn);
+        }
         return [service.mounted, watches.mount(host)];
       },
       async attach(host, http, security) {
@@ -281,13 +292,14 @@ export const KVS: NodeApp<KvsSettings> = {
         if (etcdListen !== undefined) {
           const { EtcdServer } = await import('./etcd/server.js');
           const app = apps.get(DEFAULT_GROUP);
-          if (app === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
+          if (app === undefined || readiness === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
           const own = {
             host,
             state: () => app.store,
             memory,
             security,
             watches,
+            readiness,
             lessor,
             cors: settings.cors,
             quotaUse: () => useOf(app.store, quota),

@@ -3,7 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kvs = mutantsOf('apps/kvs/src');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
-const READY = "etcd's API: a node does not serve the states that it passes while it catches up";
+const READY = 'kvs: a node does not serve the states that it passes while it catches up';
 const BOUNDED = "etcd's API: no client can exhaust a node's memory";
 const HEALTHY = "etcd's API: only a stalled client is evicted";
 
@@ -160,8 +160,29 @@ export const ETCD: readonly Mutant[] = [
     'if (readiness.isReady) return open();',
     'if (readiness.isReady || !caller.needsLeader) return open();',
   ),
-  kvs('a-replaying-node-is-ready', READY, 'etcd/readiness', 'appliedIndex < commitIndex', 'appliedIndex > commitIndex'),
-  kvs('a-renewed-node-is-ready', READY, 'etcd/readiness', '=== id && member.store', '=== id || member.store'),
+  kvs('a-replaying-node-is-ready', READY, 'api/readiness', 'appliedIndex < (', 'appliedIndex > ('),
+  kvs(
+    'a-crashed-node-forgets-a-revocation',
+    READY,
+    'api/readiness',
+    '? lastIndex :',
+    '? Math.min(lastIndex, commitIndex) :',
+  ),
+  kvs(
+    'a-joining-node-serves-local-reads',
+    READY,
+    'app',
+    'isStats ? undefined :',
+    'isStats || request.length > 0 ? undefined :',
+  ),
+  kvs(
+    'a-joining-node-serves-native-watches',
+    READY,
+    'watch/watch-stream',
+    'this.#hub === undefined ? this.#site.whenReady',
+    'this.#hub !== undefined ? this.#site.whenReady',
+  ),
+  kvs('a-renewed-node-is-ready', READY, 'api/readiness', '=== id && member.store', '=== id || member.store'),
   kvs(
     'waiting-streams-share-no-limit',
     BOUNDED,

@@ -34,8 +34,8 @@ export const SIZE: readonly Mutant[] = [
     'answers-without-a-place-are-made-all-the-same',
     IN_TIME,
     'node/group-reads',
-    'const room = read.caller.room?.();',
-    'const room = (() => undefined as Promise<void> | undefined)();',
+    '?? read.caller.room?.();',
+    '?? undefined;',
   ),
   kvs(
     'a-query-goes-on-with-what-is-applied-meanwhile',

@@ -120,7 +120,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
     { project: 'apps/kvs', only: /^state\/lease-aliases/, sources: /\/(lease-aliases|machine|shown-leases)\.ts$/ },
     { project: 'apps/kvs', only: /^etcd\/lease-ids/, sources: /\/lease-ids/ },
-    { project: 'apps/kvs', only: /^etcd\/readiness/, sources: /\/etcd\/(readiness|service|waiting-streams)/ },
+    {
+      project: 'apps/kvs',
+      only: /^etcd\/readiness/,
+      sources: /\/(readiness|etcd\/service|waiting-streams|app|watch-stream)\.ts$/,
+    },
     { project: 'apps/kvs', only: /^etcd\/lease-lists/, sources: /\/etcd\/leases/ },
     { project: 'apps/kvs', only: /^etcd\/web\b/, sources: /\/etcd\/(websocket|cors)/ },
     { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\/|\/views/ },

@@ -1,7 +1,7 @@
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
 import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
-import type { Readiness } from './readiness.js';
+import type { Readiness } from '../api/readiness.js';
 import { STATS_QUERY } from '../state/stats-query.js';
 
 /** Some clients, Patroni among them, send a body with a GET. As with etcd, it is not read. */
@@ -13,9 +13,10 @@ type Check = () => Promise<string | undefined>;
 
 /** etcd's `/version`, `/health`, `/livez` and `/readyz`. */
 export function healthRoutes(group: RaftGroup, readiness: Readiness, isFull: () => boolean): Route[] {
-  const local = checkOf(() =>
-    readiness.wait().then(() => group.read(STATS_QUERY, { level: 'local', timeout: READ_MS })),
-  );
+  const local = checkOf(async () => {
+    await readiness.wait();
+    await group.read(STATS_QUERY, { level: 'local', timeout: READ_MS });
+  });
   const linearizable = checkOf(() => group.read(STATS_QUERY, { timeout: READ_MS }));
   const problem = async ({ query }: HttpRequest): Promise<string> => {
     if (isFull() && !query.getAll('exclude').includes('NOSPACE')) return 'ALARM NOSPACE';

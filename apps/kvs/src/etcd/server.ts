@@ -17,7 +17,7 @@ import { healthRoutes } from './health.js';
 import { ClientUrls } from './members.js';
 import { nameAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
-import { Readiness } from './readiness.js';
+import type { Readiness } from '../api/readiness.js';
 import { EtcdService } from './service.js';
 import { EtcdWebSockets } from './websocket.js';
 
@@ -32,6 +32,7 @@ export interface EtcdServerOptions {
   readonly memory: NodeMemory;
   readonly security: AppSecurity;
   readonly watches: WatchService;
+  readonly readiness: Readiness;
   /** Asks in the name of whoever has this token. */
   readonly lessor: (credential?: string) => Lessor;
   /** `host:port` or a port; a URL with both is fine too. */
@@ -81,6 +82,7 @@ export class EtcdServer implements AsyncDisposable {
     memory,
     security,
     watches,
+    readiness,
     lessor,
     listen,
     members,
@@ -96,16 +98,10 @@ export class EtcdServer implements AsyncDisposable {
       security.warn(
         `a call of etcd's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
       );
-    const readiness = new Readiness(group);
-    const prepare = (): void => void readiness.prepare().catch(onFault);
     let { term } = group.status();
     host.events.on('state', (event) => {
-      if (event.group !== DEFAULT_GROUP) return;
-      ({ term } = event);
-      // The group is in the middle of a turn.
-      if (event.leader !== undefined) queueMicrotask(prepare);
+      if (event.group === DEFAULT_GROUP) ({ term } = event);
     });
-    prepare();
     const isStoreFull = (): boolean => isFull(quotaUse());
     const callers = new Callers({ group, state, security, lessor });
     const service = new EtcdService({

@@ -10,7 +10,7 @@ import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdSt
 import { ServedCall } from './served-call.js';
 import { type EtcdSite, methodsOf, streamsOf } from './methods.js';
 import { nextChange } from './next-change.js';
-import type { Readiness } from './readiness.js';
+import type { Readiness } from '../api/readiness.js';
 import { Views } from '../api/views.js';
 import { WaitingStreams } from './waiting-streams.js';
 import { watchStreams } from './watching.js';
@@ -112,7 +112,7 @@ export class EtcdService {
     const open = (): EtcdConversation => stream.open(this.#callOf(caller), reader);
     if (readiness.isReady) return open();
     // etcd does not respond before it is ready. Its clients end a watch after "no leader", but not after a timeout.
-    const ready = this.#patiently({ needsLeader: false }, () => readiness.wait()).catch((error: unknown) => {
+    const ready = this.#patiently({ needsLeader: false }, async () => readiness.wait()).catch((error: unknown) => {
       throw wantsLeader(error) ? refusal('timedOut', error) : error;
     });
     return this.#waitingStreams.add(stream, reader, ready, open);

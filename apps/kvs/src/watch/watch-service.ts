@@ -66,15 +66,24 @@ interface WatchedGroup {
   contact: Contact | undefined;
 }
 
+function groupNamed(name: string): GroupId {
+  return groupId(name === '' ? DEFAULT_GROUP : name);
+}
+
 /** Serves the watches of a node's groups, from what the node has applied. */
 export class WatchService {
   readonly #groups = new Map<GroupId, WatchedGroup>();
   #host: RaftHost | undefined;
   readonly #keep: number | undefined;
+  readonly #whenReady: ((id: GroupId) => Promise<void> | undefined) | undefined;
   #bytes = 0;
 
-  /** @param keep As `WatchHub` has it. */
-  constructor(keep?: number) {
+  /**
+   * @param keep As `WatchHub` has it.
+   * @param whenReady A promise while native watches of a group have to wait: see `Readiness`.
+   */
+  constructor(keep?: number, whenReady?: (id: GroupId) => Promise<void> | undefined) {
+    this.#whenReady = whenReady;
     this.#keep = keep;
   }
 
@@ -170,8 +179,9 @@ export class WatchService {
     let leave = (): void => undefined;
     let group: GroupId | undefined;
     const stream = new WatchStream({
+      whenReady: (name) => this.#whenReady?.(groupNamed(name)),
       hub: (name) => {
-        group = groupId(name === '' ? DEFAULT_GROUP : name);
+        group = groupNamed(name);
         this.#checkOpen(group);
         const joined = this.join(group, stream);
         ({ leave } = joined);

@@ -23,6 +23,8 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 
 /** What a stream is told of its node. */
 export interface StreamSite {
+  /** A promise if the first request has to wait. If it rejects, the stream fails. */
+  whenReady?(group: string): Promise<void> | undefined;
   /** @throws {RaftError} if the group does not run here. */
   hub(group: string): WatchHub;
   /** Called before each response. @throws {PermissionDeniedError} if the client may not read any more. */
@@ -73,16 +75,18 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   async listen(messages: AsyncIterable<Uint8Array>): Promise<void> {
     try {
       for await (const bytes of messages) {
+        const request = decodeWatchRequest(bytes);
+        const ready = this.#hub === undefined ? this.#site.whenReady?.(request.group) : undefined;
+        if (ready !== undefined) await ready;
         if (this.#end !== undefined) return;
-        this.#ask(bytes);
+        this.#ask(request);
       }
     } catch (error) {
       this.fail(error instanceof Error ? error : new InternalError(String(error)));
     }
   }
 
-  #ask(bytes: Uint8Array): void {
-    const request = decodeWatchRequest(bytes);
+  #ask(request: ReturnType<typeof decodeWatchRequest>): void {
     const hub = (this.#hub ??= this.#site.hub(request.group));
     for (const id of request.end) this.#endWatch(id);
     for (const begin of request.begin) {

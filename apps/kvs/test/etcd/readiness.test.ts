@@ -1,11 +1,12 @@
-import { NotLeaderError, type NodeStatus, type ReadResult } from '@lolraft/raft-core';
+import { connect } from '@lolraft/kvs-client';
+import { NotLeaderError, type NodeStatus, type RaftError, type ReadResult } from '@lolraft/raft-core';
 import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { EtcdConversation, EtcdReader } from '../../src/etcd/contract.js';
-import { LEADER_WAIT_MS, Readiness } from '../../src/etcd/readiness.js';
+import { LEADER_WAIT_MS, Readiness } from '../../src/api/readiness.js';
 import { MAX_HELD_BYTES, WaitingStreams } from '../../src/etcd/waiting-streams.js';
 import { proto } from '../../src/etcd/wire.js';
 import { PROGRAM } from '../support/program.js';
@@ -20,16 +21,27 @@ function statusOf(url: string): Promise<number | undefined> {
   );
 }
 
-describe("the readiness of a node for etcd's API", () => {
+describe('the readiness of a node', () => {
   const RESTARTED = {
-    ...{ id: 'n1', storeId: 'disk', leader: undefined, uptime: LEADER_WAIT_MS, appliedIndex: 9, commitIndex: 9 },
+    ...{
+      id: 'n1',
+      storeId: 'disk',
+      leader: undefined,
+      uptime: LEADER_WAIT_MS,
+      appliedIndex: 9,
+      commitIndex: 9,
+      lastIndex: 10,
+    },
     membership: { members: [{ id: 'n1', store: 'disk' }] },
   };
-  const readinessOf = (changed: object, read = (): Promise<unknown> => Promise.resolve()): Readiness =>
-    new Readiness({
-      status: () => ({ ...RESTARTED, ...changed }) as unknown as NodeStatus,
-      read: read as () => Promise<ReadResult>,
-    });
+  const readinessOf = (
+    changed: object,
+    read = (): Promise<unknown> => Promise.resolve(),
+    hasUsers = false,
+  ): Readiness => {
+    const status = (): NodeStatus => ({ ...RESTARTED, ...changed }) as unknown as NodeStatus;
+    return new Readiness({ status, read: read as () => Promise<ReadResult> }, () => hasUsers);
+  };
 
   it('holds for a member that has restarted, has applied its log, and finds no leader', () => {
     expect(readinessOf({}).isReady).to.equal(true);
@@ -46,12 +58,24 @@ describe("the readiness of a node for etcd's API", () => {
       expect(readinessOf(changed).isReady).to.equal(false);
     });
 
+  it('does not hold for a node with users whose log has entries that may be committed', () => {
+    expect(readinessOf({}, undefined, true).isReady).to.equal(false);
+    expect(readinessOf({ lastIndex: 9 }, undefined, true).isReady).to.equal(true);
+  });
+
+  it('is waited for while the node starts and has no leader yet', async () => {
+    let reads = 0;
+    const read = (): Promise<void> => (++reads < 3 ? Promise.reject(new NotLeaderError(undefined)) : nextTurn());
+    await readinessOf({ uptime: 0 }, read).wait();
+    expect(reads).to.equal(3);
+  });
+
   it('holds from the first linearizable read on, which all waiting calls share', async () => {
     let reads = 0;
     const readiness = readinessOf({ leader: 'n2' }, () =>
       ++reads === 1 ? Promise.reject(new NotLeaderError(undefined)) : nextTurn(),
     );
-    await readiness.prepare();
+    expect(await readiness.wait()?.catch((error: unknown) => error)).to.be.instanceOf(NotLeaderError);
     expect(readiness.isReady).to.equal(false);
     await Promise.all([readiness.wait(), readiness.wait()]);
     await readiness.wait();
@@ -173,10 +197,11 @@ describe("a node of a cluster with etcd's users", () => {
     const { members } = JSON.parse(await post(first, 'cluster/member/list', {})) as {
       members: { ID: string; peerURLs: string[] }[];
     };
-    const [address = '', endpoint = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+    const [address = '', endpoint = '', http = ''] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
     const folder = makeDataFolder(undefined, 'etcd-joining');
     const args = [
       ...[PROGRAM, 'serve', '--id', 'n9', '--listen', address, '--etcd-listen', endpoint],
+      ...['--http-listen', http, '--http-api', 'true'],
       ...['--join', members.flatMap(({ peerURLs }) => peerURLs).join(), '--data-dir', path.join(folder.path, 'data')],
     ];
     const joining = await ServerProcess.start('n9', process.execPath, args, path.join(folder.path, 'log'));
@@ -205,12 +230,29 @@ describe("a node of a cluster with etcd's users", () => {
         await until(async () => !/no leader|timed out/.test((response = await call())), 'the node responds');
         return response;
       });
+      await using native = connect([`ws://${address}`]);
+      const failureOf = (call: Promise<unknown>): Promise<unknown> =>
+        call.then(
+          () => 'served',
+          (error: unknown) => (error as RaftError).code,
+        );
+      const watched = async (): Promise<void> => {
+        for await (const event of native.watch({ key: 'early' }, { fromRevision: 1 }))
+          throw new Error(JSON.stringify(event));
+      };
+      const others = Promise.all([
+        failureOf(native.get('early', { level: 'local', timeout: 60_000 })),
+        failureOf(watched()),
+      ]);
+      expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(503);
       const added = await etcdctl(
         [first],
         [...ROOT, 'member', 'add', 'n9', '--learner', `--peer-urls=http://${address}`],
       );
       expect(added.stdout).to.include('added to cluster');
       for (const response of await Promise.all(responses)) expect(response).to.include('user name is empty');
+      expect(await others).to.deep.equal(['PERMISSION_DENIED', 'PERMISSION_DENIED']);
+      expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(403);
       expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(200);
     } finally {
       await joining.stop('SIGTERM');

@@ -70,6 +70,7 @@ export class GroupReads {
       // It may wait, and so may the app's answer. Whoever asks may use the memory again at once.
       payload: copyBytes(payload),
       caller,
+      isLocal: level.type === 'local',
       // Its timeout is the queue's to watch, together with those of all other reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
@@ -192,20 +193,25 @@ export class GroupReads {
     this.#ready = this.#ready.slice(asked);
   }
 
-  /** Where the answer has no room, the read is ready again once it has. */
+  /** If the app defers the read, or the response has no room, the read is ready again once that has ended. */
   #askIfRoom(read: PendingRead): void {
-    const room = read.caller.room?.();
-    if (room === undefined) {
+    const wait = (read.isLocal ? this.#site.app.beforeLocalRead?.(read.payload) : undefined) ?? read.caller.room?.();
+    if (wait === undefined) {
       this.#ask(read);
       return;
     }
     this.#queue.answering(read);
     this.#site.wake();
-    void room.then(() => {
-      if (!this.#queue.isAnswering(read)) return;
-      this.#ready.push(read);
-      this.#site.wake();
-    });
+    wait.then(
+      () => {
+        if (!this.#queue.isAnswering(read)) return;
+        this.#ready.push(read);
+        this.#site.wake();
+      },
+      (error: unknown) => {
+        if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
+      },
+    );
   }
 
   /** One after the other, so that few answers are half done at a time. */

@@ -16,6 +16,7 @@ export interface ReadCaller extends Settle<ReadResult> {
 export interface PendingRead {
   readonly payload: Uint8Array;
   readonly caller: ReadCaller;
+  readonly isLocal: boolean;
   /** Ends it: through whatever measures and bounds it, to its caller. */
   readonly settle: Settle<ReadResult>;
   /** When the caller stops waiting, by the clock of the host. */

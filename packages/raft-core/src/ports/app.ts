@@ -174,6 +174,12 @@ export interface RaftApp {
    */
   prepareHandover?(): Promise<void>;
 
+  /**
+   * @internal Called before each local read is answered. A promise defers the read: this is called again when it
+   * resolves, and the read fails if it rejects. The read's timeout still counts. Must not throw.
+   */
+  beforeLocalRead?(query: Uint8Array): Promise<void> | undefined;
+
   /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
   describeCode?(): Uint8Array;
 

@@ -1,0 +1,76 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DEFAULT_GROUP, NotLeaderError, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
+import { STATS_QUERY } from '../state/stats-query.js';
+
+/** After a start, a node waits so long for a leader before it serves the state that it has (milliseconds). */
+export const LEADER_WAIT_MS = 2_000;
+const PAUSE_MS = 20;
+
+/**
+ * Whether the state of this node is recent enough to serve. A node that joins, or replays its log, passes through old
+ * states: they lack keys, and the users that protect the keys. So the node first catches up with the leader, once.
+ */
+export class Readiness {
+  readonly #group: Pick<RaftGroup, 'read' | 'status'>;
+  readonly #hasUsers: () => boolean;
+  #hasCaughtUp = false;
+  /** One attempt serves all calls that wait. */
+  #attempt: Promise<void> | undefined;
+
+  /** @param hasUsers Whether the node's state has any of etcd's users. */
+  constructor(group: Pick<RaftGroup, 'read' | 'status'>, hasUsers: () => boolean) {
+    this.#group = group;
+    this.#hasUsers = hasUsers;
+  }
+
+  get isReady(): boolean {
+    return this.#hasCaughtUp || this.#isRestartedWithoutLeader;
+  }
+
+  /**
+   * Undefined if the node is ready. Otherwise a promise that resolves when it is.
+   * @throws {RaftError} by that promise, if the node finds no leader, or does not catch up in time.
+   */
+  wait(): Promise<void> | undefined {
+    if (this.isReady) return undefined;
+    this.#attempt ??= this.#catchUp().finally(() => (this.#attempt = undefined));
+    return this.#attempt;
+  }
+
+  /** Catches up when the node learns of a leader, so that its first local read works even if it is cut off by then. */
+  follow(events: RaftHost['events'], warn: (text: string) => void): void {
+    const prepare = (): void =>
+      void this.wait()?.catch((error: unknown) => {
+        // After a failure of the cluster, the next call makes another attempt, and gets its error.
+        if (!(error instanceof RaftError)) warn(`the node could not catch up with the leader: ${String(error)}`);
+      });
+    // The host is in the middle of its start, or of a turn.
+    if (this.#group.status().leader !== undefined) queueMicrotask(prepare);
+    events.on('state', ({ group, leader }) => {
+      if (group === DEFAULT_GROUP && leader !== undefined) queueMicrotask(prepare);
+    });
+  }
+
+  async #catchUp(): Promise<void> {
+    while (!this.isReady) {
+      try {
+        await this.#group.read(STATS_QUERY);
+        this.#hasCaughtUp = true;
+      } catch (error) {
+        const isStarting = (this.#group.status().uptime ?? Infinity) < LEADER_WAIT_MS;
+        if (isStarting && error instanceof NotLeaderError) await sleep(PAUSE_MS);
+        else if (!this.#isRestartedWithoutLeader) throw error;
+      }
+    }
+  }
+
+  /** A member that restarts without a majority serves the state that it has, as one that is cut off does. */
+  get #isRestartedWithoutLeader(): boolean {
+    const { id, storeId, leader, uptime = 0, appliedIndex, commitIndex, lastIndex, membership } = this.#group.status();
+    if (leader !== undefined || uptime < LEADER_WAIT_MS) return false;
+    // The commit index is stored late. After a crash, the rest of the log may revoke rights that the state still has.
+    if (appliedIndex < (this.#hasUsers() ? lastIndex : commitIndex)) return false;
+    // Only a log that has reached the node's admission binds the node's id to its directory.
+    return membership.members.some((member) => member.id === id && member.store === storeId);
+  }
+}
