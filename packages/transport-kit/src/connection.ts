@@ -125,7 +125,8 @@ export class Connection implements Flushable, ChannelEvents {
         // Only now: what is offered meanwhile is written below, and needs no other flush.
         this.#scheduled &&= isScheduled;
       }
-      this.#pump();
+      // The owner may have more, although none of what it took could be encoded.
+      if (!this.#pump() && this.isOpen && this.#isDrained) this.owner.onDrain();
     } finally {
       if (hasBorrowed) this.#memory.release(this.#isDrained);
     }
@@ -165,8 +166,9 @@ export class Connection implements Flushable, ChannelEvents {
     return this.#farewell === undefined && this.isOpen;
   }
 
-  #pump(): void {
-    if (!this.isOpen) return;
+  /** @returns whether it has written. */
+  #pump(): boolean {
+    if (!this.isOpen) return false;
     const { channel } = this;
     let wrote = false;
     while (channel.unsent <= ENOUGH_UNSENT) {
@@ -179,9 +181,10 @@ export class Connection implements Flushable, ChannelEvents {
       wrote = true;
       channel.write(frame);
     }
-    if (!wrote) return;
+    if (!wrote) return false;
     channel.uncork();
     this.owner.onDrain();
+    return true;
   }
 
   onFrame(frame: Uint8Array): void {

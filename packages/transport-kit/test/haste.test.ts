@@ -34,6 +34,17 @@ describe('many calls of one turn', () => {
     expect(answered).to.be.within(3, 16);
   });
 
+  it('all end, although a whole flush of them cannot be encoded', async () => {
+    const { client } = linked({ onCall: () => Promise.resolve({ type: 'query', index: 1, value: Uint8Array.of(2) }) });
+    const malformed = { ...CALL, payload: new Uint8Array(65_536), level: { type: 'local', minIndex: -1 } } as const;
+    const ends = await Promise.allSettled([
+      ...Array.from({ length: 20 }, () => client.call(malformed)),
+      client.call(CALL),
+    ]);
+    expect(ends.map(({ status }) => status)).to.deep.equal([...Array<string>(20).fill('rejected'), 'fulfilled']);
+    await client.close();
+  });
+
   it('wait for the end of the turn while the socket has not taken what came before them', async () => {
     const [asked] = await countFrames(256, 1);
     expect(asked).to.equal(1);
