@@ -15,6 +15,7 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'const term = await this.#site.confirm();',
     'const term = this.#reign?.term ?? 0;',
   ),
+  keeping('a-checkpoint-has-the-deadline-before-a-renewal', EARLY, 'lease-keeper', 'kept.at = at;', 'kept.at += 0;'),
   keeping(
     'a-sign-of-life-is-answered-after-leadership',
     EARLY,

@@ -105,6 +105,24 @@ describe('the checkpoints of a keeper', () => {
     expect(leader.written).to.deep.equal([]);
   });
 
+  it('have the new deadline of a lease that a command has renewed while its expiry is in flight', async () => {
+    const leader = await Leader.with([TTL]);
+    await leader.clock.advance(TTL - 100);
+    leader.isHolding = true;
+    await leader.clock.advance(500);
+    const at = leader.held.findIndex(({ command }) => command.type === 'leaseExpire');
+    expect(leader.held.splice(at, 1).map(({ command }) => command.type)).to.deep.equal(['leaseExpire']);
+    leader.isHolding = false;
+    leader.apply();
+    // As a command of a lock's session does: the checkpoint goes, and the epoch changes.
+    execute(leader.store, { type: 'leaseRevoke', id: 1 }, { index: 2, term: 1 });
+    leader.store.grantLease(1, TTL, 2);
+    leader.keeper.heard(1);
+    await leader.keeper.checkpoint();
+    await leader.elect();
+    expect(await leader.left()).to.equal(TTL);
+  });
+
   it('do not stop renewals if the log refuses them', async () => {
     const leader = await Leader.with([TTL]);
     leader.isDiskFull = true;

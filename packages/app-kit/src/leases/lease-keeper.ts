@@ -302,7 +302,10 @@ export class LeaseKeeper<Id> {
     }
     kept.epoch = terms.epoch;
     kept.checkpointAt = reign.checkpointer?.idleAt(terms.ttl) ?? Infinity;
-    if (!reign.expiring.has(id)) reign.deadlines.put(kept, reign.time.now() + terms.ttl);
+    const at = reign.time.now() + terms.ttl;
+    // The expiry in flight may have no effect, and a checkpoint must not pair the new epoch with the old deadline.
+    if (reign.expiring.has(id)) kept.at = at;
+    else reign.deadlines.put(kept, at);
     return terms.ttl;
   }
 
