@@ -236,6 +236,22 @@ describe('raftctl init', () => {
       expect(await stateOf('n2')).to.include('second');
     });
 
+  it('names a leftover node that is not among the members, with a fixed id', async () => {
+    const [restore, clusterId, ids] = [await backupOf('kept'), 'c'.repeat(32), ['n1', 'n2']];
+    await Promise.all(IDS.map((id) => start(id, { restore, clusterId })));
+    await cluster.json(['init']);
+    await Promise.all(IDS.map(stateOf));
+    await Promise.all(ids.map((id) => cluster.stop(id)));
+    await Promise.all(ids.map((id) => start(id, { ids, restore, clusterId })));
+    await until('a node names n3', () =>
+      conflicts.some((text) => text.startsWith('n3 has a cluster with the wanted id')),
+    );
+    expect([...cluster.nodes.keys()]).to.deep.equal(['n3']);
+    expect((await cluster.ctl(['init', '--timeout', '5000'])).err).to.include('stop n3');
+    await cluster.stop('n3');
+    expect(await cluster.json(['init'])).to.include({ created: true, restored: true });
+  });
+
   it('lets a node with a backup into a running cluster only if it is replaced', async () => {
     const restore = await backupOf('kept');
     await Promise.all(IDS.map((id) => start(id, { restore })));

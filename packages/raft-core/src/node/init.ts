@@ -21,7 +21,7 @@ import { checkAddresses } from './group-founding.js';
 import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
-import { clusterIdWithBackup, restoreConflict } from './restore-conflict.js';
+import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
 import { systemClock } from './system-clock.js';
 import { waitFor } from './wait-for.js';
 
@@ -116,6 +116,8 @@ class Waiting {
   readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
   /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
   readonly #conflicts = new Map<string, { readonly peer: MemberOption; readonly message: string }>();
+  /** Connected nodes that have the wanted cluster id, and whether they were reported. Only a node with a backup waits. */
+  readonly #connected = new Map<string, boolean>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
@@ -144,7 +146,9 @@ class Waiting {
         const callers = this.#recentCallers().flatMap(([id, { address }]) =>
           address === undefined ? [] : { id, address },
         );
+        const connected = [...this.#connected.keys()];
         await Promise.all([...this.#peers, ...callers].map((peer) => this.#search(peer)));
+        for (const node of connected) this.#reportUnchecked(node);
         await waitFor(this.#clock, SEARCH_INTERVAL, this.#end.signal);
       }
       // The response to `Init` leaves first.
@@ -155,6 +159,13 @@ class Waiting {
       abort();
       await transport.close();
     }
+  }
+
+  /** Called after a search. It has not reached this node if that gave neither a result nor a conflict. */
+  #reportUnchecked(node: string): void {
+    if (this.#result !== undefined || this.#conflicts.has(node) || this.#connected.get(node) !== false) return;
+    this.#connected.set(node, true);
+    this.#options.onConflict?.(uncheckedCluster(this.#own.id, node));
   }
 
   #dialledBy(id: string, address: string | undefined): void {
@@ -195,13 +206,14 @@ class Waiting {
       },
       {
         services: mounts.services,
-        ...{ onMessages: ignore, onPeerDown: ignore, onDropped: ignore, onRefused: ignore },
+        ...{ onMessages: ignore, onDropped: ignore, onRefused: ignore },
         // Only a node of the cluster with the wanted id passes the handshake. Waiting nodes dial no peer.
         onPeerUp: ({ node }) => {
           // An earlier attempt to restore has the wanted id too. The search tells the two apart.
-          if (this.#own.restored !== '' && this.#own.members.includes(node)) return;
-          if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
+          if (this.#own.restored !== '') this.#connected.set(node, false);
+          else if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
         },
+        onPeerDown: ({ node }) => this.#connected.delete(node),
         onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
         onCall: (request, context) =>
           request.type === 'invoke' && request.service === INIT_SERVICE
@@ -316,6 +328,8 @@ class Waiting {
     const { id, restored } = this.#own;
     if (!this.#own.members.includes(id))
       throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
+    const [connected] = this.#connected.keys();
+    if (connected !== undefined) throw uncheckedCluster(id, connected);
     const [caller] = this.#recentCallers();
     if (caller !== undefined)
       throw new IdentityMismatchError(
