@@ -26,6 +26,8 @@ export interface SweptShard {
   readonly clock: Clock;
   /** Of the whole store. */
   readonly client: () => KvsClient;
+  /** Whether the shard's group has stopped. If the node's start fails, nothing else closes the sweeper. */
+  readonly hasStopped: () => boolean;
   /** Told why keys may outlive their lease. It is tried again. */
   readonly onTrouble: (error: unknown) => void;
 }
@@ -69,7 +71,7 @@ export class LeaseSweeper {
   }
 
   #isOver(): boolean {
-    return this.#end.signal.aborted;
+    return this.#end.signal.aborted || this.#shard.hasStopped();
   }
 
   /** @param store as it was when the look began: what changes later is left alone. */

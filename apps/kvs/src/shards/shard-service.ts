@@ -123,6 +123,7 @@ export class ShardService {
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
+      hasStopped: () => group.failure !== undefined,
       onTrouble: (error) => onTrouble(`the ended leases of group ${group.id}`, error),
       client,
       clock,

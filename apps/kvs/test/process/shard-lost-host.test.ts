@@ -1,12 +1,32 @@
 import { DirectoryClient } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { ShardedStore } from './support/sharded-store.js';
 
 describe('a store with shards that began on one node', function () {
   this.timeout(300_000);
+
+  it('ends its process if its start fails after it has opened its shards', async () => {
+    await using fleet = await Fleet.found(['n1'], 1, ['--shards', '2']);
+    await fleet.terminate('n1');
+    const [address = ''] = fleet.addressesOf('n1');
+    const other = createServer().listen(Number(new URL(address).port), '127.0.0.1');
+    try {
+      await once(other, 'listening');
+      const node = await fleet.launch('n1');
+      await until(
+        () => node.exit !== undefined,
+        () => `n1 ends:\n${fleet.log('n1').slice(-2_000)}`,
+      );
+      expect(node.exit?.code).to.equal(1);
+    } finally {
+      other.close();
+    }
+  });
 
   it('gets no second, empty shard when that node loses its directory, however it is started', async () => {
     const ids = ['n1', 'n2', 'n3'];
