@@ -25,6 +25,7 @@ export class Operations {
   readonly #metrics: MetricsPage;
   readonly #http: HttpServer;
   readonly #tls: Settings['httpTls'];
+  #hasAllRoutes = false;
 
   private constructor(
     health: Health,
@@ -51,7 +52,10 @@ export class Operations {
     const notes: Check[] = [{ name: 'files', problem: () => files.text }];
     const health = new Health({ notes });
     const metrics = new MetricsPage();
+    let operations: Operations | undefined = undefined;
     const http = await HttpServer.start({
+      // For an app's API, 404 says that a key or a lease does not exist.
+      isStarting: () => operations === undefined || !operations.#hasAllRoutes,
       listen: httpListen,
       maxConnections: connectionLimits().http,
       routes: [...healthRoutes(health), metrics.route],
@@ -61,7 +65,8 @@ export class Operations {
       ...(httpTls === 'off' || tls === undefined ? undefined : { tls: httpsOf(tls, httpTls === 'mutual') }),
     });
     log.info({ url: http.url }, 'health and metrics');
-    return new Operations(health, notes, metrics, http, httpTls);
+    operations = new Operations(health, notes, metrics, http, httpTls);
+    return operations;
   }
 
   attach(host: RaftHost, { barrier, notes = [] }: Composition, metrics: readonly MetricSource[]): void {
@@ -73,6 +78,11 @@ export class Operations {
   /** Serves these too. */
   mount(routes: readonly Route[]): void {
     this.#http.mount(routes);
+  }
+
+  /** The app has mounted its routes. */
+  started(): void {
+    this.#hasAllRoutes = true;
   }
 
   /** For a node without an access policy. @throws {PermissionDeniedError} */

@@ -115,6 +115,7 @@ export async function serve<Own extends object>(
       onTls: (renew) => void renewals.push(renew),
       warn: (text) => log.warn(text),
     });
+    operations?.started();
     logHost(host, log);
     logWaiting(host, settings, log);
     warnOfEditedMembers(host, settings, log);

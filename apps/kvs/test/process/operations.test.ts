@@ -143,6 +143,7 @@ describe('a process of kvs serve, to those who run it', () => {
       const { isPassed, report } = await askHealth({ url, endpoint: 'readyz', timeout: 5_000 });
       expect(isPassed).to.equal(false);
       expect(report).to.contain('[-]started failed: the node has not started yet');
+      expect((await fetch(`${url}/v1/keys/any`)).status, 'a route that may still come').to.equal(503);
       child.kill('SIGTERM');
       expect(await ended).to.equal(0);
     } finally {

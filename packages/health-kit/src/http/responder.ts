@@ -34,6 +34,8 @@ export interface RawHttpResponse {
 export interface ResponderOptions {
   /** A route failed in a way that it does not tell its caller. */
   readonly onError?: (error: unknown) => void;
+  /** While this returns true, a path without a route gets 503 instead of 404: its route may still be mounted. */
+  readonly isStarting?: () => boolean;
   /** The response to what the server refuses by itself, and to an `HttpError`. Default: the message as plain text. */
   readonly errorAnswer?: (error: HttpError) => HttpAnswer;
   /**
@@ -102,7 +104,7 @@ export class Responder {
   async #answer(raw: RawHttpRequest): Promise<HttpAnswer> {
     const { method, headers, socket, ended } = raw;
     const url = targetOf(raw.target);
-    const { route, parameters } = this.#router.find(method, url.pathname);
+    const { route, parameters } = this.#router.find(method, url.pathname, this.#options.isStarting);
     const request: HttpRequest = {
       method: route.method,
       path: url.pathname,

@@ -38,10 +38,15 @@ export class Router {
     this.#routes = all;
   }
 
-  /** Literal segments win over parameters. @throws {HttpError} 404, or 405 with the methods that there are. */
-  find(method: string, path: string): Match {
+  /**
+   * Literal segments win over parameters.
+   * @throws {HttpError} 404, or 503 if `isStarting` holds; 405 with the methods that there are.
+   */
+  find(method: string, path: string, isStarting?: () => boolean): Match {
     const segments = decoded(path);
     const fitting = this.#routes.filter(({ segments: wanted }) => fits(wanted, segments));
+    if (fitting.length === 0 && isStarting?.() === true)
+      throw new HttpError(503, 'the node is starting: try again', { 'retry-after': '1' });
     if (fitting.length === 0) throw new HttpError(404, 'there is nothing here');
     const wanted = method === 'HEAD' ? 'GET' : method;
     const [found] = fitting
