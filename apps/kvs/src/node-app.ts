@@ -267,6 +267,7 @@ export const KVS: NodeApp<KvsSettings> = {
         service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
         const main = apps.get(DEFAULT_GROUP);
         if (main !== undefined) {
+          // Without users, a local read of the native API only promises a state that there was.
           readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
           readiness.follow(host.events, warnings.warn);
         }
@@ -292,14 +293,13 @@ export const KVS: NodeApp<KvsSettings> = {
         if (etcdListen !== undefined) {
           const { EtcdServer } = await import('./etcd/server.js');
           const app = apps.get(DEFAULT_GROUP);
-          if (app === undefined || readiness === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
+          if (app === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
           const own = {
             host,
             state: () => app.store,
             memory,
             security,
             watches,
-            readiness,
             lessor,
             cors: settings.cors,
             quotaUse: () => useOf(app.store, quota),

@@ -12,15 +12,18 @@ const PAUSE_MS = 20;
  */
 export class Readiness {
   readonly #group: Pick<RaftGroup, 'read' | 'status'>;
-  readonly #hasUsers: () => boolean;
+  readonly #needsWholeLog: () => boolean;
   #hasCaughtUp = false;
   /** One attempt serves all calls that wait. */
   #attempt: Promise<void> | undefined;
 
-  /** @param hasUsers Whether the node's state has any of etcd's users. */
-  constructor(group: Pick<RaftGroup, 'read' | 'status'>, hasUsers: () => boolean) {
+  /**
+   * @param needsWholeLog Whether a node without a leader must have applied all of its log. The commit index is stored
+   * late, so after a crash the rest of the log may have acknowledged writes, and may revoke rights.
+   */
+  constructor(group: Pick<RaftGroup, 'read' | 'status'>, needsWholeLog: () => boolean) {
     this.#group = group;
-    this.#hasUsers = hasUsers;
+    this.#needsWholeLog = needsWholeLog;
   }
 
   get isReady(): boolean {
@@ -68,8 +71,7 @@ export class Readiness {
   get #isRestartedWithoutLeader(): boolean {
     const { id, storeId, leader, uptime = 0, appliedIndex, commitIndex, lastIndex, membership } = this.#group.status();
     if (leader !== undefined || uptime < LEADER_WAIT_MS) return false;
-    // The commit index is stored late. After a crash, the rest of the log may revoke rights that the state still has.
-    if (appliedIndex < (this.#hasUsers() ? lastIndex : commitIndex)) return false;
+    if (appliedIndex < (this.#needsWholeLog() ? lastIndex : commitIndex)) return false;
     // Only a log that has reached the node's admission binds the node's id to its directory.
     return membership.members.some((member) => member.id === id && member.store === storeId);
   }

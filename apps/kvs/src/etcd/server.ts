@@ -17,7 +17,7 @@ import { healthRoutes } from './health.js';
 import { ClientUrls } from './members.js';
 import { nameAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
-import type { Readiness } from '../api/readiness.js';
+import { Readiness } from '../api/readiness.js';
 import { EtcdService } from './service.js';
 import { EtcdWebSockets } from './websocket.js';
 
@@ -32,7 +32,6 @@ export interface EtcdServerOptions {
   readonly memory: NodeMemory;
   readonly security: AppSecurity;
   readonly watches: WatchService;
-  readonly readiness: Readiness;
   /** Asks in the name of whoever has this token. */
   readonly lessor: (credential?: string) => Lessor;
   /** `host:port` or a port; a URL with both is fine too. */
@@ -82,7 +81,6 @@ export class EtcdServer implements AsyncDisposable {
     memory,
     security,
     watches,
-    readiness,
     lessor,
     listen,
     members,
@@ -98,6 +96,8 @@ export class EtcdServer implements AsyncDisposable {
       security.warn(
         `a call of etcd's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
       );
+    const readiness = new Readiness(group, () => true);
+    readiness.follow(host.events, (text) => security.warn(text));
     let { term } = group.status();
     host.events.on('state', (event) => {
       if (event.group === DEFAULT_GROUP) ({ term } = event);

@@ -37,10 +37,10 @@ describe('the readiness of a node', () => {
   const readinessOf = (
     changed: object,
     read = (): Promise<unknown> => Promise.resolve(),
-    hasUsers = false,
+    needsWholeLog = false,
   ): Readiness => {
     const status = (): NodeStatus => ({ ...RESTARTED, ...changed }) as unknown as NodeStatus;
-    return new Readiness({ status, read: read as () => Promise<ReadResult> }, () => hasUsers);
+    return new Readiness({ status, read: read as () => Promise<ReadResult> }, () => needsWholeLog);
   };
 
   it('holds for a member that has restarted, has applied its log, and finds no leader', () => {
@@ -58,7 +58,7 @@ describe('the readiness of a node', () => {
       expect(readinessOf(changed).isReady).to.equal(false);
     });
 
-  it('does not hold for a node with users whose log has entries that may be committed', () => {
+  it('does not hold, if the whole log is needed, while the log has entries that may be committed', () => {
     expect(readinessOf({}, undefined, true).isReady).to.equal(false);
     expect(readinessOf({ lastIndex: 9 }, undefined, true).isReady).to.equal(true);
   });

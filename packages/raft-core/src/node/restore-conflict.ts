@@ -40,11 +40,12 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
   const keep = isBound
     ? `start ${id} without the backup`
     : `run "raftctl ${member === undefined ? 'add' : 'replace'}" for ${id} once the cluster has a leader`;
+  // The advice that deletes nothing comes first.
   return new IdentityMismatchError(
     `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
-      `If that is an earlier attempt to restore: stop ${peer.id} and each other node that has that cluster, start ` +
-      `them with empty data directories, and run "raftctl init". To keep that cluster, ${keep}. If it has lost ` +
-      'directories, remove nothing, and read docs/runbooks/damaged-directory.md',
+      `To keep that cluster, ${keep}. If it has lost directories, remove nothing, and read ` +
+      `docs/runbooks/damaged-directory.md. Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
+      'other node that has that cluster, start them with empty data directories, and run "raftctl init"',
   );
 }
 
