@@ -18,6 +18,9 @@ export function sectionsOf(text) {
   return new Map(sections.map((section) => [section.split('\n', 1)[0], `## ${section.trimEnd()}\n`]));
 }
 
+/** Breaks a sentence into lines of at most 120 characters, as in the other pages. */
+const wrap = (text) => text.replace(/(?=.{121})(.{1,120}) /g, '$1\n');
+
 /** `scale` is the share of each step that was run, `when` a day and what it was run on. */
 function sectionOf({ name, what, code, seconds, told }, scale, when) {
   const result = `${code === 0 ? 'Passed' : '**Failed**'}${scale === 1 ? '' : ` at scale ${scale}`}`;
@@ -25,7 +28,7 @@ function sectionOf({ name, what, code, seconds, told }, scale, when) {
   const figures = told.map((line) => line.replace(/^(?=#|```)/, ' '));
   return `## ${name}
 
-This step runs ${what}.
+${wrap(`This step runs ${what}.`)}
 
 ${result} in ${seconds} s on ${when}. It printed:
 

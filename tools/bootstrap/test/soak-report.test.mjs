@@ -20,6 +20,13 @@ describe('the report of a soak', () => {
     expect(report(names, [], 1, 'Wednesday', two)).to.equal(two);
   });
 
+  it('breaks a long description into lines that fit on a screen', () => {
+    const what = 'many words '.repeat(30).trim();
+    const section = sectionsOf(report(names, [{ ...result('first'), what }], 1, 'Monday', '')).get('first');
+    expect(Math.max(...section.split('\n').map((line) => line.length))).to.be.within(100, 120);
+    expect(section.replaceAll('\n', ' ')).to.include(`This step runs ${what}.`);
+  });
+
   it('forgets steps that are no more', () => {
     const before = report(
       names,
