@@ -161,6 +161,7 @@ export const ETCD: readonly Mutant[] = [
     'if (readiness.isReady || !caller.needsLeader) return open();',
   ),
   kvs('a-replaying-node-is-ready', READY, 'api/readiness', 'appliedIndex < (', 'appliedIndex > ('),
+  kvs('a-node-killed-while-it-joins-is-ready', READY, 'api/readiness', '< membership.index', '< 0 * membership.index'),
   kvs(
     'a-crashed-node-forgets-a-revocation',
     READY,

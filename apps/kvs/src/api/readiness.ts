@@ -72,7 +72,8 @@ export class Readiness {
     const { id, storeId, leader, uptime = 0, appliedIndex, commitIndex, lastIndex, membership } = this.#group.status();
     if (leader !== undefined || uptime < LEADER_WAIT_MS) return false;
     if (appliedIndex < (this.#needsWholeLog() ? lastIndex : commitIndex)) return false;
-    // Only a log that has reached the node's admission binds the node's id to its directory.
+    // The state must include the node's admission. A node that was killed while it joined has it only in its log.
+    if (appliedIndex < membership.index) return false;
     return membership.members.some((member) => member.id === id && member.store === storeId);
   }
 }

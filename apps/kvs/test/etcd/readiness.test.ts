@@ -32,7 +32,7 @@ describe('the readiness of a node', () => {
       commitIndex: 9,
       lastIndex: 10,
     },
-    membership: { members: [{ id: 'n1', store: 'disk' }] },
+    membership: { index: 9, members: [{ id: 'n1', store: 'disk' }] },
   };
   const readinessOf = (
     changed: object,
@@ -52,6 +52,7 @@ describe('the readiness of a node', () => {
     'may still hear from a leader': { uptime: LEADER_WAIT_MS - 1 },
     'still applies its log': { appliedIndex: 8 },
     'has not got the entry that admits its new directory': { storeId: 'new disk' },
+    'has not applied the entry that admits it': { membership: { ...RESTARTED.membership, index: 10 } },
     'is no member': { id: 'n4' },
   }))
     it(`does not hold for a node that ${what}`, () => {
