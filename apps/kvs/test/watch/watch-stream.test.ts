@@ -2,6 +2,7 @@ import type { WatchBegin } from '@lolraft/kvs-client';
 import { PermissionDeniedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
@@ -57,6 +58,20 @@ describe('a stream of watches', function () {
     const watch = new StreamWatch(hub, stream, ALL);
     while (watch.revision < store.revision) await turn();
     expect(await stream.next().catch((error: unknown) => error)).to.equal(denied);
+  });
+
+  it('begins no watch before the node is ready', async () => {
+    const store = storeWith(1, 'secret');
+    const hub = new WatchHub(() => store);
+    const log: string[] = [];
+    const stream = new WatchStream({
+      whenReady: () => turn().then(() => void log.push('ready')),
+      hub: () => (log.push('begun'), hub),
+      reserve: () => undefined,
+      onEnd: () => undefined,
+    });
+    await stream.listen(Readable.from([new Uint8Array()]));
+    expect(log).to.deep.equal(['ready', 'begun']);
   });
 
   it('keeps little for a reader who does not read, and has the rest when he does', async () => {
