@@ -6,9 +6,15 @@ const FORMAT = 1;
 /** The checksum of all that follows it, and the format. */
 const HEAD_BYTES = 5;
 
-/** What a store remembers apart from its groups: a CRC32C, a format byte, then the history as JSON in UTF-8. */
-export function encodeStoreNotes({ starts, unmet, skipped }: StartHistory): Uint8Array {
-  const text = new TextEncoder().encode(JSON.stringify({ starts, unmet, skipped }));
+/** What a store remembers apart from its groups. */
+export interface StoreNotes extends StartHistory {
+  /** See `RaftHost.note`. */
+  readonly note?: string | undefined;
+}
+
+/** A CRC32C, a format byte, then the notes as JSON in UTF-8. */
+export function encodeStoreNotes({ starts, unmet, skipped, note }: StoreNotes): Uint8Array {
+  const text = new TextEncoder().encode(JSON.stringify({ starts, unmet, skipped, note }));
   const bytes = new Uint8Array(HEAD_BYTES + text.length);
   bytes[HEAD_BYTES - 1] = FORMAT;
   bytes.set(text, HEAD_BYTES);
@@ -20,7 +26,7 @@ export function encodeStoreNotes({ starts, unmet, skipped }: StartHistory): Uint
  * @throws {CorruptionError} if the checksum is wrong.
  * @throws {UnknownEntryError} on a format of a newer build.
  */
-export function decodeStoreNotes(bytes: Uint8Array | undefined): StartHistory {
+export function decodeStoreNotes(bytes: Uint8Array | undefined): StoreNotes {
   if (bytes === undefined) return NO_HISTORY;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (bytes.length < HEAD_BYTES || view.getUint32(0, true) !== checksumOf(bytes))
@@ -28,7 +34,7 @@ export function decodeStoreNotes(bytes: Uint8Array | undefined): StartHistory {
   const format = view.getUint8(HEAD_BYTES - 1);
   if (format !== FORMAT)
     throw new UnknownEntryError(`the notes of the data directory have format ${format}: run a newer build`);
-  return JSON.parse(new TextDecoder().decode(bytes.subarray(HEAD_BYTES))) as StartHistory;
+  return JSON.parse(new TextDecoder().decode(bytes.subarray(HEAD_BYTES))) as StoreNotes;
 }
 
 function checksumOf(bytes: Uint8Array): number {

@@ -38,6 +38,8 @@ export interface HostedGroup {
    * - `removing`: it goes, and never runs here again.
    */
   readonly state: 'running' | 'failed' | 'stopped' | 'removing';
+  /** @internal See `NewGroupOptions.replica`. Absent: 0. */
+  readonly replica?: number;
 }
 
 export interface GroupCallOptions {

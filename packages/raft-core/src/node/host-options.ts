@@ -39,6 +39,11 @@ export interface NewGroupOptions extends GroupOptions {
   readonly initial: 'new' | 'existing';
   /** The founding members, this host among them, the same list on each of them. Any hosts of the cluster. */
   readonly members?: readonly MemberOption[];
+  /**
+   * @internal The number of this replica: 0 by default. A group that was removed from this host can return with
+   * `initial: 'existing'` and a higher number than it had. Add it to the group as `replicaId(host, number)`.
+   */
+  readonly replica?: number;
 }
 
 export interface HostOptions {
@@ -107,6 +112,7 @@ const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = 
   ...GROUP_OPTIONS,
   initial: true,
   members: true,
+  replica: true,
 };
 
 /** With what `RaftHost` and `RaftNode` have beside them: one object may be the options of either. */

@@ -486,6 +486,23 @@ export class RaftHost {
     this.#groups.smallerCluster(peer);
   }
 
+  /**
+   * @internal A text that the data directory keeps for the code that places groups on this host. A storage
+   * without `writeNotes` keeps it only until the host closes.
+   */
+  get note(): string | undefined {
+    return this.#start.note;
+  }
+
+  /**
+   * @internal Resolves when the note is durable.
+   * @throws {InvalidArgumentError} if the note has more than about 2,500 bytes as JSON.
+   * @throws {StorageFailedError | StorageFullError}
+   */
+  writeNote(note: string): Promise<void> {
+    return this.#disk.exclusively(() => this.#start.writeNote(note));
+  }
+
   /** @internal Without a snapshot store, no log is ever compacted. */
   get hasSnapshotStore(): boolean {
     return this.#snapshots !== undefined;

@@ -1,18 +1,28 @@
 import { InvalidArgumentError, StorageFullError } from '../model/errors.js';
-import { nextStart, repeatedStart, type Start, type StartHistory, trustedHistory } from '../model/incarnation.js';
-import { decodeNotes, encodeNotes, isReadable } from '../model/notes.js';
-import { decodeStoreNotes, encodeStoreNotes } from '../model/store-notes.js';
+import {
+  nextStart,
+  NO_HISTORY,
+  repeatedStart,
+  type Start,
+  type StartHistory,
+  trustedHistory,
+} from '../model/incarnation.js';
+import { decodeNotes, encodeNotes, isReadable, MAX_NOTES_BYTES } from '../model/notes.js';
+import { decodeStoreNotes, encodeStoreNotes, type StoreNotes } from '../model/store-notes.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
+
+/** Bytes of the notes that are kept for a full history. */
+const HISTORY_BYTES = 512;
 
 /** One start of a host, and its place in the history of its store (rule 22). */
 export class RecordedStart {
   readonly incarnation: number;
   readonly #storage: RaftStorage;
-  readonly #former: StartHistory;
+  #former: StoreNotes;
   /** Undefined if no durable history has the draw of this start. */
   #history: StartHistory | undefined;
 
-  private constructor(storage: RaftStorage, { incarnation, history }: Start, former: StartHistory) {
+  private constructor(storage: RaftStorage, { incarnation, history }: Start, former: StoreNotes) {
     this.#storage = storage;
     this.incarnation = incarnation;
     this.#history = history;
@@ -26,7 +36,7 @@ export class RecordedStart {
   static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
     const former = decodeStoreNotes(stored.notes);
     const start = nextStart(stored.opened, former, random);
-    const isDone = start.history === undefined || (await writeHistory(storage, start.history));
+    const isDone = start.history === undefined || (await writeHistory(storage, { ...former, ...start.history }));
     return new RecordedStart(storage, isDone ? start : repeatedStart(start.incarnation, former), former);
   }
 
@@ -44,7 +54,20 @@ export class RecordedStart {
   async noteMet(): Promise<void> {
     if (this.#history === undefined || !this.isUnmet) return;
     this.#history = { ...this.#history, unmet: 0 };
-    await writeHistory(this.#storage, this.#history);
+    await writeHistory(this.#storage, { ...this.#former, ...this.#history });
+  }
+
+  /** See `RaftHost.note`. */
+  get note(): string | undefined {
+    return this.#former.note;
+  }
+
+  /** No other write may be under way. @throws as `RaftHost.writeNote` */
+  async writeNote(note: string): Promise<void> {
+    if (encodeStoreNotes({ ...NO_HISTORY, note }).length > MAX_NOTES_BYTES - HISTORY_BYTES)
+      throw new InvalidArgumentError('the note of the host is too long');
+    await this.#storage.writeNotes?.(encodeStoreNotes({ ...this.#former, ...this.#history, note }));
+    this.#former = { ...this.#former, note };
   }
 
   /** Takes the start out of the history. Only if the node has never listened, so that no peer can have met it. */
@@ -54,7 +77,7 @@ export class RecordedStart {
 }
 
 /** Returns false if the storage keeps no notes, or has no room: a node must be able to start on a full disk. */
-async function writeHistory(storage: RaftStorage, history: StartHistory): Promise<boolean> {
+async function writeHistory(storage: RaftStorage, history: StoreNotes): Promise<boolean> {
   if (storage.writeNotes === undefined) return false;
   try {
     await storage.writeNotes(encodeStoreNotes(history));
@@ -72,9 +95,10 @@ async function writeHistory(storage: RaftStorage, history: StartHistory): Promis
 export async function trustStore(storage: RaftStorage, random: () => number): Promise<boolean> {
   if (storage.writeNotes === undefined) throw new InvalidArgumentError('this storage keeps no history of its starts');
   const { groups, notes, opened } = await storage.load();
-  const trusted = trustedHistory(decodeStoreNotes(notes));
+  const former = decodeStoreNotes(notes);
+  const trusted = trustedHistory(former);
   // The history begins here, so that it tells a copy from before the next start too.
-  await storage.writeNotes(encodeStoreNotes(nextStart(opened, trusted, random).history ?? trusted));
+  await storage.writeNotes(encodeStoreNotes({ ...former, ...(nextStart(opened, trusted, random).history ?? trusted) }));
   const refused = groups
     .filter((group) => isReadable(group.notes))
     .map(({ group, notes }) => ({ group, notes: decodeNotes(notes) }))

@@ -34,6 +34,17 @@ describe('the history of a store (rule 22)', () => {
     return peer.isOldCopy(now.store, now.incarnation, now.history);
   }
 
+  it('keeps the note of the host through starts and trust, and refuses a long one', async () => {
+    const { host } = await cluster.start('a');
+    const writes = Promise.allSettled([host?.writeNote('x'.repeat(3_000)), host?.writeNote('of the map')]);
+    await cluster.clock.settle();
+    expect((await writes).map(({ status }) => status)).to.deep.equal(['rejected', 'fulfilled']);
+    await cluster.stop('a');
+    await run();
+    await trustStore(storage.open(), () => 0.5);
+    expect((await cluster.start('a')).host?.note).to.equal('of the map');
+  });
+
   it('gives away a copy from before the first start, however often it was opened', async () => {
     const first = await run();
     expect(isRefused(await run(), first), 'the original').to.equal(false);
