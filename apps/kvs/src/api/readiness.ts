@@ -1,5 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DEFAULT_GROUP, NotLeaderError, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
+import {
+  DeadlineExceededError,
+  DEFAULT_GROUP,
+  NotLeaderError,
+  RaftError,
+  type RaftGroup,
+  type RaftHost,
+} from '@lolraft/raft-core';
 import { STATS_QUERY } from '../state/stats-query.js';
 
 /** After a start, a node waits so long for a leader before it serves the state that it has (milliseconds). */
@@ -44,8 +51,9 @@ export class Readiness {
   follow(events: RaftHost['events'], warn: (text: string) => void): void {
     const prepare = (): void =>
       void this.wait()?.catch((error: unknown) => {
-        // After a failure of the cluster, the next call makes another attempt, and gets its error.
-        if (!(error instanceof RaftError)) warn(`the node could not catch up with the leader: ${String(error)}`);
+        // A large state takes longer than one read. After other failures, the next call or leader begins an attempt.
+        if (error instanceof DeadlineExceededError) prepare();
+        else if (!(error instanceof RaftError)) warn(`the node could not catch up with the leader: ${String(error)}`);
       });
     // The host is in the middle of its start, or of a turn.
     if (this.#group.status().leader !== undefined) queueMicrotask(prepare);

@@ -1,5 +1,11 @@
 import { connect } from '@lolraft/kvs-client';
-import { NotLeaderError, type NodeStatus, type RaftError, type ReadResult } from '@lolraft/raft-core';
+import {
+  DeadlineExceededError,
+  NotLeaderError,
+  type NodeStatus,
+  type RaftError,
+  type ReadResult,
+} from '@lolraft/raft-core';
 import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -68,6 +74,16 @@ describe('the readiness of a node', () => {
     let reads = 0;
     const read = (): Promise<void> => (++reads < 3 ? Promise.reject(new NotLeaderError(undefined)) : nextTurn());
     await readinessOf({ uptime: 0 }, read).wait();
+    expect(reads).to.equal(3);
+  });
+
+  it('comes without a call, also if the node needs longer than one read to catch up', async () => {
+    let reads = 0;
+    const readiness = readinessOf({ leader: 'n2' }, () =>
+      ++reads < 3 ? Promise.reject(new DeadlineExceededError('not_applied')) : nextTurn(),
+    );
+    readiness.follow({ on: () => undefined } as never, expect.fail);
+    await until(() => readiness.isReady, 'the node is ready');
     expect(reads).to.equal(3);
   });
 
