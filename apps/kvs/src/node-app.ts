@@ -49,6 +49,10 @@ export interface KvsSettings {
   readonly cors?: readonly string[] | undefined;
   /** With how many shards the store is founded; undefined: it is one group. */
   readonly shards?: number | undefined;
+  /** How many replicas each shard of a new store has. */
+  readonly replicas?: number | undefined;
+  /** The failure domain of this node. */
+  readonly zone?: string | undefined;
   /** File with the token that nodes show each other to move keys; undefined: they need none. */
   readonly shardTokenFile?: string | undefined;
 }
@@ -57,6 +61,9 @@ const NO_URLS: ReadonlyMap<string, string> = new Map();
 /** Whoever asks over HTTP has been let in there. */
 const OWN_CALL = { traceparent: undefined, credential: undefined, forwarded: false, isLocal: true } as const;
 const OWN_CALL_MS = 10_000;
+const MAX_REPLICAS = 15;
+/** As the map of shards has it. */
+const MAX_ZONE = 63;
 
 /** As many as a service can begin with: each has a group of its own, beside that of the map. */
 const MAX_SHARDS = 4_095;
@@ -101,6 +108,16 @@ function shardsOf(given: Given): number | undefined {
   if (given['etcdListen'] !== undefined)
     throw new InvalidArgumentError("etcdListen does not go with shards: etcd's API needs one revision for all keys");
   return shards;
+}
+
+function placementOf(given: Given): { readonly replicas: number | undefined; readonly zone: string | undefined } {
+  const replicas = given['replicas'] === undefined ? undefined : whole(given, 'replicas', 1, MAX_REPLICAS);
+  const zone = text(given, 'zone');
+  if (given['shards'] === undefined && (replicas !== undefined || zone !== undefined))
+    throw new InvalidArgumentError('replicas and zone go only with shards: without them, each member has all keys');
+  if (zone !== undefined && (zone.length === 0 || zone.length > MAX_ZONE))
+    throw new InvalidArgumentError(`zone must have 1 to ${MAX_ZONE} characters`);
+  return { replicas, zone };
 }
 
 /** etcd has a URL there, whose scheme says what the certificate of the node does here. */
@@ -185,6 +202,16 @@ export const KVS: NodeApp<KvsSettings> = {
         'split the keys over many groups, each with a leader of its own; a new store begins with this many (default: one group)',
     },
     {
+      key: 'replicas',
+      flag: '--replicas <n>',
+      description: 'with --shards: the replicas of each shard of a new store (default: 3)',
+    },
+    {
+      key: 'zone',
+      flag: '--zone <name>',
+      description: 'with --shards: the failure domain of this node; the replicas of a shard spread over zones',
+    },
+    {
       key: 'shardTokenFile',
       flag: '--shard-token-file <file>',
       description: 'with --shards and --access-file: a token of the role admin, by which nodes move keys',
@@ -210,6 +237,7 @@ export const KVS: NodeApp<KvsSettings> = {
     etcdMembers: memberUrlsOf(given, 'etcdMembers'),
     cors: corsOf(given),
     shards: shardsOf(given),
+    ...placementOf(given),
     shardTokenFile: text(given, 'shardTokenFile'),
   }),
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),

@@ -268,12 +268,15 @@ async function end(
 /**
  * One group may stop while others go on; a node whose groups have all failed is of no use.
  * @param isPlaced Whether groups come to this node and leave it: then it may get others after the last one has left.
+ * Its empty replicas also start again by themselves, once their groups have forgotten a lost directory.
  */
 function lastFailure(host: RaftHost, isPlaced: boolean): Promise<RaftError> {
   return new Promise((resolve) => {
     // Groups may come and go.
     const look = (): void => {
-      const failures = [...host.groups.values()].map(({ failure }) => failure);
+      const failures = [...host.groups.values()].map(({ failure, consensusState: { log } }) =>
+        isPlaced && failure?.code === 'STORE_REFUSED' && log.lastIndex === 0 ? undefined : failure,
+      );
       const worst = failures.find((failure) => !(failure instanceof RemovedError)) ?? failures[0];
       if (isPlaced && worst instanceof RemovedError) return;
       if (worst !== undefined && !failures.includes(undefined)) resolve(worst);

@@ -7,8 +7,27 @@ export { type Departure, type Position, type Serving, type Sight, sightOf, type 
 export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';
 export { openShardState, type OpenedState, type StoredShard } from './group/shard-snapshot.js';
-export * from './directory/shard-map.js';
+export {
+  EMPTY_MAP,
+  groupOfEpoch,
+  hostsOf,
+  isLaterGroup,
+  isRetired,
+  type Move,
+  type MovePhase,
+  type Shard,
+  type ShardGroup,
+  type ShardHostRecord,
+  type ShardMap,
+  type ShardRange,
+  shardsOf,
+  shardsWith,
+  withRangeIn,
+} from './directory/shard-map.js';
 export type * from './directory/changes.js';
+export { DEFAULT_POLICY, type ShardPolicy } from './directory/policy.js';
+export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './reports/health.js';
+export type { HostQuota } from './reports/reports.js';
 export { BUSY, changeMap, REFUSED, STALE } from './directory/change-map.js';
 export { DIRECTORY, directoryApp, directoryCodec, type MapQuery } from './directory/directory-app.js';
 export { CrossShardError } from './client/errors.js';

@@ -114,6 +114,11 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     this.changed();
   }
 
+  /** Without the history, which does not move with the keys. */
+  sizeInBytes(): number {
+    return this.store.memoryBytes - this.store.history.bytes;
+  }
+
   marks(): Marks {
     return { now: this.store.revision, oldest: this.store.compactRevision };
   }

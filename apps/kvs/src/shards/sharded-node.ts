@@ -16,7 +16,8 @@ import { EarlyWarnings } from '../early-warnings.js';
 import { OwnWrites } from '../http/own-writes.js';
 import { heapWarning } from '../quota.js';
 import { quotaReport } from '../quota-report.js';
-import { type QuotaUse, QuotaWarnings } from '../quota-use.js';
+import type { Store } from '../state/store.js';
+import { neededBytes, type QuotaUse, QuotaWarnings } from '../quota-use.js';
 import { firstCuts } from './first-cuts.js';
 import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
@@ -25,6 +26,7 @@ import { WatchService } from '../watch/watch-service.js';
 import { Troubles } from './troubles.js';
 
 const STANDING = encodeQuestion({ type: 'standing' });
+const DEFAULT_REPLICAS = 3;
 const ANY_MAP = directoryCodec.query.encode({});
 
 export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 'join'> {
@@ -33,6 +35,9 @@ export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 
   readonly quotaBytes: number;
   /** With how many the store is founded. */
   readonly shards: number;
+  /** Of each shard of a new store; undefined: three, or as many as a store without shards has had. */
+  readonly replicas?: number | undefined;
+  readonly zone?: string | undefined;
   readonly shardTokenFile?: string | undefined;
   /** Whether the HTTP server of the node serves keys too. */
   readonly httpApi?: boolean | undefined;
@@ -90,6 +95,8 @@ export function composeSharded(
     maxValueBytes,
     quotaBytes,
     shards,
+    replicas,
+    zone,
     shardTokenFile,
     httpApi,
     historyTime,
@@ -146,21 +153,35 @@ export function composeSharded(
     apps.set(group, app);
     return app;
   };
+  /** It has everything that the store had before there were shards. */
+  const firstStore = async (host: RaftHost): Promise<Store | undefined> => {
+    await host.group(DEFAULT_GROUP).read(STANDING);
+    return apps.get(DEFAULT_GROUP)?.store;
+  };
   const duties = new ShardDuties({
     ...{ initial, members, app: newApp },
     endpoints,
+    ...(zone !== undefined && { zone }),
+    quota: () => ({ limit: quotaBytes, used: neededBytes(quotaUse()) }),
+    replicas: async (host) => {
+      if (replicas !== undefined) return replicas;
+      // A store that gets shards must survive as many failures as before.
+      const isUsed = ((await firstStore(host))?.revision ?? 0) > 1;
+      const { voters } = host.group(DEFAULT_GROUP).consensusState.configuration;
+      return Math.max(DEFAULT_REPLICAS, isUsed ? voters.length : 0);
+    },
     cuts: async (host) => {
-      // It has everything that the store had before there were shards.
-      await host.group(DEFAULT_GROUP).read(STANDING);
-      const store = apps.get(DEFAULT_GROUP)?.store;
+      const store = await firstStore(host);
       return store === undefined ? [] : firstCuts(store, shards);
     },
     restore,
     log: warn,
     onTrouble: (what, error) => troubles.add(what, error),
   });
+  const { notes = [], ...report } = quotaReport(quotaUse);
   return {
-    ...quotaReport(quotaUse),
+    ...report,
+    notes: [...notes, { name: 'shards', problem: () => duties.problem }],
     group: (id) => duties.storedGroups(id),
     placedGroup: (id) => duties.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
@@ -200,7 +221,7 @@ export function composeSharded(
       const caller = credential === undefined ? {} : { credential };
       await duties.begin(host, { clients, ...caller });
       const writes = new OwnWrites((group) => host.groups.get(group), STANDING);
-      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints });
+      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints: duties.endpoints });
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([

@@ -1,3 +1,4 @@
+import { RaftClient } from '@lolraft/raft-client';
 import {
   AppError,
   type Clock,
@@ -5,21 +6,38 @@ import {
   type ErrorCode,
   InvalidArgumentError,
   type MaybePromise,
-  nodeId,
+  MethodNotFoundError,
   type NodeStatus,
   type Outcome,
   RaftError,
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DirectoryClient, type DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
-import { BUSY, REFUSED, sameIds, STALE } from '../directory/change-map.js';
-import type { Move, ShardMap } from '../directory/shard-map.js';
+import { BUSY, REFUSED, STALE } from '../directory/change-map.js';
+import { sameIds } from '../directory/group-records.js';
+import { askForSurvey } from '../directory/map-service.js';
+import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
+import { groupOf, groupOfEpoch, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { describeRange, type Key, type KeyRange } from '../keys/key-range.js';
 import type { GroupWeights } from '../planner/placement.js';
-import { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } from '../planner/plan.js';
+import { conditionsOf } from '../planner/conditions.js';
+import {
+  obstaclesOf,
+  placeNewWith,
+  planLeaders,
+  type PlannedChange,
+  type PlannedLeader,
+  planWith,
+} from '../planner/plan.js';
+import { transferLeader } from '../reconcile/spread-leaders.js';
+import { healthOf, type ServiceHealth } from '../reports/health.js';
+import { ServiceView } from '../reports/service-view.js';
+import { survey } from '../reports/survey.js';
+import { renewHost } from './renew-host.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
 
 export interface AdminCallOptions {
@@ -42,6 +60,8 @@ const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as
 /** Milliseconds between two looks at the map. */
 const LOOK_EVERY = 100;
 const TIMEOUT = 600_000;
+/** Milliseconds in which a host asks all others, with its wait for the directory and for dead hosts. */
+const SURVEY_TIMEOUT = 10_000;
 
 /**
  * Changes how a service is split, while it serves. The hosts do the work. Each call waits for its end, and can be made again if the waiting was
@@ -50,16 +70,18 @@ const TIMEOUT = 600_000;
 export class ShardAdmin implements AsyncDisposable {
   readonly #directory: DirectoryClient;
   readonly #groups: GroupClients;
+  /** For calls that any host can respond to. */
+  readonly #anyHost: RaftClient;
   readonly #clock: Clock;
 
   /** @throws {InvalidArgumentError} */
   constructor(options: DirectoryClientOptions) {
     const { transport, clock = systemClock(), credential } = options;
     this.#directory = new DirectoryClient(options);
-    this.#groups = new GroupClients(
-      { transport, clock, ...(credential === undefined ? undefined : { credential }) },
-      options.endpoints,
-    );
+    const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
+    this.#groups = new GroupClients(caller, options.endpoints);
+    const timeout = Math.max(options.timeout ?? 0, SURVEY_TIMEOUT);
+    this.#anyHost = new RaftClient({ ...caller, endpoints: options.endpoints, timeout });
     this.#clock = clock;
   }
 
@@ -68,16 +90,77 @@ export class ShardAdmin implements AsyncDisposable {
     return this.#directory.read();
   }
 
-  /** The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those that carry least. */
+  /** What the hosts report now. It needs only one host that responds, and no majority of any group. */
+  async health(): Promise<ServiceHealth> {
+    return healthOf(await this.#view());
+  }
+
+  async #view(): Promise<ServiceView> {
+    try {
+      const { map, reports } = await askForSurvey(this.#anyHost);
+      return new ServiceView(map, reports);
+    } catch (error) {
+      if (!(error instanceof MethodNotFoundError)) throw error;
+    }
+    // That host has an older build.
+    const map = await this.map();
+    return new ServiceView(map, await survey(map, this.#groups));
+  }
+
+  /** As `#view`, with every change of the map that was made before the call. */
+  async #currentView(): Promise<ServiceView> {
+    const { epoch } = await this.map();
+    const view = await this.#view();
+    // A host shares a survey that it has begun for another caller.
+    return view.map.epoch >= epoch ? view : new ServiceView(await this.map(), (await this.#view()).reports);
+  }
+
+  /**
+   * Changes what the service does by itself, and how many replicas a group is to have. What is not named stays.
+   * @throws {ClusterVersionError} if the directory does not have cluster version 5.
+   */
+  async configure(
+    { replicas, ...policy }: Partial<ShardPolicy> & { readonly replicas?: number | undefined },
+    options: AdminCallOptions = {},
+  ): Promise<ShardMap> {
+    checkPolicy(policy);
+    await this.#change(options, () => ({ type: 'configure', policy, replicas }));
+    return this.map();
+  }
+
+  /**
+   * Gives a host that has lost its data directory all its replicas again. Start the host with an empty directory,
+   * before or during the call. An automatic service does the same by itself.
+   * @returns False if the host had all its replicas already.
+   * @throws {RaftError} that names the groups which it could not repair.
+   */
+  async renew(host: string, { timeout = TIMEOUT, signal }: AdminCallOptions = {}): Promise<boolean> {
+    const clients = { groups: this.#groups, directory: this.#directory };
+    return renewHost(host, { ...clients, clock: this.#clock, view: () => this.#currentView(), timeout, signal });
+  }
+
+  /** The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those that carry least, of those that are up and have room. */
   async split(
     at: Key,
     { hosts, ...options }: AdminCallOptions & { readonly hosts?: readonly string[] } = {},
   ): Promise<ShardMap> {
-    return this.#moveBy(options, (map) => {
+    checkKey(at);
+    return this.#moveBy(options, async (map) => {
       if (map.shards.some(({ from }) => from === at)) return undefined;
       const to = map.shards.find(({ from }) => from > at)?.from;
-      return { range: { from: at, to }, to: hosts ?? placeNew(map) };
+      return { range: { from: at, to }, to: hosts ?? (await this.#hostsForSplit(map, at)) };
     });
+  }
+
+  async #hostsForSplit(map: ShardMap, at: Key): Promise<string[]> {
+    const view = new ServiceView(map, (await this.#currentView()).reports);
+    const bytes = Math.ceil(view.bytes(shardsOf(map, { from: at })[0]?.group ?? '') / 2);
+    const hosts = placeNewWith(map, conditionsOf(view), bytes);
+    if (hosts.length > 0) return hosts;
+    throw new AppError(
+      REFUSED,
+      `too few hosts are up, and have room in their quota for a copy of about ${bytes} bytes`,
+    );
   }
 
   /** The shard that begins at `at` goes to the group of the one before it. A group without keys is removed after a while. */
@@ -96,37 +179,46 @@ export class ShardAdmin implements AsyncDisposable {
    * @throws {AppError} `appCode` says why it cannot be.
    */
   async move(range: KeyRange, to: string | readonly string[], options: AdminCallOptions = {}): Promise<ShardMap> {
-    return this.#follow(range, await this.#change(options, () => ({ type: 'move', range, to })), options);
+    return this.#follow({ range, to }, await this.#change(options, () => ({ type: 'move', range, to })), options);
   }
 
   /** Moves what is to move by the map as of when the move begins: others may change it meanwhile. Undefined: nothing is to. */
-  async #moveBy(options: AdminCallOptions, wishOf: (map: ShardMap) => Wish | undefined): Promise<ShardMap> {
+  async #moveBy(
+    options: AdminCallOptions,
+    wishOf: (map: ShardMap) => MaybePromise<Wish | undefined>,
+  ): Promise<ShardMap> {
     await this.founded(options);
     let wish: Wish | undefined;
     const changed = await this.#change(options, async () => {
       const map = await this.map();
-      wish = wishOf(map);
+      wish = await wishOf(map);
       return wish === undefined ? undefined : { type: 'move', ...wish, expected: map.epoch };
     });
-    return wish === undefined ? this.map() : this.#follow(wish.range, changed, options);
+    return wish === undefined ? this.map() : this.#follow(wish, changed, options);
   }
 
   /** Waits for the end of a move. */
-  async #follow(range: KeyRange, changed: MapChanged | undefined, options: AdminCallOptions): Promise<ShardMap> {
+  async #follow({ range, to }: Wish, changed: MapChanged | undefined, options: AdminCallOptions): Promise<ShardMap> {
     const move = changed?.move;
-    let last: Move | undefined;
-    return this.#until(`the keys from ${describeRange(range)} have moved`, options, ({ moves }) => {
-      const now = moves.find(({ id }) => id === move);
-      if (now?.phase === 'cancel' || (now === undefined && last?.phase === 'cancel'))
-        throw new AppError('SHARD_MOVE_CANCELLED', `move ${last?.id ?? 0} was given up`);
-      last = now;
+    const target = typeof to === 'string' ? to : groupOfEpoch(move ?? 0);
+    let hasSwitched = move === undefined;
+    return this.#until(`the keys from ${describeRange(range)} have moved`, options, (map) => {
+      const now = map.moves.find(({ id }) => id === move);
+      hasSwitched ||= now?.phase === 'clean' || shardsOf(map, range).some(({ group }) => group === target);
+      if (now?.phase === 'cancel' || (now === undefined && !hasSwitched))
+        throw new AppError('SHARD_MOVE_CANCELLED', `move ${move ?? 0} was given up`);
       return now === undefined;
     });
   }
 
-  /** Gives up a move, if its keys are still copied. */
+  /**
+   * Gives up a move, if its keys are still copied.
+   * @throws {AppError} with `appCode` `REFUSED` if the move has passed its switch. It goes on then.
+   */
   async cancel(move: number, options: AdminCallOptions = {}): Promise<ShardMap> {
     await this.#directory.change({ type: 'step', move, phase: 'cancel' });
+    const { phase = 'cancel' } = (await this.map()).moves.find(({ id }) => id === move) ?? {};
+    if (phase !== 'cancel') throw new AppError(REFUSED, `move ${move} has switched to its target already, and goes on`);
     return this.#until(`move ${move} is over`, options, ({ moves }) => moves.every(({ id }) => id !== move));
   }
 
@@ -140,9 +232,16 @@ export class ShardAdmin implements AsyncDisposable {
     await this.#directory.change({ type: 'forget', id: host });
   }
 
-  /** What has to change so that replicas are where they should be. See `plan`. */
+  /** What has to change so that replicas are where they should be. See `plan`. It uses no host that is down or full. */
   async plan(weights?: GroupWeights): Promise<PlannedChange[]> {
-    return plan(await this.map(), weights);
+    const view = await this.#currentView();
+    return planWith(view.map, conditionsOf(view), weights);
+  }
+
+  /** What would still be wrong after the plan, and why, for people. Empty if the plan reaches its goal. */
+  async obstacles(): Promise<string[]> {
+    const view = await this.#currentView();
+    return obstaclesOf(view.map, conditionsOf(view));
   }
 
   /**
@@ -159,8 +258,11 @@ export class ShardAdmin implements AsyncDisposable {
           const found = Object.hasOwn(groups, group) ? groups[group] : undefined;
           if (found === undefined) return undefined;
           checkDue(change, found.wanted ?? found.hosts);
+          if (found.wanted !== undefined && !sameIds(found.wanted, hosts))
+            await this.#arrival(group, found.wanted, options);
           return { type: 'place', group, hosts };
         });
+        await this.#arrival(group, hosts, options);
       } catch (error) {
         if (!(error instanceof AppError) || error.appCode !== REFUSED) throw error;
         throw new UnfinishedPlanError(
@@ -168,10 +270,17 @@ export class ShardAdmin implements AsyncDisposable {
           changes.length,
         );
       }
-      await this.#until(`group ${group} is on ${hosts.join(', ')}`, options, ({ groups }) => {
-        return groups[group]?.wanted === undefined;
-      });
     }
+  }
+
+  /** Waits for the end of a placement. @throws {AppError} with `appCode` `REFUSED` if it was cancelled or replaced. */
+  async #arrival(id: string, hosts: readonly string[], options: AdminCallOptions): Promise<void> {
+    await this.#until(`group ${id} is on ${hosts.join(', ')}`, options, (map) => {
+      const group = groupOf(map, id);
+      if (group === undefined || sameIds(group.hosts, hosts)) return true;
+      if (group.wanted !== undefined && sameIds(group.wanted, hosts)) return false;
+      throw new AppError(REFUSED, `the placement of group ${id} on ${hosts.join(', ')} was cancelled`);
+    });
   }
 
   /** Which groups should get another leader, so that hosts lead alike many. */
@@ -182,7 +291,7 @@ export class ShardAdmin implements AsyncDisposable {
       Object.keys(map.groups).map(async (group) => {
         try {
           const { leader } = await this.#groups.call(group, map, (client) => client.status());
-          if (leader !== undefined) leaders.set(group, leader);
+          if (leader !== undefined) leaders.set(group, hostOfReplica(leader));
         } catch (error) {
           // It has none to hand over.
           if (!isOfGroup(error)) throw error;
@@ -210,16 +319,12 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   async #handOver(change: PlannedLeader): Promise<void> {
-    const { group, to } = change;
     const map = await this.map();
-    if (!Object.hasOwn(map.groups, group)) return;
-    await this.#groups.call(group, map, async (client) => {
-      try {
-        await client.transferLeadership(nodeId(to));
-      } catch (error) {
-        if (isDueStill(change, await client.status())) throw error;
-      }
-    });
+    try {
+      await transferLeader(map, this.#groups, change);
+    } catch (error) {
+      if (isDueStill(change, await this.#groups.call(change.group, map, (client) => client.status()))) throw error;
+    }
   }
 
   /** The map, once the service has one: its hosts see to that as soon as a majority of them runs. */
@@ -275,12 +380,16 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#groups.close(), this.#directory.close()]);
+    await Promise.all([this.#groups.close(), this.#directory.close(), this.#anyHost.close()]);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function checkKey(key: unknown): void {
+  if (typeof key !== 'string') throw new InvalidArgumentError(`a shard begins at a string, not at ${String(key)}`);
 }
 
 /** Not one that every other group would meet too. */
@@ -295,5 +404,6 @@ function checkDue({ group, from, to, hosts }: PlannedChange, present: readonly s
 
 /** Whether the host that is to hand over leads still, and the other one could. */
 function isDueStill({ from, to }: PlannedLeader, { leader, membership }: NodeStatus): boolean {
-  return leader === from && membership.members.some(({ id, role }) => id === to && role === 'voter');
+  const isVoter = membership.members.some(({ id, role }) => hostOfReplica(id) === to && role === 'voter');
+  return hostOfReplica(leader ?? '') === from && isVoter;
 }

@@ -1,6 +1,8 @@
 import { AppError, groupId, InvalidArgumentError, nodeId, storeId, UnknownEntryError } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { describeRange, isEmptyRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
 import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js';
+import { sameIds, withMembers, withWanted } from './group-records.js';
 import { MAX_BOUNDARY, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
 import {
   groupOfEpoch,
@@ -69,10 +71,30 @@ function make(map: ShardMap, change: MapChange): ShardMap {
     case 'placed':
     case 'remove':
       return step(map, change);
+    case 'identify':
+      return map.id === undefined ? { ...map, id: change.id } : map;
+    case 'configure':
+      return configure(map, change);
+    case 'members':
+      return recordMembers(map, change);
+    case 'split':
+      return withAutomaticSplits(beginMove(map, change.range, change.to), [change.range.from]);
     default:
       // Of a newer build. To skip it would make members differ (rule 20).
       throw new UnknownEntryError(`this build does not know the change ${JSON.stringify(change satisfies never)}`);
   }
+}
+
+function configure(map: ShardMap, change: Extract<MapChange, { type: 'configure' }>): ShardMap {
+  const { policy, replicas = map.replicas, unlessSet } = change;
+  if (map.id === undefined) throw new AppError(BUSY, 'the map of shards has no id yet', { retryable: true });
+  if (unlessSet === true && map.policy !== undefined) return map;
+  checkReplicas(replicas);
+  return { ...map, replicas, policy: { ...map.policy, ...policy } };
+}
+
+function checkReplicas(replicas: number): void {
+  if (!Number.isSafeInteger(replicas) || replicas < 1) refuse(`a group cannot have ${replicas} replicas`);
 }
 
 // ---- hosts ----
@@ -83,7 +105,7 @@ function found(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): Sh
   if (map.epoch > 0) return map;
   checked(() => groupId(group));
   if (isLaterGroup(group)) refuse(`${group} is a name for later groups: choose another one for the first`);
-  if (!Number.isSafeInteger(replicas) || replicas < 1) refuse(`a group cannot have ${replicas} replicas`);
+  checkReplicas(replicas);
   checkCuts(cuts);
   const begun = { ...map, first: group, shards: [{ from: '', group }], replicas };
   const all = hosts.reduce(withHost, cuts.length === 0 ? begun : { ...begun, cuts });
@@ -164,10 +186,24 @@ function groupIn({ groups }: ShardMap, id: string): ShardGroup {
 
 function place(map: ShardMap, id: string, places: readonly string[]): ShardMap {
   const group = groupIn(map, id);
-  const wanted = checkPlaces(map, places, group.left);
+  const wanted = checkPlaces(map, places, map.id === undefined ? group.left : []);
   if (sameIds(group.wanted ?? group.hosts, wanted)) return map;
+  if (map.id !== undefined)
+    return { ...map, groups: { ...map.groups, [id]: withWanted(group, wanted, map.epoch + 1) } };
   if (group.wanted !== undefined) throw new AppError(BUSY, `group ${id} is on its way to other hosts`);
   return { ...map, groups: { ...map.groups, [id]: { ...group, wanted } } };
+}
+
+function recordMembers(map: ShardMap, { group: id, members }: Extract<MapChange, { type: 'members' }>): ShardMap {
+  const before = groupIn(map, id);
+  const group = withMembers(before, members, map.epoch + 1);
+  if (group === before) return map;
+  const unknown = members
+    .map((member) => ({ id: hostOfReplica(member.id), address: member.address }))
+    .filter((host) => group.hosts.includes(host.id) && !Object.hasOwn(map.hosts, host.id));
+  const all = unknown.reduce(withHost, map);
+  checkPlaces(all, group.hosts);
+  return { ...all, groups: { ...map.groups, [id]: group } };
 }
 
 /** Steps that come late, or twice, find that it is not their turn. */
@@ -183,9 +219,9 @@ function step(map: ShardMap, change: StepChange): ShardMap {
     return isUsed ? map : { ...map, groups: without(map.groups, change.group) };
   }
   if (group.wanted === undefined || !sameIds(group.wanted, change.hosts)) return map;
-  const { founders, hosts, wanted, left } = group;
+  const { founders, hosts, wanted, left, replicaNumbers } = group;
   const gone = hosts.filter((id) => !wanted.includes(id));
-  const placed = { founders, hosts: wanted, left: [...left, ...gone] };
+  const placed = { founders, hosts: wanted, left: [...left, ...gone], ...(replicaNumbers && { replicaNumbers }) };
   return { ...map, groups: { ...map.groups, [change.group]: placed } };
 }
 
@@ -237,7 +273,7 @@ function stepMove(map: ShardMap, id: number, phase: Extract<StepChange, { type: 
   if (move === undefined) return map;
   if (phase === 'done') {
     const isOver = move.phase === 'clean' || move.phase === 'cancel';
-    return isOver ? { ...map, moves: map.moves.filter((each) => each !== move) } : map;
+    return isOver ? withAutomaticSplits({ ...map, moves: map.moves.filter((each) => each !== move) }) : map;
   }
   // The one decision: after it a move is never given up, and before it nothing is released.
   if (move.phase !== BEFORE[phase]) return map;
@@ -248,11 +284,15 @@ function stepMove(map: ShardMap, id: number, phase: Extract<StepChange, { type: 
   };
 }
 
-// ---- aids ----
-
-export function sameIds(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((id) => b.includes(id));
+/** Adds keys, and drops those at which no shard begins, now or after a move. */
+function withAutomaticSplits(map: ShardMap, added: readonly Key[] = []): ShardMap {
+  const keys = [...new Set([...(map.automaticSplits ?? []), ...added])];
+  if (keys.length === 0) return map;
+  const used = new Set([...map.shards.map(({ from }) => from), ...map.moves.map(({ range }) => range.from)]);
+  return { ...map, automaticSplits: keys.filter((key) => used.has(key)) };
 }
+
+// ---- aids ----
 
 function without<T>(record: Readonly<Record<string, T>>, key: string): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(record).filter(([each]) => each !== key));

@@ -1,4 +1,5 @@
 import type { Key, KeyRange } from '../keys/key-range.js';
+import type { ShardPolicy } from './policy.js';
 import type { MovePhase } from './shard-map.js';
 
 /** A wish about the map. One that is fulfilled already changes nothing, so a wish can be told again. */
@@ -15,9 +16,39 @@ export type MapChange =
   | { readonly type: 'forget'; readonly id: string }
   /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
   | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & Expecting)
-  /** A group is to have these members. */
+  /** A group is to have these members. If the map has an id, this replaces a placement that is under way. */
   | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & Expecting)
-  | StepChange;
+  | StepChange
+  | ReconcilerChange;
+
+/** Changes that need cluster version 5. */
+export type ReconcilerChange =
+  /** Gives the map its id, unless it has one. */
+  | { readonly type: 'identify'; readonly id: string }
+  | {
+      readonly type: 'configure';
+      /** Settings that are not named stay. */
+      readonly policy: Partial<ShardPolicy>;
+      readonly replicas?: number | undefined;
+      /** Has no effect if the map has a policy. */
+      readonly unlessSet?: boolean | undefined;
+    }
+  /** The committed configuration of a group, as it was read after the map of the expected epoch. */
+  | {
+      readonly type: 'members';
+      readonly group: string;
+      readonly members: readonly SeenMember[];
+      readonly expected: number;
+    }
+  /** As `move` to a new group, but the service may undo it by itself. */
+  | { readonly type: 'split'; readonly range: KeyRange; readonly to: readonly string[]; readonly expected: number };
+
+export interface SeenMember {
+  /** Of the replica, such as `n1` or `n1.17`. */
+  readonly id: string;
+  readonly address: string;
+  readonly isVoter: boolean;
+}
 
 /** Changes that bring hosts into the map. */
 export type HostsChange =

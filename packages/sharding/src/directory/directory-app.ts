@@ -1,21 +1,11 @@
-import {
-  type CodedApp,
-  CorruptionError,
-  InvalidArgumentError,
-  jsonCodec,
-  requireClusterVersion,
-  type StoredSnapshot,
-  typedApp,
-} from '@lolraft/raft-core';
+import { AppError, type CodedApp, CorruptionError, jsonCodec, type StoredSnapshot, typedApp } from '@lolraft/raft-core';
 import type { MapChange, MapChanged } from './changes.js';
-import { changeMap } from './change-map.js';
+import { type ChangedMap, changeMap, REFUSED } from './change-map.js';
+import { checkChange } from './check-change.js';
 import { EMPTY_MAP, type ShardMap } from './shard-map.js';
 
 /** Group of the map of shards, by default. */
 export const DIRECTORY = 'directory';
-
-/** The cluster version of the directory since which the map has the stores of hosts. */
-export const STORES_SINCE = 4;
 
 /** Asks for the map. If it is of this epoch still, the answer is undefined. */
 export interface MapQuery {
@@ -23,10 +13,6 @@ export interface MapQuery {
 }
 
 export const directoryCodec = jsonCodec<MapChange, MapChanged, MapQuery, ShardMap | undefined>();
-
-const TYPES: ReadonlySet<unknown> = new Set<MapChange['type']>([
-  ...(['found', 'host', 'drain', 'forget', 'move', 'place', 'step', 'placed', 'remove', 'withStores'] as const),
-]);
 
 /**
  * The state machine of the directory: the map of shards, changed by one command at a time.
@@ -39,7 +25,7 @@ export function directoryApp(
   return typedApp(
     {
       apply: (change: MapChange) => {
-        const changed = changeMap(map, change);
+        const changed = changeOrRefuse(map, change);
         map = changed.map;
         return changed.result;
       },
@@ -52,22 +38,20 @@ export function directoryApp(
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };
       },
       roleOfCommand: () => 'admin',
-      validate: (change, { clusterVersion }) => {
-        if (!isKnown(change))
-          throw new InvalidArgumentError(`there is no change of the map like ${JSON.stringify(change).slice(0, 100)}`);
-        if (change.type === 'withStores') requireClusterVersion(STORES_SINCE, clusterVersion, 'the store of a host');
-      },
+      validate: (change, { clusterVersion }) => checkChange(change, clusterVersion),
     },
     directoryCodec,
   );
 }
 
-/** A change comes as JSON from a client. One that `changeMap` cannot read would stop every replica. */
-function isKnown(change: MapChange): boolean {
-  if (change.type !== 'withStores') return TYPES.has(change.type);
-  const { change: inner, stores } = change as { change?: { type?: unknown } | null; stores?: unknown };
-  if (inner?.type !== 'found' && inner?.type !== 'host') return false;
-  return typeof stores === 'object' && stores !== null && Object.values(stores).every((id) => typeof id === 'string');
+/** Released builds have let malformed changes into the log, and stopped at them. No replica has applied one. */
+function changeOrRefuse(map: ShardMap, change: MapChange): ChangedMap {
+  try {
+    return changeMap(map, change);
+  } catch (error) {
+    if (error instanceof TypeError) throw new AppError(REFUSED, 'the change of the map is malformed');
+    throw error;
+  }
 }
 
 async function readMap(snapshot: StoredSnapshot): Promise<ShardMap> {

@@ -1,10 +1,15 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { type MountedService, ProtocolError } from '@lolraft/raft-core';
+import { type MountedService, ProtocolError, type UnaryMethod } from '@lolraft/raft-core';
+import type { Key } from '../keys/key-range.js';
+import type { HostReport, Reports } from '../reports/reports.js';
+import type { SplitBy } from '../reports/split-key.js';
 import type { ShardMap } from './shard-map.js';
 
 /** The service by which every host says what it knows of the map: also one that has no replica of the directory. */
 const MAP_SERVICE = 'lol.sharding.v1.Map';
 const NOTHING = new Uint8Array();
+/** Milliseconds in which a host reads a shard through, to find its middle. */
+const SPLIT_KEY_TIMEOUT = 120_000;
 
 /** What a host leads now. */
 export interface Leads {
@@ -15,20 +20,40 @@ export interface Leads {
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 
-/** @param known the newest map that the host has seen. */
-export function mapService(known: () => ShardMap, leads: () => Leads): MountedService {
+/** The map that a host has, and what all hosts of that map have told it. */
+export interface Survey {
+  readonly map: ShardMap;
+  readonly reports: Reports;
+}
+
+export interface MapServiceSite {
+  /** The newest map that the host has seen. */
+  known(): ShardMap;
+  /** Leaders of a directory with an older build ask for it. */
+  leads(): Leads;
+  report(): Promise<HostReport>;
+  survey(): Promise<Survey>;
+  splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined>;
+}
+
+export function mapService(site: MapServiceSite): MountedService {
+  const reading = (respond: () => unknown): UnaryMethod => ({
+    ...{ kind: 'unary', role: 'read' },
+    handle: async () => encode(await respond()),
+  });
   return {
     name: MAP_SERVICE,
     methods: {
-      Known: {
-        kind: 'unary',
-        role: 'read',
-        handle: async () => encode(known()),
-      },
-      Leads: {
-        kind: 'unary',
-        role: 'read',
-        handle: async () => encode(leads()),
+      Known: reading(() => site.known()),
+      Leads: reading(() => site.leads()),
+      Report: reading(() => site.report()),
+      Survey: reading(() => site.survey()),
+      SplitKey: {
+        ...{ kind: 'unary', role: 'admin' },
+        async handle(request, { signal }) {
+          const [by, group = ''] = new TextDecoder().decode(request).split(' ');
+          return encode({ key: await site.splitKey(group, by === 'calls' ? by : 'size', signal) });
+        },
       },
     },
   };
@@ -44,13 +69,36 @@ export function askForMap(client: Pick<RaftClient, 'call'>, address?: string): P
 }
 
 /** @throws {MethodNotFoundError} if the host takes no part in a sharded service, or is of an older build. */
-export function askForLeads(client: Pick<RaftClient, 'call'>, address: string): Promise<Leads> {
-  return ask<Leads>(client, 'Leads', address);
+export function askForReport(client: Caller, address: string, timeout: number): Promise<HostReport> {
+  return ask<HostReport>(client, 'Report', address, { timeout });
 }
 
-async function ask<T>(client: Pick<RaftClient, 'call'>, method: string, address: string | undefined): Promise<T> {
+/** Asks any host to ask all others: the caller may not be able to reach them. @throws as `askForReport` */
+export function askForSurvey(client: Caller): Promise<Survey> {
+  return ask<Survey>(client, 'Survey', undefined);
+}
+
+export async function askForSplitKey(
+  client: Caller,
+  address: string,
+  group: string,
+  by: SplitBy,
+): Promise<Key | undefined> {
+  const request = new TextEncoder().encode(`${by} ${group}`);
+  return (await ask<{ key?: Key }>(client, 'SplitKey', address, { timeout: SPLIT_KEY_TIMEOUT }, request)).key;
+}
+
+type Caller = Pick<RaftClient, 'call'>;
+
+async function ask<T>(
+  client: Caller,
+  method: string,
+  address: string | undefined,
+  options: { readonly timeout?: number } = {},
+  request: Uint8Array = NOTHING,
+): Promise<T> {
   const where = address === undefined ? { leader: false } : { node: address };
-  const answer = await client.call(MAP_SERVICE, method, NOTHING, { ...where, idempotent: true });
+  const answer = await client.call(MAP_SERVICE, method, request, { ...where, ...options, idempotent: true });
   try {
     return JSON.parse(new TextDecoder().decode(answer)) as T;
   } catch {

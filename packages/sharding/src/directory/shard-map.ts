@@ -1,5 +1,6 @@
 import type { MemberOption } from '@lolraft/raft-core';
 import { ALL_KEYS, commonRange, type Key, type KeyRange } from '../keys/key-range.js';
+import type { ShardPolicy } from './policy.js';
 
 /** A host that groups can be placed on. */
 export interface ShardHostRecord {
@@ -24,8 +25,10 @@ export interface ShardGroup {
   readonly hosts: readonly string[];
   /** Who are to be its members. Absent: those that are. */
   readonly wanted?: readonly string[] | undefined;
-  /** Hosts that it has left. They have forgotten their votes, so it never comes back to them. */
+  /** Hosts that it has left: the tombstones of their replicas. It can return to them only if the map has an id. */
   readonly left: readonly string[];
+  /** The number of its last replica on each host to which it has returned. On other hosts, the number is 0. */
+  readonly replicaNumbers?: Readonly<Record<string, number>> | undefined;
 }
 
 /** From `from` on, up to the next shard, keys are in this group. */
@@ -60,6 +63,12 @@ export interface Move {
 export interface ShardMap {
   /** Grows with each change. 0: nothing is founded yet. */
   readonly epoch: number;
+  /** Random. A host follows only the map whose id it has stored. Absent until the directory has cluster version 5. */
+  readonly id?: string | undefined;
+  /** What the service does by itself, as far as that differs from the defaults. Absent: nothing. */
+  readonly policy?: Partial<ShardPolicy> | undefined;
+  /** Keys at which the service has split shards by itself. It merges shards only there. */
+  readonly automaticSplits?: readonly Key[] | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */
@@ -148,4 +157,13 @@ export function isRetired(map: ShardMap, group: string): boolean {
 /** Whom a group may be on, now or soon. */
 export function hostsOf({ hosts, wanted = [] }: ShardGroup): string[] {
   return [...new Set([...hosts, ...wanted])];
+}
+
+/** The number of the replica that the group has on a host, is to get, or had last. */
+export function replicaNumberOf({ replicaNumbers = {} }: ShardGroup, host: string): number {
+  return Object.hasOwn(replicaNumbers, host) ? (replicaNumbers[host] ?? 0) : 0;
+}
+
+export function groupOf({ groups }: Pick<ShardMap, 'groups'>, id: string): ShardGroup | undefined {
+  return Object.hasOwn(groups, id) ? groups[id] : undefined;
 }

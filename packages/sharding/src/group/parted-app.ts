@@ -38,6 +38,11 @@ export interface Parts {
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys;
   /** Replaces everything about the keys of a range; with `undefined`, deletes it. Deterministic, as `apply` is. */
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, context: ImportContext): void;
+  /**
+   * The bytes that the keys of this group take, about. It is called every second, so it must be cheap. Without it,
+   * hosts measure their shards in the background, by `exportKeys`.
+   */
+  sizeInBytes?(): number;
   /** @internal Called at the leader before exported keys enter its log. If it throws, the move tries again later. */
   checkImport?(bytes: Uint8Array): void;
   /**
@@ -119,6 +124,7 @@ export function partedApp<C, R, Q, A>(
     importKeys: (range, bytes, context) => app.importKeys(range, bytes, context),
     ...(app.exportCommon === undefined ? undefined : { exportCommon: app.exportCommon.bind(app) }),
     ...(app.importCommon === undefined ? undefined : { importCommon: app.importCommon.bind(app) }),
+    ...(app.sizeInBytes === undefined ? undefined : { sizeInBytes: app.sizeInBytes.bind(app) }),
     ...(app.marks === undefined ? undefined : { marks: app.marks.bind(app) }),
     ...(app.onServing === undefined ? undefined : { onServing: app.onServing.bind(app) }),
   };

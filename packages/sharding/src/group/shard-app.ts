@@ -15,9 +15,10 @@ import {
 } from '@lolraft/raft-core';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
+import { CallSample } from './call-sample.js';
 import { Holdings, type StoredHoldings } from './holdings.js';
 import { decodeOrder, decodeQuestion, type Question } from './orders.js';
-import type { PartedApp } from './parted-app.js';
+import type { PartedApp, Parts } from './parted-app.js';
 import { shardComparison } from './shard-comparison.js';
 import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
@@ -35,6 +36,8 @@ type Run<T> = Generator<readonly AppliedCommand[], T, readonly Uint8Array[]>;
  * Since all of that is decided when an entry is applied, each replica decides the same.
  */
 export class ShardApp implements RaftApp {
+  /** @internal The calls that this replica has served. It is no part of the replicated state. */
+  readonly calls = new CallSample();
   readonly #app: PartedApp;
   readonly #beginning: StoredHoldings;
   #holdings: Holdings;
@@ -83,6 +86,11 @@ export class ShardApp implements RaftApp {
   /** What it serves, as of the last batch: to be looked at. */
   get holdings(): Pick<Holdings, 'serves' | 'standing'> {
     return this.#holdings;
+  }
+
+  /** @internal For reports. */
+  get parts(): Pick<Parts, 'exportKeys' | 'sizeInBytes'> {
+    return this.#app;
   }
 
   apply(commands: readonly AppliedCommand[]): readonly Uint8Array[] | Promise<readonly Uint8Array[]> {
@@ -140,6 +148,7 @@ export class ShardApp implements RaftApp {
         const keys = this.#app.keysOfCommand(payload);
         if (this.#holdings.serves(keys)) {
           this.#holdings.touch(keys);
+          this.calls.add(keys);
           places.push(answers.length);
           run.push(command);
           answers.push(NOTHING);
@@ -163,6 +172,7 @@ export class ShardApp implements RaftApp {
     if (question !== undefined) return this.#tell(question);
     const keys = this.#app.keysOfQuery(request);
     if (!this.#holdings.serves(keys)) throw notHere(keys);
+    this.calls.add(keys);
     return undefined;
   }
 

@@ -121,16 +121,18 @@ export class InitialGroups {
 /**
  * Creates the replica of a group, unless the host has it or has removed it.
  * @param members The initial members, if the host is to bootstrap the group. Undefined for a blank replica.
+ * @param replica The number of a blank replica.
  */
 export async function createReplica(
   host: Pick<RaftHost, 'createGroup'>,
   id: string,
   options: GroupOptions,
   members: readonly MemberOption[] | undefined,
+  replica = 0,
 ): Promise<void> {
   try {
     const beginning =
-      members === undefined ? ({ initial: 'existing' } as const) : ({ initial: 'new', members } as const);
+      members === undefined ? ({ initial: 'existing', replica } as const) : ({ initial: 'new', members } as const);
     await host.createGroup(id, { ...options, ...beginning }, { whileListening: true });
   } catch (error) {
     if (!(error instanceof RaftError) || !['GROUP_REMOVED', 'GROUP_EXISTS'].includes(error.code)) throw error;

@@ -2,6 +2,7 @@ import {
   type ClientTransport,
   type Clock,
   groupId,
+  GroupNotFoundError,
   type GroupOptions,
   type MaybePromise,
   type MemberOption,
@@ -9,19 +10,32 @@ import {
   type RaftHost,
   type RestoreSource,
   systemClock,
+  UnavailableError,
+  waitFor,
 } from '@lolraft/raft-core';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
-import { type Leads, mapService } from '../directory/map-service.js';
+import { type Leads, mapService, type Survey } from '../directory/map-service.js';
+import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
 import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { Conductor, type ConductorTimes } from '../moves/conductor.js';
+import { readGroupState } from '../reconcile/reconcile-group.js';
+import { healthOf, type ServiceHealth } from '../reports/health.js';
+import { hostReport } from '../reports/host-report.js';
+import type { HostQuota, HostReport } from '../reports/reports.js';
+import { ServiceView } from '../reports/service-view.js';
+import { ShardSizes } from '../reports/shard-sizes.js';
+import { type SplitBy, splitKey } from '../reports/split-key.js';
+import { survey } from '../reports/survey.js';
+import { HostNote } from './host-note.js';
 import { InitialGroups } from './initial-groups.js';
+import { LocalReplicas } from './local-replicas.js';
 import { Steward } from './steward.js';
 
 export interface ShardDutyOptions {
@@ -39,8 +53,12 @@ export interface ShardDutyOptions {
   readonly app: ((group: string) => PartedApp) & { readonly services?: readonly MountedService[] };
   /** Failure domain of this host, such as a rack. By default each host is one. */
   readonly zone?: string;
-  /** How many replicas a group is to have: 3. Read when the service is founded. */
-  readonly replicas?: number;
+  /** How many replicas a group is to have: 3. Read when the service is founded, once the first group runs here. */
+  readonly replicas?: number | ((host: RaftHost) => MaybePromise<number>);
+  /** What a new service does by itself. Read when the service is founded; later, use `ShardAdmin.configure`. */
+  readonly policy?: Partial<ShardPolicy>;
+  /** The memory of this host for its shards. The host gets no replica that would fill more than 90% of it. */
+  readonly quota?: () => HostQuota;
   /** The group that begins with all keys: `main`. A store that has run such a group goes on with its state. */
   readonly first?: string;
   /**
@@ -65,6 +83,11 @@ export interface HostCallOptions {
   readonly credential?: string;
 }
 
+/** Milliseconds for which a survey waits for the directory, before it takes the map that the host has. */
+const MAP_WAIT = 2_000;
+/** Milliseconds in which a leader says whether it would refuse a replica on this host. */
+const STATUS_TIMEOUT = 1_000;
+
 /** What a host does while it takes part. */
 interface Running {
   readonly host: RaftHost;
@@ -72,6 +95,10 @@ interface Running {
   readonly groups: GroupClients;
   readonly conductor: Conductor;
   readonly steward: Steward;
+  readonly clock: Clock;
+  readonly sizes: ShardSizes;
+  /** Of this host and of others, as it had them at its start. */
+  readonly endpoints: readonly string[];
   readonly stopListening: () => void;
 }
 
@@ -84,24 +111,84 @@ export class ShardDuties implements AsyncDisposable {
   readonly storedGroups: (group: string) => GroupOptions;
   readonly services: readonly MountedService[];
   readonly #options: ShardDutyOptions;
+  readonly #apps = new Map<string, ShardApp>();
   #running: Running | undefined;
+  /** All callers at a time share one. */
+  #survey: Promise<Survey> | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(options: ShardDutyOptions) {
     this.#options = options;
-    this.storedGroups = (group) =>
-      group === DIRECTORY
-        ? { app: directoryApp() }
-        : {
-            app: new ShardApp(options.app(group), { begins: isLaterGroup(group) ? 'with nothing' : 'with everything' }),
-          };
+    checkPolicy(options.policy ?? {});
+    this.storedGroups = (group) => {
+      if (group === DIRECTORY) return { app: directoryApp() };
+      const app = new ShardApp(options.app(group), {
+        begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
+      });
+      this.#apps.set(group, app);
+      return { app };
+    };
     this.services = [
-      mapService(
-        () => this.#running?.directory.known ?? EMPTY_MAP,
-        () => leadsOf(this.#running?.host),
-      ),
+      mapService({
+        known: () => this.#running?.directory.known ?? EMPTY_MAP,
+        leads: () => leadsOf(this.#running?.host),
+        report: () => this.#report(),
+        survey: () => this.#sharedSurvey(),
+        splitKey: (group, by, signal) => this.#splitKey(group, by, signal),
+      }),
       ...(options.app.services ?? []),
     ];
+  }
+
+  /** @internal Why this host does not follow the map, for people. */
+  get problem(): string | undefined {
+    return this.#running?.steward.problem;
+  }
+
+  /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
+  get endpoints(): readonly string[] {
+    return this.#running?.endpoints ?? [];
+  }
+
+  /** @internal As `ShardAdmin.health`. */
+  async health(): Promise<ServiceHealth> {
+    const { map, reports } = await this.#sharedSurvey();
+    return healthOf(new ServiceView(map, reports));
+  }
+
+  get #begun(): Running {
+    if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
+    return this.#running;
+  }
+
+  #report(): Promise<HostReport> {
+    const { host, clock, sizes, steward } = this.#begun;
+    const appOf = (group: string): ShardApp | undefined => this.#apps.get(group);
+    return hostReport({ host, clock, appOf, sizes, quota: this.#options.quota?.(), problem: steward.problem });
+  }
+
+  #sharedSurvey(): Promise<Survey> {
+    this.#survey ??= this.#askHosts().finally(() => (this.#survey = undefined));
+    return this.#survey;
+  }
+
+  /** It works without the directory too: then it is needed most. */
+  async #askHosts(): Promise<Survey> {
+    const { directory, groups, clock } = this.#begun;
+    const wait = new AbortController();
+    const read = directory.read().catch(() => undefined);
+    const map = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
+    wait.abort();
+    if (map === undefined && directory.known.epoch === 0)
+      throw new UnavailableError('the directory has no leader, and this host has not seen its map', 'not_applied');
+    return { map: directory.known, reports: await survey(directory.known, groups) };
+  }
+
+  #splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {
+    const { host, clock, sizes } = this.#begun;
+    const app = this.#apps.get(group);
+    if (app === undefined) throw new GroupNotFoundError(group);
+    return splitKey(app, by, sizes.of(app, host.group(group).status().appliedIndex) ?? Infinity, { clock, signal });
   }
 
   /** The map of shards. Undefined until `begin`. */
@@ -112,7 +199,12 @@ export class ShardDuties implements AsyncDisposable {
   /** Resolves when the host takes part. Groups that are new to it follow. @throws {RaftError} Close the host then. */
   async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, restore } = this.#options;
-    const { first = 'main', replicas = 3, endpoints = members.map(({ address }) => address) } = this.#options;
+    const {
+      first = 'main',
+      replicas = 3,
+      endpoints: given = members.map(({ address }) => address),
+      policy,
+    } = this.#options;
     const warn = warnings(this.#options);
     if (!host.hasSnapshotStore)
       warn(
@@ -121,7 +213,19 @@ export class ShardDuties implements AsyncDisposable {
           'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
       );
     const initialGroups = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
-    const stopListening = await new InitialGroups(initialGroups).create();
+    const stopJoining = await new InitialGroups(initialGroups).create();
+    const stopForgetting = host.events.on('groupChanged', ({ group, change }) => {
+      if (change === 'removed') this.#apps.delete(group);
+    });
+    const end = new AbortController();
+    const sizes = new ShardSizes(clock, end.signal, (error) => onTrouble?.('the size of a shard', error));
+    const stopListening = (): void => {
+      end.abort();
+      stopJoining();
+      stopForgetting();
+    };
+    const note = new HostNote(host);
+    const endpoints = [...new Set([...given, ...note.addresses, host.address])];
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
     const groups = new GroupClients(caller);
@@ -131,18 +235,30 @@ export class ShardDuties implements AsyncDisposable {
       groups,
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
-    const steward = new Steward({
-      ...common,
-      host,
-      groupOptions: this.storedGroups,
+    const localReplicas = new LocalReplicas({
+      ...{ host, onTrouble, groupOptions: this.storedGroups },
+      ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
+      members: async (map, group) =>
+        (await groups.call(group, map, (client) => readGroupState(client, map, group))).membership.members,
+      recentMembers: async (map, group) =>
+        (await groups.call(group, map, (client) => client.status(undefined, { timeout: STATUS_TIMEOUT }))).membership
+          .members,
+    });
+    const steward = new Steward({
+      ...{ ...common, host, note, policy, replicas: localReplicas },
+      raiseVersion: (map, version) => groups.call(DIRECTORY, map, (client) => client.raiseClusterVersion(version)),
       founding: {
-        ...{ group: first, directory: DIRECTORY, replicas },
+        ...{
+          group: first,
+          directory: DIRECTORY,
+          replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
+        },
         ...(cuts === undefined ? undefined : { cuts: () => cuts(host) }),
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    this.#running = { host, directory, groups, conductor, steward, stopListening };
+    this.#running = { host, directory, groups, conductor, steward, clock, sizes, endpoints, stopListening };
     conductor.start();
     steward.start();
     return directory;

@@ -2,6 +2,7 @@ import { UnavailableError } from '@lolraft/raft-core';
 import type { GroupOrders } from '../client/group-orders.js';
 import type { MapChange } from '../directory/changes.js';
 import type { Move } from '../directory/shard-map.js';
+import type { Standing } from '../group/orders.js';
 import { nextStep } from './next-step.js';
 
 /** Content that one piece brings, about, in bytes. A command has to hold it, and the largest key of the app. */
@@ -21,8 +22,8 @@ export interface MoveSite {
  */
 export async function advanceMove(move: Move, { orders, change, signal }: MoveSite): Promise<void> {
   const { id, range, source: from, target: to } = move;
-  let source = await orders.standing(from);
-  let target = await orders.standing(to);
+  let source = await standingFor(id, from, orders, signal);
+  let target = await standingFor(id, to, orders, signal);
   while (!signal.aborted) {
     const step = nextStep(move, source, target);
     switch (step.type) {
@@ -58,4 +59,36 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
         break;
     }
   }
+}
+
+/**
+ * Ends a cancelled move by its source alone, because its target may never respond again. The target deletes its copy
+ * later: see `standingFor`. Hosts with an older build would not do that, so the map must have an id.
+ */
+export async function endCancelledMove({ id, source }: Move, { orders, change, signal }: MoveSite): Promise<void> {
+  await standingFor(id, source, orders, signal);
+  if (signal.aborted) return;
+  await orders.give(source, { type: 'keep', move: id });
+  await change({ type: 'step', move: id, phase: 'done' });
+}
+
+/** Whether the group has the copy of a move that is not over for it. */
+export function hasCopy({ coming, isUnswept }: Standing): boolean {
+  return coming !== undefined || isUnswept;
+}
+
+/**
+ * The standing of a group, once it has deleted what a cancelled move has left there.
+ * @param move All earlier moves of the group must be over in the map.
+ */
+export async function standingFor(
+  move: number,
+  group: string,
+  orders: MoveSite['orders'],
+  signal: AbortSignal,
+): Promise<Standing> {
+  let standing = await orders.standing(group);
+  while (standing.last < move && standing.leaving === undefined && hasCopy(standing) && !signal.aborted)
+    standing = await orders.give(group, { type: 'sweep', move: standing.last });
+  return standing;
 }

@@ -1,15 +1,22 @@
-import { type Clock, MethodNotFoundError, waitFor } from '@lolraft/raft-core';
+import { type Clock, MethodNotFoundError, UnavailableError, waitFor } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { askForMap } from '../directory/map-service.js';
 import { hostsOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
-import { placeNew } from '../planner/plan.js';
 import type { KeyRange } from '../keys/key-range.js';
-import { advanceMove } from './advance-move.js';
+import { type Conditions, NOTHING_KNOWN } from '../planner/conditions.js';
+import { placeNewWith } from '../planner/plan.js';
+import { beginSplit, makeChanges } from '../reconcile/carry-out.js';
+import { GroupReconciler } from '../reconcile/group-reconciler.js';
+import { Scheduler } from '../reconcile/scheduler.js';
+import { spreadLeaders } from '../reconcile/spread-leaders.js';
+import { Tasks } from '../reconcile/tasks.js';
+import type { Reports } from '../reports/reports.js';
+import { ServiceView } from '../reports/service-view.js';
+import { survey } from '../reports/survey.js';
+import { advanceMove, endCancelledMove, hasCopy, standingFor } from './advance-move.js';
 import { nextCut } from './next-cut.js';
-import { placeGroup } from './place-group.js';
-import { spreadLeaders } from './spread-leaders.js';
 
 /** Milliseconds. */
 export interface ConductorTimes {
@@ -28,6 +35,10 @@ export const CONDUCTOR_TIMES: ConductorTimes = { interval: 500, removeAfter: 60_
 
 /** Milliseconds between two looks at the map, whatever happens. */
 const LEAST_PAUSE = 5;
+/** Milliseconds between two surveys of the hosts, at least. */
+const MIN_SURVEY_INTERVAL = 100;
+/** Intervals after which a shard that could not be split is tried again. */
+const SPLIT_RETRY = 120;
 
 export interface ConductorOptions {
   readonly directory: DirectoryClient;
@@ -41,19 +52,26 @@ export interface ConductorOptions {
 }
 
 /**
- * Carries out what the map has decided: moves of ranges, and groups on their way to other hosts. All its memory is the map and the groups
- * themselves, so another conductor can take over at any moment.
+ * The reconciling loop. It compares the map with what the hosts report, and takes the next step for each move and each
+ * group. Each step is decided from the map and the groups themselves, so another conductor can take over at any moment.
  */
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #times: ConductorTimes;
   readonly #end = new AbortController();
-  /** By what they are about. */
-  readonly #tasks = new Map<string, Promise<void>>();
+  readonly #tasks: Tasks;
+  readonly #groups: GroupReconciler;
   /** When groups were first seen without keys. */
   readonly #emptySince = new Map<string, number>();
   /** Hosts that are known to obey orders. */
   readonly #able = new Set<string>();
+  /** When each group was last asked for a key to split at. */
+  readonly #splitAt = new Map<string, number>();
+  #scheduler = new Scheduler();
+  /** Of the last survey. */
+  #reports: Reports = {};
+  #conditions: Conditions | undefined;
+  #surveyAt = -Infinity;
   /** When leaders were last spread. */
   #spreadAt: number;
   #wake: () => void = () => undefined;
@@ -63,6 +81,8 @@ export class Conductor {
     this.#options = options;
     this.#times = { ...CONDUCTOR_TIMES, ...options.times };
     this.#spreadAt = options.clock.now();
+    this.#tasks = new Tasks({ onDone: () => this.#wake(), onFailure: (name, error) => this.#failed(name, error) });
+    this.#groups = new GroupReconciler(options, this.#tasks);
   }
 
   start(): void {
@@ -70,7 +90,7 @@ export class Conductor {
   }
 
   async #run(): Promise<void> {
-    const { clock, directory, isActive, onTrouble } = this.#options;
+    const { clock, directory, isActive } = this.#options;
     while (!this.#isOver()) {
       const pause = new AbortController();
       this.#wake = () => {
@@ -80,37 +100,93 @@ export class Conductor {
         try {
           this.#begin(await directory.read());
         } catch (error) {
-          if (!this.#isOver()) onTrouble?.('the directory', error);
+          this.#failed('the directory', error);
         }
-      }
+      } else this.#standBy();
       await waitFor(clock, LEAST_PAUSE, this.#end.signal);
       if (!this.#isOver()) await waitFor(clock, this.#times.interval, pause.signal);
     }
-    await Promise.all(this.#tasks.values());
+    this.#tasks.abortAll();
+    await this.#tasks.ended();
+  }
+
+  /** A host that was seen down now and again much later has not been down all that time. */
+  #standBy(): void {
+    this.#tasks.abortAll();
+    this.#scheduler = new Scheduler();
+    this.#reports = {};
+    this.#conditions = undefined;
+  }
+
+  #failed(what: string, error: unknown): void {
+    if (!this.#isOver()) this.#options.onTrouble?.(what, error);
   }
 
   #begin(map: ShardMap): void {
+    const { groups, clock } = this.#options;
+    if (map.epoch === 0) return;
+    groups.retain(map);
+    const view = new ServiceView(map, this.#reports);
+    this.#advanceMoves(view);
+    this.#groups.run(view);
+    const range = nextCut(map);
+    if (range !== undefined && this.#conditions !== undefined)
+      this.#tasks.run('shards to begin with', () => this.#cut(map, range));
+    this.#removeEmpty(map);
+    const now = clock.now();
+    if (now - this.#surveyAt >= Math.max(MIN_SURVEY_INTERVAL, this.#times.interval))
+      this.#tasks.run('the reports of the hosts', (signal) => this.#survey(map, signal));
+  }
+
+  #advanceMoves(view: ServiceView): void {
     const { directory, groups } = this.#options;
-    const { signal } = this.#end;
+    const { map } = view;
     const orders = new GroupOrders(groups, map);
     const change = directory.change.bind(directory);
-    groups.retain(map);
-    for (const move of map.moves) this.#task(`move ${move.id}`, () => advanceMove(move, { orders, change, signal }));
-    for (const [id, group] of Object.entries(map.groups)) {
-      const { wanted } = group;
-      if (wanted !== undefined)
-        this.#task(`group ${id}`, async () => {
-          await groups.call(id, map, (client) => placeGroup(client, group, map.hosts));
-          await change({ type: 'placed', group: id, hosts: wanted });
-        });
+    for (const move of map.moves) {
+      const advance = move.phase === 'cancel' && map.id !== undefined ? endCancelledMove : advanceMove;
+      // An attempt that waits for a dead target must not hold up the cancellation.
+      const name = move.phase === 'cancel' ? `cancelled move ${move.id}` : `move ${move.id}`;
+      if (move.phase === 'cancel') this.#tasks.abortUnless(`move ${move.id}`, 'cancel');
+      this.#tasks.run(name, (signal) => advance(move, { orders, change, signal }));
     }
-    const range = nextCut(map);
-    if (range !== undefined) this.#task('shards to begin with', () => this.#cut(map, range));
-    this.#removeEmpty(map);
-    const now = this.#options.clock.now();
-    if (now - this.#spreadAt < this.#times.spreadLeaders) return;
-    this.#spreadAt = now;
-    this.#task('the leaders of groups', () => spreadLeaders(map, groups));
+    const moving = new Set(map.moves.flatMap(({ source, target }) => [source, target]));
+    for (const id of Object.keys(map.groups)) {
+      const standing = view.leader(id)?.standing;
+      if (standing === undefined || !hasCopy(standing) || moving.has(id)) continue;
+      this.#tasks.run(`the copy in group ${id}`, (signal) =>
+        standingFor(map.epoch + 1, id, orders, signal).then(() => false),
+      );
+    }
+  }
+
+  /** Asks all hosts, and begins what the policy wants. */
+  async #survey(known: ShardMap, signal: AbortSignal): Promise<boolean> {
+    const { directory, groups, clock } = this.#options;
+    this.#surveyAt = clock.now();
+    const reports = await survey(known, groups);
+    const view = new ServiceView(await directory.read(), reports);
+    if (signal.aborted) return false;
+    const now = clock.now();
+    const { changes, splits, conditions } = this.#scheduler.schedule(view, now);
+    const isFirst = this.#conditions === undefined;
+    this.#reports = reports;
+    this.#conditions = conditions;
+    await makeChanges(view.map, changes, directory);
+    // A shard whose bytes are in one key is large for ever, and must not be read through at each survey.
+    for (const [id, at] of this.#splitAt) if (now - at >= SPLIT_RETRY * this.#times.interval) this.#splitAt.delete(id);
+    const split = splits.find(({ group }) => !this.#splitAt.has(group));
+    if (split !== undefined && changes.length === 0)
+      this.#tasks.run('an automatic split', async () => {
+        const hasBegun = await beginSplit(view, split, conditions, this.#options);
+        if (!hasBegun) this.#splitAt.set(split.group, clock.now());
+        return hasBegun;
+      });
+    if (now - this.#spreadAt >= this.#times.spreadLeaders) {
+      this.#spreadAt = now;
+      this.#tasks.run('the leaders of groups', () => spreadLeaders(view, groups));
+    }
+    return isFirst || changes.length > 0;
   }
 
   /**
@@ -135,7 +211,10 @@ export class Conductor {
           }),
       ),
     );
-    await this.#options.directory.change({ type: 'move', range, to: placeNew(map) });
+    const to = placeNewWith(map, this.#conditions ?? NOTHING_KNOWN, 0);
+    if (to.length === 0)
+      throw new UnavailableError('too few hosts are up and have room for a new shard', 'not_applied');
+    await this.#options.directory.change({ type: 'move', range, to });
   }
 
   #removeEmpty({ groups, shards, moves, directory: own }: ShardMap): void {
@@ -151,24 +230,8 @@ export class Conductor {
       const since = this.#emptySince.get(id) ?? clock.now();
       this.#emptySince.set(id, since);
       if (clock.now() - since >= this.#times.removeAfter)
-        this.#task(`group ${id}`, () => directory.change({ type: 'remove', group: id }));
+        this.#tasks.run(`the removal of group ${id}`, () => directory.change({ type: 'remove', group: id }));
     }
-  }
-
-  /** One at a time for each thing. What has been done may have made more to do. */
-  #task(name: string, run: () => Promise<unknown>): void {
-    if (this.#tasks.has(name)) return;
-    const task = run().then(
-      () => {
-        this.#tasks.delete(name);
-        this.#wake();
-      },
-      (error: unknown) => {
-        this.#tasks.delete(name);
-        if (!this.#isOver()) this.#options.onTrouble?.(name, error);
-      },
-    );
-    this.#tasks.set(name, task);
   }
 
   #isOver(): boolean {
@@ -178,6 +241,7 @@ export class Conductor {
   /** Ends before the next step, and waits for the present one. End `groups` and `directory` as well, or that may take long. */
   async close(): Promise<void> {
     this.#end.abort();
+    this.#tasks.abortAll();
     this.#wake();
     await this.#running;
   }

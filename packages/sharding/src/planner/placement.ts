@@ -1,4 +1,5 @@
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
+import type { Conditions } from './conditions.js';
 
 /** What each group weighs, such as its bytes. A group that is not named weighs 1. */
 export type GroupWeights = ReadonlyMap<string, number>;
@@ -6,8 +7,12 @@ export type GroupWeights = ReadonlyMap<string, number>;
 interface Host {
   readonly id: string;
   readonly zone: string;
+  /** Whether it keeps its replicas: it is neither drained nor dead. */
   readonly isUsable: boolean;
+  readonly isUp: boolean;
   load: number;
+  /** Bytes. What leaves the host does not count, because it may leave later than others arrive. */
+  free: number;
 }
 
 interface Group {
@@ -15,9 +20,16 @@ interface Group {
   readonly weight: number;
   /** In the order of their ids. */
   hosts: string[];
-  /** Hosts to which it never comes back. */
+  /** Hosts that it cannot go to: those that it leaves, and, if the map has no id, all that it has left. */
   readonly left: Set<string>;
+  readonly bytes: number;
+  /** See `Conditions`. */
+  readonly failed: readonly string[];
+  readonly lost: readonly string[];
+  readonly isAvailable: boolean;
 }
+
+type Candidate = Pick<Group, 'hosts' | 'left' | 'bytes'>;
 
 /** Where all replicas are, as a plan changes it. It is a function of the map: everything is looked at in the order of ids. */
 export class Placement {
@@ -25,12 +37,15 @@ export class Placement {
   readonly groups: readonly Group[];
   readonly #byId: ReadonlyMap<string, Host>;
 
-  constructor(map: ShardMap, weights: GroupWeights) {
+  constructor(map: ShardMap, weights: GroupWeights, conditions: Conditions) {
     const ids = Object.keys(map.hosts).sort();
     this.hosts = ids.map((id) => {
       const { zone, isLeaving } = map.hosts[id] ?? { zone: undefined };
       // A host without a zone is one of its own; no zone has an empty name.
-      return { id, zone: zone ?? `\0${id}`, isUsable: isLeaving !== true, load: 0 };
+      return {
+        ...{ id, zone: zone ?? `\0${id}`, load: 0, free: conditions.free.get(id) ?? Infinity },
+        ...{ isUsable: isLeaving !== true && !conditions.dead.has(id), isUp: !conditions.down.has(id) },
+      };
     });
     this.#byId = new Map(this.hosts.map((host) => [host.id, host]));
     this.groups = Object.entries(map.groups)
@@ -39,8 +54,14 @@ export class Placement {
         id,
         weight: weights.get(id) ?? 1,
         hosts: [...(group.wanted ?? group.hosts)].sort(),
-        // Those that it is about to leave, too.
-        left: new Set([...group.left, ...hostsOf(group).filter((host) => group.wanted?.includes(host) === false)]),
+        left: new Set([
+          ...(map.id === undefined ? group.left : []),
+          ...hostsOf(group).filter((host) => group.wanted?.includes(host) === false),
+        ]),
+        bytes: conditions.bytes.get(id) ?? 0,
+        failed: conditions.failed.get(id) ?? [],
+        lost: conditions.lost.get(id) ?? [],
+        isAvailable: !conditions.unavailable.has(id),
       }));
     for (const { hosts, weight } of this.groups) for (const id of hosts) this.#add(id, weight);
   }
@@ -59,11 +80,13 @@ export class Placement {
     return new Set(hosts.map((id) => this.#byId.get(id)?.zone)).size;
   }
 
+  canTake({ id, isUsable, isUp, free }: Host, { hosts, left, bytes }: Candidate): boolean {
+    return isUsable && !hosts.includes(id) && !left.has(id) && isUp && free >= bytes;
+  }
+
   /** Hosts that could take a replica, the least loaded first. */
-  candidates({ hosts, left }: Pick<Group, 'hosts' | 'left'>): Host[] {
-    return this.hosts
-      .filter(({ id, isUsable }) => isUsable && !hosts.includes(id) && !left.has(id))
-      .sort((a, b) => a.load - b.load);
+  candidates(group: Candidate): Host[] {
+    return this.hosts.filter((host) => this.canTake(host, group)).sort((a, b) => a.load - b.load);
   }
 
   /** The best of some hosts for a group that has these: one in a new zone, and then the least loaded. */
@@ -79,6 +102,9 @@ export class Placement {
       group.left.add(from);
       this.#add(from, -group.weight);
     }
-    if (to !== undefined) this.#add(to, group.weight);
+    const target = to === undefined ? undefined : this.#byId.get(to);
+    if (target === undefined) return;
+    target.load += group.weight;
+    target.free -= group.bytes;
   }
 }

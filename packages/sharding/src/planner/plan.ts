@@ -1,4 +1,5 @@
 import type { ShardMap } from '../directory/shard-map.js';
+import { type Conditions, NOTHING_KNOWN } from './conditions.js';
 import { type GroupWeights, Placement } from './placement.js';
 
 /** One replica of a group comes, goes, or goes to another host. */
@@ -21,7 +22,47 @@ type Group = Placement['groups'][number];
  * too many. It ends, since each change for the load lowers the sum of the squares of all loads.
  */
 export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedChange[] {
-  const placement = new Placement(map, weights);
+  return planWith(map, NOTHING_KNOWN, weights);
+}
+
+/** As `plan`. Nothing goes to a host that is down or full, and groups without a majority stay as they are. */
+export function planWith(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): PlannedChange[] {
+  return carryOut(new Placement(map, weights, conditions), map.replicas);
+}
+
+/** What is still wrong after the plan, for people. Empty if replicas are then where they should be. */
+export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): string[] {
+  const placement = new Placement(map, weights, conditions);
+  carryOut(placement, map.replicas);
+  const wanted = Math.min(map.replicas, placement.hosts.filter(({ isUsable }) => isUsable).length);
+  return placement.groups.flatMap((group) => {
+    const { id, hosts, failed } = group;
+    if (!group.isAvailable) return [`${id} has no leader or no majority, so its members cannot change`];
+    const stuck = hosts.filter((host) => placement.host(host)?.isUsable !== true);
+    if (stuck.length > 0) return [`${id} cannot leave ${stuck.join(' and ')}: ${whyNoHost(placement, group)}`];
+    if (hosts.length < wanted)
+      return [`${id} has ${hosts.length} of ${wanted} replicas: ${whyNoHost(placement, group)}`];
+    return hosts
+      .filter((host) => failed.includes(host))
+      .map((host) =>
+        placement.host(host)?.isUp === true
+          ? `${id} has no working replica on ${host}`
+          : `${id} has a replica on ${host}, which is down: start that host, or drain it`,
+      );
+  });
+}
+
+function whyNoHost(placement: Placement, group: Group): string {
+  const others = placement.hosts.filter(({ id, isUsable }) => isUsable && !group.hosts.includes(id));
+  const reasons = others.map(({ id, isUp }) => {
+    if (!isUp) return `${id} is down`;
+    if (group.left.has(id)) return `it can return to ${id} only with cluster version 5 of the directory`;
+    return `${id} has no room for ${group.bytes} bytes within its quota or on its disk`;
+  });
+  return reasons.length === 0 ? 'there is no other host: add one' : reasons.join(', ');
+}
+
+function carryOut(placement: Placement, replicas: number): PlannedChange[] {
   const changes: PlannedChange[] = [];
   const make = (
     group: Group,
@@ -32,7 +73,7 @@ export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedC
     placement.change(group, from, to);
     changes.push({ group: group.id, from, to, hosts: group.hosts, reason });
   };
-  for (const group of placement.groups) repair(placement, group, map.replicas, make);
+  for (const group of placement.groups) if (group.isAvailable) repair(placement, group, replicas, make);
   for (let next = lighten(placement); next !== undefined; next = lighten(placement))
     make(next.group, next.from, next.to, 'load');
   return changes;
@@ -40,22 +81,43 @@ export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedC
 
 /** The hosts for a new group. @throws nothing: there may be fewer than the map asks for, or none. */
 export function placeNew(map: ShardMap, weights: GroupWeights = new Map()): string[] {
-  const placement = new Placement(map, weights);
-  const group = { hosts: [] as string[], left: new Set<string>() };
-  while (group.hosts.length < map.replicas) {
-    const host = placement.best(group.hosts, placement.candidates(group));
-    if (host === undefined) break;
-    group.hosts.push(host.id);
-  }
-  return group.hosts.sort();
+  return placeNewWith(map, NOTHING_KNOWN, 0, weights);
+}
+
+/**
+ * As `placeNew`, on hosts that are up and have room. If there are too few of those, hosts that are down but not dead
+ * fill a minority of the places, so that a restart costs no replica. Empty if there are too few hosts even then.
+ */
+export function placeNewWith(
+  map: ShardMap,
+  conditions: Conditions,
+  bytes: number,
+  weights: GroupWeights = new Map(),
+): string[] {
+  const placement = new Placement(map, weights, conditions);
+  const group = { hosts: [] as string[], left: new Set<string>(), bytes };
+  const usable = placement.hosts.filter(({ isUsable }) => isUsable);
+  const fill = (count: number, candidates: () => Placement['hosts']): void => {
+    while (group.hosts.length < count) {
+      const host = placement.best(group.hosts, candidates());
+      if (host === undefined) return;
+      group.hosts.push(host.id);
+    }
+  };
+  const wanted = Math.min(map.replicas, usable.length);
+  fill(wanted, () => placement.candidates(group));
+  if (2 * group.hosts.length > wanted)
+    fill(wanted, () => usable.filter(({ id, isUp }) => !isUp && !group.hosts.includes(id)));
+  return group.hosts.length < wanted ? [] : group.hosts.sort();
 }
 
 type Make = (group: Group, from: string | undefined, to: string | undefined, reason: PlannedChange['reason']) => void;
 
 function repair(placement: Placement, group: Group, replicas: number, make: Make): void {
-  const isLeaving = (id: string): boolean => placement.host(id)?.isUsable !== true;
+  const isLeaving = (id: string): boolean => placement.host(id)?.isUsable !== true || group.lost.includes(id);
   const bestOf = (hosts: readonly string[]) => placement.best(hosts, placement.candidates(group));
-  for (const from of group.hosts.filter(isLeaving)) {
+  const hasFailed = (id: string): number => Number(group.failed.includes(id));
+  for (const from of group.hosts.filter(isLeaving).sort((a, b) => hasFailed(b) - hasFailed(a))) {
     const to = bestOf(group.hosts.filter((id) => id !== from));
     // What has nowhere to go stays, unless there are enough others.
     if (group.hosts.length > replicas) make(group, from, undefined, 'host leaves');
@@ -64,7 +126,7 @@ function repair(placement: Placement, group: Group, replicas: number, make: Make
   for (let to = bestOf(group.hosts); group.hosts.length < replicas && to !== undefined; to = bestOf(group.hosts))
     make(group, undefined, to.id, 'replica is missing');
   while (group.hosts.length > replicas) make(group, mostSpare(placement, group), undefined, 'replica is too many');
-  for (;;) {
+  while (isComplete(group)) {
     const from = mostSpare(placement, group);
     const rest = group.hosts.filter((id) => id !== from);
     const to = bestOf(rest);
@@ -73,12 +135,20 @@ function repair(placement: Placement, group: Group, replicas: number, make: Make
   }
 }
 
-/** The host that a group can do without best: one that is not alone in its zone, and then the one with the most load. */
-function mostSpare(placement: Placement, { hosts }: Group): string | undefined {
+/** Whether all its replicas work. Other groups do not move for zones or load. */
+function isComplete({ hosts, failed, isAvailable }: Group): boolean {
+  return isAvailable && !hosts.some((id) => failed.includes(id));
+}
+
+/** The replica that a group needs least: one that has failed, then one that shares its zone, then by load. */
+function mostSpare(placement: Placement, { hosts, failed }: Group): string | undefined {
   const zones = placement.zonesOf(hosts);
   const isDouble = (id: string): boolean => placement.zonesOf(hosts.filter((other) => other !== id)) === zones;
   const loadOf = (id: string): number => placement.host(id)?.load ?? 0;
-  return [...hosts].sort((a, b) => Number(isDouble(b)) - Number(isDouble(a)) || loadOf(b) - loadOf(a))[0];
+  const hasFailed = (id: string): number => Number(failed.includes(id));
+  return [...hosts].sort(
+    (a, b) => hasFailed(b) - hasFailed(a) || Number(isDouble(b)) - Number(isDouble(a)) || loadOf(b) - loadOf(a),
+  )[0];
 }
 
 /** The change that evens out most: from the most loaded host that can give to the least loaded one that can take. */
@@ -92,9 +162,11 @@ function lighten(
       if (room <= 0) break;
       // The nearest to half of the difference.
       const [group] = placement.groups
-        .filter(({ weight, hosts, left }) => {
-          if (weight <= 0 || weight >= room || !hosts.includes(from.id) || hosts.includes(to.id) || left.has(to.id))
-            return false;
+
+        .filter((each) => {
+          const { weight, hosts } = each;
+          if (weight <= 0 || weight >= room || !hosts.includes(from.id)) return false;
+          if (!placement.canTake(to, each) || !isComplete(each)) return false;
           const moved = [...hosts.filter((id) => id !== from.id), to.id];
           return placement.zonesOf(moved) >= placement.zonesOf(hosts);
         })

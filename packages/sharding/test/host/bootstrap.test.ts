@@ -20,8 +20,8 @@ describe('the bootstrap of a shard', function () {
   it('has a record from the first cut of a new service on', async () => {
     await using hosts = new Hosts(THREE, { cuts: () => ['m'] });
     await hosts.start(THREE);
-    const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
-    expect(groups['shard-2']?.founders).to.deep.equal(await hosts.record());
+    const { groups, shards } = await hosts.untilMap('is cut', (map) => map.shards.length === 2);
+    expect(groups[shards[1]?.group ?? '']?.founders).to.deep.equal(await hosts.record());
   });
 
   it('counts a host that was down during the split, when a second host has died', async () => {
@@ -37,8 +37,8 @@ describe('the bootstrap of a shard', function () {
     expect(await hosts.get('x')).to.equal('before');
   });
 
-  it('binds the new store of a host that has lost its disk, and older groups refuse that', async () => {
-    await using hosts = new Hosts(THREE);
+  it('binds the new store of a host that has lost its disk, and older groups keep the lost one', async () => {
+    await using hosts = new Hosts(THREE, { policy: { automatic: false } });
     await hosts.start(THREE);
     const record = await hosts.record();
     const older = await hosts.split('m', THREE);
@@ -50,7 +50,9 @@ describe('the bootstrap of a shard', function () {
     const { groups } = await hosts.admin.map();
     expect(groups[older]?.founders).to.deep.equal(record);
     expect(groups[newer]?.founders).to.deep.equal(await hosts.record());
-    expect((await until('a refusal', () => hosts.replica('h3', older)?.failure)).code).to.equal('STORE_REFUSED');
+    expect((await hosts.admin.health()).groups.find(({ id }) => id === older)?.missing).to.deep.equal([
+      { host: 'h3', problem: 'its host has another data directory' },
+    ]);
     await hosts.stop('h1');
     await until('h3 follows or leads', () => (hosts.replica('h3', newer)?.consensusState.commitIndex ?? 0) > 0);
   });

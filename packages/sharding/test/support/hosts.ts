@@ -8,7 +8,14 @@ import {
 } from '@lolraft/raft-core';
 import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { ShardAdmin, ShardClient, ShardDuties, type ShardDutyOptions, type ShardMap } from '../../src/index.js';
+import {
+  type ServiceHealth,
+  ShardAdmin,
+  ShardClient,
+  ShardDuties,
+  type ShardDutyOptions,
+  type ShardMap,
+} from '../../src/index.js';
 import { type MapAnswer, mapApp, mapCodec } from './map-app.js';
 
 /** The cluster versions of the released builds: their maps have no stores. */
@@ -35,7 +42,7 @@ export class Hosts implements AsyncDisposable {
   readonly admin: ShardAdmin;
   readonly #client: ShardClient;
   readonly #members: readonly MemberOption[];
-  readonly #endpoints = ['h1', 'h2', 'h3', 'h4'].map((id) => `mem:${id}`);
+  readonly #endpoints = ['h1', 'h2', 'h3', 'h4', 'h5'].map((id) => `mem:${id}`);
   readonly #running = new Map<string, { readonly host: RaftHost; readonly duties: ShardDuties }>();
   readonly #storages = new Map<string, MemoryStorage>();
   readonly #snapshots = new MemorySnapshotPlace();
@@ -76,6 +83,8 @@ export class Hosts implements AsyncDisposable {
       build,
     );
     this.#running.set(id, { host, duties });
+    // Released builds keep no note.
+    if (build === RELEASED) host.writeNote = () => Promise.resolve();
     prepare?.(host);
     await duties.begin(host, { clients: this.network.client() });
   }
@@ -134,6 +143,20 @@ export class Hosts implements AsyncDisposable {
     const [running] = this.#running.values();
     await running?.duties.directory?.change({ type: 'place', group, hosts });
     await this.untilMap(`has placed ${group}`, ({ groups }) => groups[group]?.wanted === undefined);
+  }
+
+  /** Waits until nothing moves, and each group has this many working voters. */
+  untilHealthy(replicas = 3, holds: (health: ServiceHealth) => boolean = () => true): Promise<ServiceHealth> {
+    return until('the service is healthy', async () => {
+      const health = await this.admin.health().catch(() => undefined);
+      const isAtRest = health?.moves.length === 0 && Object.values(health.map.groups).every(({ wanted }) => !wanted);
+      const isWhole = health?.groups.every(({ state, live }) => state === 'healthy' && live.length === replicas);
+      return isAtRest && isWhole === true && health.map.policy !== undefined && holds(health) && health;
+    });
+  }
+
+  host(id: string): RaftHost | undefined {
+    return this.#running.get(id)?.host;
   }
 
   untilMap(what: string, holds: (map: ShardMap) => boolean): Promise<ShardMap> {

@@ -1,0 +1,113 @@
+import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, waitFor } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { policyOf } from '../reconcile/scheduler.js';
+import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
+import type { ServiceView } from '../reports/service-view.js';
+
+/** Milliseconds between two surveys. */
+const INTERVAL = 250;
+/** Groups that an error names. */
+const SHOWN = 5;
+/** Groups without a majority may be electing a leader. After so many milliseconds they count as lost. */
+const UNAVAILABLE_AFTER = 15_000;
+
+export interface RenewalSite extends ReconcilerClients {
+  readonly view: () => Promise<ServiceView>;
+  readonly clock: Clock;
+  /** Milliseconds. */
+  readonly timeout: number;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** See `ShardAdmin.renew`. It takes the same steps as the reconciling loop, so both may work at a time. */
+export async function renewHost(host: string, site: RenewalSite): Promise<boolean> {
+  const { clock, timeout, signal } = site;
+  const start = clock.now();
+  const end = new AbortController();
+  const abort = (): void => end.abort();
+  const timer = clock.setTimer(timeout, abort);
+  signal?.addEventListener('abort', abort, { once: true });
+  try {
+    for (let round = 0, hopefulAt = start; ; round++) {
+      signal?.throwIfAborted();
+      const view = await site.view();
+      if (!Object.hasOwn(view.map.hosts, host)) throw new InvalidArgumentError(`there is no host ${host}`);
+      const groups = groupsToRenew(view, host);
+      if (groups.length === 0) return round > 0;
+      if (end.signal.aborted)
+        throw new DeadlineExceededError('unknown', `not within ${timeout} ms: ${describe(view, host, groups)}`);
+      const repairable = groups.filter((id) => view.isAvailable(id) && !hasStoppedWithData(view, id, host));
+      if (repairable.length > 0) hopefulAt = clock.now();
+      else if (clock.now() - hopefulAt >= UNAVAILABLE_AFTER)
+        throw new RaftError('UNAVAILABLE', describe(view, host, groups));
+      const { maxChanges } = policyOf(view.map);
+      const isOwn = (each: string): boolean => each === host;
+      if (view.host(host) !== undefined)
+        await forEach(repairable, maxChanges, end.signal, (id) => reconcileGroup(view, id, site, isOwn, end.signal));
+      // Later, a host that is down may have its new directory already.
+      else if (round === 0)
+        await forEach(repairable, Infinity, end.signal, (id) => unbind(view, id, host, site, end.signal));
+      await waitFor(clock, INTERVAL, end.signal);
+    }
+  } finally {
+    timer.cancel();
+    signal?.removeEventListener('abort', abort);
+  }
+}
+
+function groupsToRenew(view: ServiceView, host: string): string[] {
+  return Object.entries(view.map.groups)
+    .filter(([id, { hosts, wanted = hosts }]) => {
+      if (!hosts.includes(host) || !wanted.includes(host)) return false;
+      const member = view.leader(id)?.leadership?.membership.members.find((each) => hostOfReplica(each.id) === host);
+      return view.replicaProblem(id, host) !== undefined || (member !== undefined && member.role !== 'voter');
+    })
+    .map(([id]) => id);
+}
+
+function hasStoppedWithData(view: ServiceView, group: string, host: string): boolean {
+  const replica = view.replica(group, host);
+  return replica?.failure !== undefined && replica.lastIndex > 0;
+}
+
+/** The caller says that the directory is lost. So the member loses its vote now, and gets it back with its new one. */
+async function unbind(
+  view: ServiceView,
+  id: string,
+  host: string,
+  site: RenewalSite,
+  signal: AbortSignal,
+): Promise<void> {
+  const { members = [], index } = view.leader(id)?.leadership?.membership ?? {};
+  const member = members.find((each) => hostOfReplica(each.id) === host);
+  if (member?.store === undefined || index === undefined) return;
+  const call = { expected: index, timeout: site.timeout, signal };
+  await site.groups.call(id, view.map, (client) => client.changeMembership([{ type: 'renew', id: member.id }], call));
+}
+
+async function forEach(
+  groups: string[],
+  atOnce: number,
+  signal: AbortSignal,
+  run: (group: string) => Promise<unknown>,
+): Promise<void> {
+  const work = async (): Promise<void> => {
+    for (let id = groups.shift(); id !== undefined && !signal.aborted; id = groups.shift())
+      try {
+        await run(id);
+      } catch (error) {
+        // The next survey shows what is left, and why.
+        if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+      }
+  };
+  await Promise.all(Array.from({ length: Math.min(groups.length, atOnce) }, work));
+}
+
+function describe(view: ServiceView, host: string, groups: readonly string[]): string {
+  const reasons = groups.slice(0, SHOWN).map((id) => {
+    if (!view.isAvailable(id)) return `${id} has no majority (docs/runbooks/losing-a-majority.md)`;
+    return `${id}: ${view.replicaProblem(id, host) ?? 'it has no vote yet'}`;
+  });
+  const advice = view.host(host) === undefined ? ` Start ${host} with an empty data directory.` : '';
+  return `${host} lacks a working replica of ${groups.length} groups (${reasons.join('; ')}).${advice}`;
+}

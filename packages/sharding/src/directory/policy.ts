@@ -1,0 +1,45 @@
+import { InvalidArgumentError } from '@lolraft/raft-core';
+
+/** What a service does by itself. Times are in milliseconds. */
+export interface ShardPolicy {
+  /** Whether it repairs, balances, splits and merges at all. Changes that have begun go on if this is turned off. */
+  readonly automatic: boolean;
+  /** A host that is down for so long is dead, and its replicas are rebuilt on other hosts: 300,000. */
+  readonly replaceAfter: number;
+  /** Replicas move for other reasons only after the hosts and the map have not changed for so long: 30,000. */
+  readonly balanceAfter: number;
+  /** How many groups and ranges may move at a time: 4. */
+  readonly maxChanges: number;
+  /** A shard with more bytes is split: 128 MiB. 0: never. */
+  readonly splitBytes: number;
+  /** A shard with more calls per second is split, if that lasts for `balanceAfter`: 10,000. 0: never. */
+  readonly splitRate: number;
+  /** An automatic split is undone if both parts together stay below a quarter of both limits for so long: 600,000. */
+  readonly mergeAfter: number;
+}
+
+export const DEFAULT_POLICY: ShardPolicy = {
+  automatic: false,
+  replaceAfter: 300_000,
+  balanceAfter: 30_000,
+  maxChanges: 4,
+  splitBytes: 128 * 2 ** 20,
+  splitRate: 10_000,
+  mergeAfter: 600_000,
+};
+
+/** @throws {InvalidArgumentError} on an unknown name, or a value that the setting cannot have. */
+export function checkPolicy(policy: object): void {
+  for (const [name, value] of Object.entries(policy) as [string, unknown][]) {
+    if (!Object.hasOwn(DEFAULT_POLICY, name))
+      throw new InvalidArgumentError(
+        `the policy has no setting ${JSON.stringify(name.slice(0, 40))}: it has ${Object.keys(DEFAULT_POLICY).join(', ')}`,
+      );
+    if (value === undefined) continue;
+    const least = name === 'maxChanges' ? 1 : 0;
+    if (name === 'automatic') {
+      if (typeof value !== 'boolean') throw new InvalidArgumentError('automatic must be true or false');
+    } else if (!Number.isSafeInteger(value) || Number(value) < least)
+      throw new InvalidArgumentError(`${name} must be a whole number of at least ${least}`);
+  }
+}

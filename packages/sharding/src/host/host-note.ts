@@ -1,0 +1,80 @@
+import type { RaftHost } from '@lolraft/raft-core';
+import { groupOf, isLaterGroup, type ShardMap } from '../directory/shard-map.js';
+
+/** Bytes of addresses that a note holds. */
+const ADDRESS_BYTES = 1_200;
+
+/** As JSON in the data directory. */
+interface Stored {
+  readonly map?: string | undefined;
+  /** The host has seen the service without a map, and the map has no policy yet. */
+  readonly isNewService?: true | undefined;
+  /** Of hosts of the map, those of the directory first. */
+  readonly addresses?: readonly string[];
+}
+
+type NotingHost = Pick<RaftHost, 'id' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
+
+/** What a host stores about its service: which map it follows, and where other hosts are. */
+export class HostNote {
+  readonly #host: NotingHost;
+  #stored: Stored;
+
+  constructor(host: NotingHost) {
+    this.#host = host;
+    this.#stored = JSON.parse(host.note ?? '{}') as Stored;
+  }
+
+  get isNewService(): boolean {
+    return this.#stored.isNewService === true;
+  }
+
+  /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
+  get addresses(): string[] {
+    const members = [...this.#host.groups.values()].flatMap(
+      ({ consensusState }) => consensusState.configuration.voters,
+    );
+    return [...new Set([...(this.#stored.addresses ?? []), ...members.map(({ address }) => address)])];
+  }
+
+  /**
+   * Why the map is not that of this data directory; undefined if it is. If the hosts of the directory lose their disks,
+   * the automatic bootstrap gives them a second map under the same cluster id.
+   */
+  conflictWith(map: ShardMap): string | undefined {
+    const { id } = this.#host;
+    const own = this.#stored.map;
+    if (own === undefined ? this.#fits(map) : map.id === own) return undefined;
+    return (
+      `the data directory of ${id} belongs to another map of shards${own === undefined ? '' : ` (${own})`} than the ` +
+      `directory has now. So ${id} creates and deletes nothing. It may have the last copy of some shards: remove no ` +
+      'data directory, and read docs/runbooks/losing-a-majority.md'
+    );
+  }
+
+  /** A host without an id in its note has shards only of a map that knows the host. */
+  #fits(map: ShardMap): boolean {
+    const { id } = this.#host;
+    if (Object.hasOwn(map.hosts, id) || Object.values(map.groups).some(({ left }) => left.includes(id))) return true;
+    return !this.#host.listGroups().some((group) => isLaterGroup(group.id));
+  }
+
+  /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
+  async record(map: ShardMap): Promise<void> {
+    const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
+    const next: Stored = { map: map.id, isNewService: isNewService || undefined, addresses: addressesOf(map) };
+    const text = JSON.stringify(next);
+    if (text === JSON.stringify(this.#stored)) return;
+    // A full disk fails this only once, so that the host goes on to delete obsolete replicas.
+    this.#stored = next;
+    await this.#host.writeNote(text);
+  }
+}
+
+function addressesOf(map: ShardMap): string[] {
+  const ids = new Set([...(groupOf(map, map.directory ?? '')?.hosts ?? []), ...Object.keys(map.hosts)]);
+  let bytes = 0;
+  return [...ids]
+    .flatMap((id) => map.hosts[id]?.address ?? [])
+    .filter((address) => (bytes += new TextEncoder().encode(JSON.stringify(address)).length) <= ADDRESS_BYTES);
+}

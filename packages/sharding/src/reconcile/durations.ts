@@ -1,0 +1,21 @@
+/** For how long conditions have held without a break. It forgets those that are not asked about in a round. */
+export class Durations {
+  #since = new Map<string, number>();
+  #asked = new Map<string, number>();
+  #now = 0;
+
+  /** Begins a round. @param now Monotonic milliseconds. */
+  advance(now: number): void {
+    this.#since = this.#asked;
+    this.#asked = new Map();
+    this.#now = now;
+  }
+
+  /** Whether a condition holds now, and has held in every round of the last `duration` milliseconds. */
+  hasHeld(name: string, holds: boolean, duration: number): boolean {
+    if (!holds) return false;
+    const since = this.#since.get(name) ?? this.#now;
+    this.#asked.set(name, since);
+    return this.#now - since >= duration;
+  }
+}

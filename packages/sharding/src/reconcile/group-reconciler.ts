@@ -1,0 +1,66 @@
+import { AppError, RaftError } from '@lolraft/raft-core';
+import { STALE } from '../directory/change-map.js';
+import type { ShardGroup } from '../directory/shard-map.js';
+import type { ServiceView } from '../reports/service-view.js';
+import { nextGroupStep } from './group-step.js';
+import { reconcileGroup, type ReconcilerClients } from './reconcile-group.js';
+import { policyOf } from './scheduler.js';
+import type { Tasks } from './tasks.js';
+
+/** A placement is cancelled after so many attempts that a new replica has not caught up in, or that were refused. */
+const MAX_ATTEMPTS = 3;
+const HOPELESS: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'INVALID_ARGUMENT']);
+
+/** Begins the next step for each group whose members are not those of the map. */
+export class GroupReconciler {
+  readonly #clients: ReconcilerClients;
+  readonly #tasks: Tasks;
+  /** Failed attempts of each group at its present placement. */
+  readonly #failures = new Map<string, number>();
+
+  constructor(clients: ReconcilerClients, tasks: Tasks) {
+    this.#clients = clients;
+    this.#tasks = tasks;
+  }
+
+  run(view: ServiceView): void {
+    const { groups } = view.map;
+    const { automatic, maxChanges } = policyOf(view.map);
+    const mayRepair = (): boolean => automatic;
+    for (const id of this.#failures.keys()) if (groups[id]?.wanted === undefined) this.#failures.delete(id);
+    let running = Object.keys(groups).filter((id) => this.#tasks.has(`group ${id}`)).length;
+    for (const [id, group] of Object.entries(groups)) {
+      const [name, goal] = [`group ${id}`, group.wanted?.join() ?? ''];
+      this.#tasks.abortUnless(name, goal);
+      if (this.#tasks.has(name)) continue;
+      // A report only says that it is worth asking the group. Placements were counted when they began.
+      const state = view.leader(id)?.leadership;
+      const isDue =
+        state !== undefined && running < maxChanges && nextGroupStep(view, id, state, mayRepair) !== undefined;
+      if (group.wanted === undefined && !isDue) continue;
+      running++;
+      this.#tasks.run(name, (signal) => this.#step(view, id, group, mayRepair, signal), goal);
+    }
+  }
+
+  async #step(
+    view: ServiceView,
+    id: string,
+    { hosts, wanted }: ShardGroup,
+    mayRepair: () => boolean,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    try {
+      return await reconcileGroup(view, id, this.#clients, mayRepair, signal);
+    } catch (error) {
+      if (error instanceof AppError && error.appCode === STALE) return true;
+      if (wanted === undefined || view.map.id === undefined) throw error;
+      if (!(error instanceof RaftError) || !HOPELESS.has(error.code)) throw error;
+      const failures = (this.#failures.get(id) ?? 0) + 1;
+      this.#failures.set(id, failures);
+      if (failures >= MAX_ATTEMPTS)
+        await this.#clients.directory.change({ type: 'place', group: id, hosts, expected: view.map.epoch });
+      throw error;
+    }
+  }
+}

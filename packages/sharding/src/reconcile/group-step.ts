@@ -1,0 +1,98 @@
+import { type MemberChange, type MemberStatus, nodeId } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
+import type { MapChange } from '../directory/changes.js';
+import { sameIds, withMembers } from '../directory/group-records.js';
+import { groupOf, hostsOf, replicaNumberOf, type ShardGroup } from '../directory/shard-map.js';
+import type { GroupState } from '../reports/reports.js';
+import type { ServiceView } from '../reports/service-view.js';
+
+/** One step that brings a group and its record in the map closer together. */
+export type GroupStep =
+  | { readonly type: 'map'; readonly change: MapChange }
+  | { readonly type: 'members'; readonly changes: readonly MemberChange[] }
+  | { readonly type: 'version'; readonly version: number };
+
+/**
+ * The next step for a group; undefined if there is none, or the group is in the middle of a change.
+ *
+ * - The group's configuration is right about its members, and the map about where they should be.
+ * - A member that the map does not know is never removed.
+ * - A working voter is removed only together with its replacement, which has caught up by then.
+ * @param state As the leader of the group has it. Act only on one that was read after the map, and is not stale.
+ * @param mayRepair Whether a replica on this host may be rebuilt in place.
+ */
+export function nextGroupStep(
+  view: ServiceView,
+  id: string,
+  state: GroupState,
+  mayRepair: (host: string) => boolean,
+): GroupStep | undefined {
+  const { map } = view;
+  const group = groupOf(map, id);
+  const { committed, joint, members } = state.membership;
+  if (group === undefined || !committed || joint) return undefined;
+  if (map.id !== undefined) {
+    const seen = members.map(({ id: member, address, role }) => ({ id: member, address, isVoter: role === 'voter' }));
+    if (withMembers(group, seen, map.epoch + 1) !== group)
+      return { type: 'map', change: { type: 'members', group: id, members: seen, expected: map.epoch } };
+  }
+  const obsolete = members.filter((member) => member.role === 'learner' && hasTombstone(group, member));
+  if (obsolete.length > 0) return removing(obsolete);
+  const repairs = repairsOf(view, id, group, members, mayRepair);
+  if (repairs.length > 0) return { type: 'members', changes: repairs };
+  return group.wanted === undefined ? undefined : placementStep(view, id, group, state);
+}
+
+function hasTombstone(group: ShardGroup, { id }: MemberStatus): boolean {
+  const host = hostOfReplica(id);
+  return group.left.includes(host) || numberOfReplica(id) < replicaNumberOf(group, host);
+}
+
+function removing(members: readonly MemberStatus[]): GroupStep {
+  return { type: 'members', changes: members.map(({ id }) => ({ type: 'remove', id })) };
+}
+
+/** A host that is back with an empty directory gets its replica again. So does one whose renewal was interrupted. */
+function repairsOf(
+  view: ServiceView,
+  id: string,
+  { hosts, wanted = hosts }: ShardGroup,
+  members: readonly MemberStatus[],
+  mayRepair: (host: string) => boolean,
+): MemberChange[] {
+  return members.flatMap((member): MemberChange[] => {
+    const host = hostOfReplica(member.id);
+    const store = view.host(host)?.store;
+    if (store === undefined || !hosts.includes(host) || !wanted.includes(host) || !mayRepair(host)) return [];
+    const promotion = member.role === 'learner' ? [{ type: 'promote', id: member.id } as const] : [];
+    if ((member.store ?? store) === store) return promotion;
+    // A replica with entries may be the last good copy, so only an administrator gives it up.
+    const isEmpty = (view.replica(id, host)?.lastIndex ?? 0) === 0;
+    return isEmpty ? [{ type: 'renew', id: member.id }, ...promotion] : [];
+  });
+}
+
+function placementStep(view: ServiceView, id: string, group: ShardGroup, state: GroupState): GroupStep {
+  const { wanted = [] } = group;
+  const { members } = state.membership;
+  const voters = members.flatMap((member) => (member.role === 'voter' ? [hostOfReplica(member.id) as string] : []));
+  const arriving = wanted.filter((host) => !voters.includes(host));
+  const leaving = members.filter((member) => {
+    const host = hostOfReplica(member.id);
+    return hostsOf(group).includes(host) && !wanted.includes(host);
+  });
+  if (arriving.length + leaving.length === 0 || (view.map.id === undefined && sameIds(voters, wanted)))
+    return { type: 'map', change: { type: 'placed', group: id, hosts: wanted } };
+  if (state.clusterVersion < REPLICA_IDS_SINCE && arriving.some((host) => replicaNumberOf(group, host) > 0)) {
+    // The version goes up only while all members are connected. Without a dead voter, a group is no less available.
+    const dead = leaving.filter((member) => view.replicaProblem(id, hostOfReplica(member.id)) !== undefined);
+    return dead.length > 0 ? removing(dead) : { type: 'version', version: REPLICA_IDS_SINCE };
+  }
+  const additions = arriving.map((host): MemberChange => {
+    const member = replicaId(nodeId(host), replicaNumberOf(group, host));
+    if (members.some((each) => each.id === member)) return { type: 'promote', id: member };
+    return { type: 'add', id: member, address: view.map.hosts[host]?.address ?? '', role: 'voter' };
+  });
+  const removals = leaving.map((member): MemberChange => ({ type: 'remove', id: member.id }));
+  return { type: 'members', changes: [...additions, ...removals] };
+}

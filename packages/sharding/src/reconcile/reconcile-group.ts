@@ -1,0 +1,59 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import { LeadershipLostError } from '@lolraft/raft-core';
+import type { DirectoryClient } from '../client/directory-client.js';
+import type { GroupClients } from '../client/group-clients.js';
+import { directoryCodec } from '../directory/directory-app.js';
+import type { ShardMap } from '../directory/shard-map.js';
+import { encodeQuestion } from '../group/orders.js';
+import type { GroupState } from '../reports/reports.js';
+import type { ServiceView } from '../reports/service-view.js';
+import { nextGroupStep } from './group-step.js';
+
+/** Milliseconds that a change of members may take before the map is read again. The next attempt goes on from there. */
+const CHANGE_TIMEOUT = 600_000;
+
+export interface ReconcilerClients {
+  readonly groups: Pick<GroupClients, 'call'>;
+  readonly directory: Pick<DirectoryClient, 'change'>;
+}
+
+/**
+ * The configuration of a group, with every change that was committed before the call.
+ * @throws {RaftError} if the group has no leader.
+ */
+export async function readGroupState(
+  client: Pick<RaftClient, 'read' | 'status'>,
+  { directory, epoch }: ShardMap,
+  group: string,
+): Promise<GroupState> {
+  const query =
+    group === directory ? directoryCodec.query.encode({ unless: epoch }) : encodeQuestion({ type: 'standing' });
+  // A deposed leader still responds to `status`, but it lacks what a linearizable read has seen.
+  const { index } = await client.read(query);
+  const { membership, clusterVersion, commitIndex } = await client.status();
+  if (commitIndex < index) throw new LeadershipLostError(`group ${group} has changed its leader`);
+  return { membership, clusterVersion };
+}
+
+/**
+ * Takes the next step for a group. It keeps nothing, so any host or administrator can take the one after it.
+ * @returns False if there was none.
+ * @throws {RaftError} What is reached stays.
+ */
+export async function reconcileGroup(
+  view: ServiceView,
+  id: string,
+  { groups, directory }: ReconcilerClients,
+  mayRepair: (host: string) => boolean,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return groups.call(id, view.map, async (client) => {
+    const state = await readGroupState(client, view.map, id);
+    const step = nextGroupStep(view, id, state, mayRepair);
+    const call = { expected: state.membership.index, timeout: CHANGE_TIMEOUT, signal };
+    if (step?.type === 'map') await directory.change(step.change);
+    if (step?.type === 'members') await client.changeMembership(step.changes, call);
+    if (step?.type === 'version') await client.raiseClusterVersion(step.version, call);
+    return step !== undefined;
+  });
+}

@@ -1,0 +1,189 @@
+import type { MapChange } from '../directory/changes.js';
+import { DEFAULT_POLICY, type ShardPolicy } from '../directory/policy.js';
+import { groupOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { ALL_KEYS } from '../keys/key-range.js';
+import { type Conditions, conditionsOf } from '../planner/conditions.js';
+import { planWith, type PlannedChange } from '../planner/plan.js';
+import type { ServiceView } from '../reports/service-view.js';
+import type { SplitBy } from '../reports/split-key.js';
+import { CallRates } from './call-rates.js';
+import { Durations } from './durations.js';
+
+/** Milliseconds after which a move or a placement is cancelled, if it cannot reach its target. */
+export const GIVE_UP_AFTER = 30_000;
+/** Shards are merged below this part of the limits for a split, so that the merged one is far from a new split. */
+const MERGE_BELOW = 1 / 4;
+
+/** A shard that is to be split. Its leader has to be asked for the key. */
+export interface WantedSplit {
+  readonly group: string;
+  readonly by: SplitBy;
+}
+
+export interface Schedule {
+  /** They concern different groups. Make them in this order, and only on the map that they were made for. */
+  readonly changes: readonly MapChange[];
+  readonly splits: readonly WantedSplit[];
+  readonly conditions: Conditions;
+}
+
+export function policyOf({ policy }: ShardMap): ShardPolicy {
+  return { ...DEFAULT_POLICY, ...policy };
+}
+
+/**
+ * Decides what a service changes by itself. It remembers only for how long things have been as they are. A new leader of
+ * the directory begins without that, so it acts later, never earlier.
+ */
+export class Scheduler {
+  readonly #durations = new Durations();
+  readonly #rates = new CallRates();
+  /** Whether the plan is being carried out. Its own steps change the map, and must not make it wait again. */
+  #isBalancing = false;
+
+  /** Call it once for each survey. @param now Monotonic milliseconds. */
+  schedule(view: ServiceView, now: number): Schedule {
+    const { map } = view;
+    const policy = policyOf(map);
+    this.#durations.advance(now);
+    this.#rates.update(view, now);
+    const conditions = this.#conditions(view, policy);
+    if (map.id === undefined) return { changes: [], splits: [], conditions };
+    const cancellations = this.#cancellations(view, policy);
+    if (!policy.automatic) this.#isBalancing = false;
+    if (!policy.automatic || cancellations.length > 0) return { changes: cancellations, splits: [], conditions };
+    const busy = new BusyGroups(map, policy.maxChanges);
+    const placements = this.#plan(view, conditions, policy).filter(({ group }) => busy.take(group));
+    const changes: MapChange[] = placements.map(({ group, hosts }) => ({ type: 'place', group, hosts }));
+    // A merge has few bytes to move, and frees a group, so it comes before splits.
+    const isCut = (map.cuts ?? []).length === 0;
+    if (isCut) changes.push(...this.#merges(view, conditions, policy, busy));
+    const splits = isCut ? this.#splits(view, conditions, policy, busy) : [];
+    return { changes, splits, conditions };
+  }
+
+  #conditions(view: ServiceView, { replaceAfter }: ShardPolicy): Conditions {
+    const conditions = conditionsOf(view);
+    const dead = [...conditions.down].filter((id) => this.#durations.hasHeld(`down ${id}`, true, replaceAfter));
+    const lost = [...conditions.failed].map(([group, hosts]) => {
+      const hasStopped = (host: string): boolean => view.replica(group, host)?.failure !== undefined;
+      const isLost = (host: string): boolean =>
+        this.#durations.hasHeld(`stopped ${group} ${host}`, hasStopped(host), replaceAfter);
+      return [group, hosts.filter(isLost)] as const;
+    });
+    return { ...conditions, dead: new Set(dead), lost: new Map(lost) };
+  }
+
+  /** These are no new work, so they are made whatever the policy says: a change that cannot end blocks all others. */
+  #cancellations(view: ServiceView, { automatic, replaceAfter }: ShardPolicy): MapChange[] {
+    const { hosts, groups, moves } = view.map;
+    const timeout = automatic ? Math.min(GIVE_UP_AFTER, replaceAfter) : GIVE_UP_AFTER;
+    const changes: MapChange[] = [];
+    for (const [id, group] of Object.entries(groups)) {
+      const arriving = (group.wanted ?? []).filter((host) => !group.hosts.includes(host));
+      const isUnreachable = (host: string): boolean =>
+        view.host(host)?.isDiskFull !== false || view.replica(id, host)?.failure !== undefined;
+      const isStuck = this.#durations.hasHeld(`placement ${id}`, arriving.some(isUnreachable), timeout);
+      if (isStuck || arriving.some((host) => hosts[host]?.isLeaving === true))
+        changes.push({ type: 'place', group: id, hosts: group.hosts });
+    }
+    for (const { id, target, phase } of moves)
+      if (this.#durations.hasHeld(`move ${id}`, phase === 'copy' && !view.isAvailable(target), GIVE_UP_AFTER))
+        changes.push({ type: 'step', move: id, phase: 'cancel' });
+    return changes;
+  }
+
+  /** Dead replicas are replaced at once. All else waits until nobody has changed anything for a while. */
+  #plan(view: ServiceView, conditions: Conditions, { balanceAfter }: ShardPolicy): PlannedChange[] {
+    const { map } = view;
+    const { down, dead, lost } = conditions;
+    const hosts = JSON.stringify([Object.keys(map.hosts), [...down], Object.values(map.hosts), map.replicas]);
+    const areHostsSteady = this.#durations.hasHeld(`hosts ${hosts}`, true, balanceAfter);
+    const isMapSteady = this.#durations.hasHeld(`epoch ${map.epoch}`, map.moves.length === 0, balanceAfter);
+    const planned = planWith(map, conditions);
+    const isPlacing = Object.values(map.groups).some(({ wanted }) => wanted !== undefined);
+    this.#isBalancing = areHostsSteady && (this.#isBalancing || isMapSteady) && (planned.length > 0 || isPlacing);
+    // A host that restarts would get its share back a moment later.
+    const isAnyHostAway = [...down].some((id) => !dead.has(id) && map.hosts[id]?.isLeaving !== true);
+    const firstOfGroup = new Map<string, PlannedChange>();
+    for (const change of planned) if (!firstOfGroup.has(change.group)) firstOfGroup.set(change.group, change);
+    const isRepair = ({ group, from = '' }: PlannedChange): boolean =>
+      dead.has(from) || lost.get(group)?.includes(from) === true;
+    const isDue = ({ reason }: PlannedChange): boolean =>
+      this.#isBalancing && !(isAnyHostAway && (reason === 'load' || reason === 'zones'));
+    const first = [...firstOfGroup.values()];
+    return [...first.filter(isRepair), ...first.filter((change) => !isRepair(change) && isDue(change))];
+  }
+
+  #splits(view: ServiceView, conditions: Conditions, policy: ShardPolicy, busy: BusyGroups): WantedSplit[] {
+    const { splitBytes, splitRate, balanceAfter } = policy;
+    const upHosts = Object.keys(view.map.hosts).length - conditions.down.size;
+    const splits: WantedSplit[] = [];
+    for (const group of new Set(view.map.shards.map((shard) => shard.group))) {
+      const rate = this.#rates.of(group) ?? 0;
+      // A split helps only if another host can take some of the calls.
+      const isHot = splitRate > 0 && rate > splitRate && rate > this.#rates.total / upHosts;
+      const isBusy = this.#durations.hasHeld(`busy ${group}`, isHot && !busy.has(group), balanceAfter);
+      const isLarge = splitBytes > 0 && (view.leader(group)?.bytes ?? 0) > splitBytes;
+      if ((isLarge || isBusy) && isHealthy(conditions, group) && !busy.has(group) && busy.hasCapacity)
+        splits.push({ group, by: isLarge ? 'size' : 'calls' });
+    }
+    return splits;
+  }
+
+  #merges(view: ServiceView, conditions: Conditions, policy: ShardPolicy, busy: BusyGroups): MapChange[] {
+    const { map } = view;
+    const shards = shardsOf(map, ALL_KEYS);
+    const automatic = new Set(map.automaticSplits);
+    const changes: MapChange[] = [];
+    for (const [i, { group, ...range }] of shards.entries()) {
+      const to = shards[i - 1]?.group;
+      if (to === undefined || !automatic.has(range.from)) continue;
+      const isSmall =
+        isBelow((view.leader(group)?.bytes ?? Infinity) + (view.leader(to)?.bytes ?? Infinity), policy.splitBytes) &&
+        isBelow((this.#rates.of(group) ?? Infinity) + (this.#rates.of(to) ?? Infinity), policy.splitRate);
+      if (!this.#durations.hasHeld(`small ${to} ${group}`, isSmall, policy.mergeAfter)) continue;
+      const fits = groupOf(map, to)?.hosts.every((id) => (conditions.free.get(id) ?? Infinity) >= view.bytes(group));
+      if (fits === true && isHealthy(conditions, group) && isHealthy(conditions, to) && busy.take(group, to))
+        changes.push({ type: 'move', range, to });
+    }
+    return changes;
+  }
+}
+
+/** @param limit 0 if shards are never split for this reason. */
+function isBelow(value: number, limit: number): boolean {
+  return limit === 0 || value < limit * MERGE_BELOW;
+}
+
+function isHealthy({ unavailable, failed }: Conditions, group: string): boolean {
+  return !unavailable.has(group) && failed.get(group)?.length === 0;
+}
+
+/** The groups that take part in a change, and how many more changes may begin. */
+class BusyGroups {
+  readonly #groups: Set<string>;
+  #capacity: number;
+
+  constructor({ groups, moves }: ShardMap, maxChanges: number) {
+    const placed = Object.keys(groups).filter((id) => groups[id]?.wanted !== undefined);
+    this.#groups = new Set([...placed, ...moves.flatMap(({ source, target }) => [source, target])]);
+    this.#capacity = maxChanges - placed.length - moves.length;
+  }
+
+  get hasCapacity(): boolean {
+    return this.#capacity > 0;
+  }
+
+  has(group: string): boolean {
+    return this.#groups.has(group);
+  }
+
+  /** Counts one more change, if it may begin. */
+  take(...groups: readonly string[]): boolean {
+    if (!this.hasCapacity || groups.some((group) => this.has(group))) return false;
+    for (const group of groups) this.#groups.add(group);
+    this.#capacity--;
+    return true;
+  }
+}
