@@ -1,6 +1,7 @@
 import { CorruptionError, InvalidArgumentError, UnknownEntryError } from './errors.js';
 import { checkGroupSettings, DEFAULT_GROUP_SETTINGS, type GroupSettings } from './group-settings.js';
-import { nodeId, storeId, type NodeId, type StoreId } from './ids.js';
+import { storeId, type NodeId, type StoreId } from './ids.js';
+import { memberId } from './replica-ids.js';
 import { CLUSTER_VERSION, CLUSTER_VERSION_MAX } from './versions.js';
 
 /** One node of a configuration. */
@@ -114,7 +115,7 @@ export function validateConfiguration(configuration: Configuration): Configurati
   for (const list of [voters, outgoing, learners]) {
     const ids = new Set<NodeId>();
     for (const member of list) {
-      nodeId(member.id);
+      memberId(member.id);
       if (ids.has(member.id)) fail(`${member.id} appears twice`);
       ids.add(member.id);
       if (typeof member.address !== 'string' || member.address.length === 0 || member.address.length > MAX_ADDRESS) {
@@ -133,7 +134,7 @@ export function validateConfiguration(configuration: Configuration): Configurati
   }
   const removed = configuration.removed ?? [];
   if (removed.length > MAX_REMOVED) fail(`it remembers more than ${MAX_REMOVED} removed members`);
-  for (const id of removed) if (addresses.has(nodeId(id))) fail(`${id} is a member, and was removed`);
+  for (const id of removed) if (addresses.has(memberId(id))) fail(`${id} is a member, and was removed`);
   if (!Number.isSafeInteger(configuration.clusterVersion) || configuration.clusterVersion < 1)
     fail('clusterVersion is no positive integer');
   checkGroupSettings(configuration.settings ?? {});

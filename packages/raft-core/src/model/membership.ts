@@ -4,6 +4,7 @@ import {
   isJoint,
   MAX_MEMBERS,
   MAX_REMOVED,
+  memberIn,
   membersOf,
   settingsOf,
   validateConfiguration,
@@ -14,6 +15,8 @@ import { InvalidArgumentError } from './errors.js';
 import { SINCE } from './features.js';
 import { changedSettings, checkGroupSettings, GROUP_SETTING_NAMES, type GroupSettings } from './group-settings.js';
 import type { NodeId, StoreId } from './ids.js';
+import { hostOfReplica, isNumbered, REPLICA_IDS_SINCE, resolveMember } from './replica-ids.js';
+import { requireClusterVersion } from './versions.js';
 
 /** One wish of an administrator about members. Several of them make one change, which takes effect as a whole. */
 export type MemberChange =
@@ -99,7 +102,8 @@ class Draft {
   }
 
   apply(change: MemberChange): void {
-    const { id } = change;
+    const members = [...this.voters.values(), ...this.learners.values()];
+    const id = change.type === 'add' ? change.id : resolveMember(members, change.id);
     switch (change.type) {
       case 'add': {
         const learner = this.learners.get(id);
@@ -185,6 +189,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (configuration.voters.every(({ id }) => draft.renewed.has(id)))
     throw new InvalidArgumentError('every voter would lose its data directory: nobody would be left who has the data');
   validateConfiguration(goal);
+  checkReplicas(configuration, goal);
   checkAddresses(configuration, goal, changes);
   // Who leaves is there with who comes, on the way: what could not be written must not be begun.
   const all = new Set([...membersOf(configuration), ...membersOf(goal)].map(({ id }) => id));
@@ -195,6 +200,26 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (draft.renewed.size === 0 && sameMembership(configuration, goal))
     throw new InvalidArgumentError('the membership is as asked for already');
   return { configuration: goal, renewed: draft.renewed };
+}
+
+/**
+ * Checks only members that are new or get a vote. An interrupted replacement may have left two members on one host,
+ * and that must not block other changes.
+ * @throws {ClusterVersionError} if a member has a number, and a build of this cluster version may not know numbers.
+ * @throws {InvalidArgumentError} if two members would be on one host, which runs only one of them.
+ */
+function checkReplicas(before: Configuration, goal: Configuration): void {
+  const members = membersOf(goal);
+  const gainsVote = (id: NodeId): boolean =>
+    memberIn(goal.voters, id) !== undefined && memberIn(before.voters, id) === undefined;
+  for (const { id } of members) {
+    if (findMember(before, id) !== undefined && !gainsVote(id)) continue;
+    if (isNumbered(id)) requireClusterVersion(REPLICA_IDS_SINCE, goal.clusterVersion, `the member id ${id}`);
+    const host = hostOfReplica(id);
+    const other = members.find((member) => member.id !== id && hostOfReplica(member.id) === host);
+    if (other !== undefined)
+      throw new InvalidArgumentError(`${id} and ${other.id} would both be on ${host}: remove or replace ${other.id}`);
+  }
 }
 
 /**

@@ -1,8 +1,10 @@
 import type { Consensus } from '../consensus/consensus.js';
 import type { Effect, Input } from '../consensus/effects.js';
+import { membersOf } from '../model/configuration.js';
 import { TransferFailedError, type RaftError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { ConfigurationChange } from '../model/membership.js';
+import { resolveMember } from '../model/replica-ids.js';
 import { bounded, endedBefore, type Settle } from './bounded-call.js';
 import { notApplied, unknownOutcome } from './call-errors.js';
 import type { CallerOptions } from './call-options.js';
@@ -93,7 +95,8 @@ export class Administration {
   }
 
   /** Without a timeout of the caller's, it has one of its own: what has become of it is told by the next leader, and there may be none. */
-  transfer(target: NodeId | undefined, { signal, timeout }: CallerOptions): Promise<TransferredLeadership> {
+  transfer(named: NodeId | undefined, { signal, timeout }: CallerOptions): Promise<TransferredLeadership> {
+    const target = named && resolveMember(membersOf(this.#site.consensus.state.configuration), named);
     const caller = {
       signal,
       timeout: timeout ?? TRANSFER_TIMEOUTS * this.#site.consensus.state.options.electionTimeoutMax,

@@ -1,5 +1,6 @@
 import type { Member } from '../model/configuration.js';
 import type { GroupId, NodeId } from '../model/ids.js';
+import { hostOfReplica } from '../model/replica-ids.js';
 
 /**
  * Whom a host is to be connected with, for the sake of all its groups. A change of one group costs nothing for the others, however
@@ -18,8 +19,8 @@ export class Contacts {
   /** Replaces what the group said before. */
   set(group: GroupId, members: readonly Member[]): void {
     const before = this.#groups.get(group) ?? [];
-    for (const { id, address } of members) this.#count(id, address, 1);
-    for (const { id, address } of before) this.#count(id, address, -1);
+    for (const { id, address } of members) this.#count(hostOfReplica(id), address, 1);
+    for (const { id, address } of before) this.#count(hostOfReplica(id), address, -1);
     if (members.length === 0) this.#groups.delete(group);
     else this.#groups.set(group, members);
   }

@@ -40,7 +40,7 @@ interface Task {
  * the disk does, by being ready.
  */
 export class DiskWriter {
-  readonly #storage: RaftStorage;
+  readonly #storage: Pick<RaftStorage, 'write'>;
   readonly #clock: Clock;
   readonly #slowAfter: number;
   readonly #handlers: DiskWriterHandlers;
@@ -61,7 +61,7 @@ export class DiskWriter {
   #stopped = false;
   #failure: StorageFailedError | undefined;
 
-  constructor(storage: RaftStorage, clock: Clock, slowAfter: number, handlers: DiskWriterHandlers) {
+  constructor(storage: Pick<RaftStorage, 'write'>, clock: Clock, slowAfter: number, handlers: DiskWriterHandlers) {
     this.#storage = storage;
     this.#clock = clock;
     this.#slowAfter = slowAfter;

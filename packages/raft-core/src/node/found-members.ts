@@ -1,7 +1,8 @@
-import { findMember, membersOf } from '../model/configuration.js';
+import { membersOf } from '../model/configuration.js';
 import { InvalidArgumentError, RaftError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
+import { hostOfReplica } from '../model/replica-ids.js';
 import type { Clock, Timer } from '../ports/clock.js';
 import type { Transport } from '../ports/transport.js';
 import type { RaftGroup } from './group.js';
@@ -39,14 +40,14 @@ export class FoundMembers {
   }
 
   /** The transport has reached a node there, this one or another, and not at its address. */
-  add(node: NodeId, address: string): void {
-    for (const [id, group] of this.#groups) {
-      const former = findMember(group.consensusState.configuration, node)?.address;
-      if (former === undefined || former === address) continue;
-      const found = this.#found.get(id) ?? new Map<NodeId, Found>();
-      this.#found.set(id, found.set(node, { address, former }));
-      this.consider(id);
-    }
+  add(host: NodeId, address: string): void {
+    for (const [id, group] of this.#groups)
+      for (const { id: node, address: former } of membersOf(group.consensusState.configuration)) {
+        if (hostOfReplica(node) !== host || former === address) continue;
+        const found = this.#found.get(id) ?? new Map<NodeId, Found>();
+        this.#found.set(id, found.set(node, { address, former }));
+        this.consider(id);
+      }
   }
 
   /** What is known may be for this node to say by now. */
@@ -98,7 +99,8 @@ export class FoundMembers {
     const found = this.#found.get(id) ?? new Map<NodeId, Found>();
     const taken = new Set([...found.values()].map(({ address }) => address));
     const looked = [...found].map(async ([node, entry]) => {
-      const isThere = !taken.has(entry.former) && (await this.#transport.isOpen?.(entry.former, node)) === true;
+      const host = hostOfReplica(node);
+      const isThere = !taken.has(entry.former) && (await this.#transport.isOpen?.(entry.former, host)) === true;
       // The node may have been found again during the check.
       if (isThere && found.get(node) === entry) found.delete(node);
     });

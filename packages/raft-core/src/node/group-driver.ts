@@ -3,8 +3,9 @@ import type { Effect, Input } from '../consensus/effects.js';
 import { unstoredTime } from '../consensus/log-time.js';
 import { isVoter, quorumValue } from '../consensus/quorum.js';
 import { goesFirst } from '../consensus/restart.js';
+import { seatOf } from '../consensus/seats.js';
 import { isHandingOver } from '../consensus/transfer.js';
-import { settingsOf } from '../model/configuration.js';
+import { membersOf, settingsOf, type Member } from '../model/configuration.js';
 import { EntryKind } from '../model/entry.js';
 import type { EntryBatch } from '../model/entry-batch.js';
 import {
@@ -17,6 +18,8 @@ import {
 } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import { isTransfer, PeerTopic, type PeerRequest, type ReceivedGroupMessage } from '../model/messages.js';
+import { hostOfReplica, isNumbered, numberOfReplica } from '../model/replica-ids.js';
+import { storedMemberName } from '../model/replica-names.js';
 import type { PeerBuild } from '../model/versions.js';
 import type { MaybePromise, RaftApp } from '../ports/app.js';
 import { prepareHandover } from './prepare-handover.js';
@@ -37,6 +40,7 @@ import type { GroupOptions } from './host-options.js';
 import type { HostServices } from './host-services.js';
 import type { LogOwner } from './log-memory.js';
 import { LogReads } from './log-reads.js';
+import { NumberedPeers } from './numbered-peers.js';
 import { GroupSnapshots } from './snapshots/group-snapshots.js';
 import type { Wakeable } from './turns.js';
 
@@ -56,6 +60,8 @@ export interface PendingCalls {
  */
 export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, ApplierSource, WriteSite, ReadSite {
   readonly id: GroupId;
+  /** The number of this replica. */
+  readonly replica: number;
   readonly host: HostServices;
   readonly app: RaftApp;
   readonly consensus: Consensus;
@@ -68,6 +74,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #administration: Administration | undefined;
   #logReads: LogReads | undefined;
   #attachment: Attachment | undefined;
+  #numbered: NumberedPeers | undefined;
   #failure: RaftError | undefined;
   #hasStarted = false;
   /** The commit index that the storage was told. */
@@ -82,6 +89,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   constructor(id: GroupId, host: HostServices, options: GroupOptions, consensus: Consensus, checks: StoredChecks) {
     const { app } = options;
     this.id = id;
+    this.replica = numberOfReplica(consensus.state.identity.node);
     this.host = host;
     this.consensus = consensus;
     this.app = app;
@@ -183,7 +191,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return new GroupSnapshots(
       {
         group: id,
-        owner: { cluster: host.clusterId, group: id, node, store: storeId },
+        owner: { cluster: host.clusterId, group: id, node: storedMemberName(node), store: storeId },
         store,
         app,
         clock: host.clock,
@@ -299,12 +307,14 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     await Promise.all([this.#logReads?.idle(Infinity), this.snapshots?.ended()]);
   }
 
-  received(from: PeerIdentity, message: ReceivedGroupMessage): void {
+  /** @param sender The member on the host `from` that has sent the message. */
+  received(from: PeerIdentity, message: ReceivedGroupMessage, sender = from.node): void {
+    if (sender !== from.node) this.#connect(sender);
     if (isTransfer(message)) {
-      this.snapshots?.received(from.node, message);
+      this.snapshots?.received(sender, message);
       return;
     }
-    this.step({ type: 'message', now: this.host.now(), from: from.node, store: from.store, message });
+    this.step({ type: 'message', now: this.host.now(), from: sender, store: from.store, message });
     if (message.type === 'snapshotReply' && message.status === 'failed' && this.consensus.state.role === 'leader')
       this.snapshots?.refused(message.index);
   }
@@ -334,7 +344,35 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   /** @param build What the peer knows: one object for all groups. */
-  peerUp({ node: peer, store, incarnation, history }: PeerIdentity, build: PeerBuild): void {
+  peerUp(host: PeerIdentity, build: PeerBuild): void {
+    const numbered = this.#numbered?.hostUp(host.node) ?? [];
+    for (const member of [host.node, ...numbered]) this.#memberUp(member, host, build);
+  }
+
+  /** Tells consensus of a replica with a number, if it is new and its host is connected. */
+  #connect(member: NodeId): void {
+    this.#numbered ??= new NumberedPeers();
+    if (this.#numbered.isConnected(member)) return;
+    const peer = this.host.peerOf(member);
+    if (peer === undefined) return;
+    this.#numbered.connect(member);
+    this.#memberUp(member, peer.identity, peer.build);
+  }
+
+  #expect(members: readonly Member[]): void {
+    const { removed = [] } = this.consensus.state.configuration;
+    if (members.some(({ id }) => isNumbered(id)) || removed.some(isNumbered)) this.#numbered ??= new NumberedPeers();
+    this.#numbered?.expect(members, removed);
+  }
+
+  /** Whether a committed configuration binds a member on this host to its store. */
+  knows({ node, store }: Pick<PeerIdentity, 'node' | 'store'>): boolean {
+    const { state } = this.consensus;
+    const members = membersOf(state.configurations.at(state.commitIndex).configuration);
+    return members.some(({ id }) => hostOfReplica(id) === node && seatOf(state, id, store) === 'taken');
+  }
+
+  #memberUp(peer: NodeId, { store, incarnation, history }: PeerIdentity, build: PeerBuild): void {
     this.comparison.peerUp(peer);
     this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation, history });
   }
@@ -345,13 +383,15 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.step({ type: 'fitMessages', now: this.host.now(), maxMessageBytes });
   }
 
-  peerDown(peer: NodeId): void {
-    this.step({ type: 'peerDown', now: this.host.now(), peer });
+  peerDown(host: NodeId): void {
+    for (const peer of [host, ...(this.#numbered?.hostDown(host) ?? [])])
+      this.step({ type: 'peerDown', now: this.host.now(), peer });
     if (this.comparison.isFlushing) this.wake();
   }
 
-  notVouched(peer: NodeId, silentSince: number | undefined): void {
-    this.step({ type: 'notVouched', now: this.host.now(), peer, silentSince });
+  notVouched(host: NodeId, silentSince: number | undefined): void {
+    for (const peer of [host, ...(this.#numbered?.connectedOn(host) ?? [])])
+      this.step({ type: 'notVouched', now: this.host.now(), peer, silentSince });
   }
 
   written(write: number): void {
@@ -387,6 +427,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** Hands the turn's proposals and reads to the core. */
   takeQueued(): void {
+    this.#numbered?.takeChanged()?.forEach((member) => this.#connect(member));
     if (this.#writes?.hasQueued === true && !this.#isHandingOver) this.#propose(this.#writes);
     if (this.#reads?.hasQueued !== true) return;
     // A lease is judged by the time after the reads have arrived, however long they had to wait for this turn.
@@ -548,7 +589,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         case 'send':
           invariant(effect.after <= this.consensus.state.durableHardState, 'a message ahead of the write it waits for');
           if (effect.message.type === 'snapshotOffer') this.snapshots?.offered(effect.message.record.tag);
-          host.send(effect.to, this.id, effect.message);
+          if (this.#maySendTo(effect.to)) host.send(effect.to, this.id, effect.message);
           break;
         case 'readLog':
           this.#readLog(effect);
@@ -580,6 +621,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           });
           break;
         case 'contacts':
+          this.#expect(effect.members);
           host.contactsChanged(this.id, effect.members);
           break;
         case 'companions':
@@ -617,6 +659,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
       }
     }
     host.wake(this);
+  }
+
+  /** Until consensus knows the connection of a member, its messages do not say whether it knows its store (rule 22). */
+  #maySendTo(member: NodeId): boolean {
+    return !isNumbered(member) || this.#numbered?.isConnected(member) === true;
   }
 
   /** A host without a place for snapshots cannot take one: the leader hears of it, again and again. */

@@ -1,10 +1,11 @@
 import { RESTORE_TERM_GAP } from '../consensus/first-entries.js';
 import { BLANK_CONFIGURATION, type Configuration } from '../model/configuration.js';
 import { InvalidArgumentError } from '../model/errors.js';
+import { checkReplicaNumber } from '../model/replica-ids.js';
 import { bindsAnother } from '../model/seat.js';
 import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
-import type { GroupWrite, StoredGroup } from '../ports/storage.js';
+import type { GroupWrite, RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { DiskWriter } from './disk-writer.js';
 import { foundingConfiguration, foundingRecord, isRecord, type MemberOption } from './founding.js';
 import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
@@ -41,14 +42,19 @@ export async function beginGroup(
   };
 }
 
+interface FoundingOptions {
+  readonly clock: Clock;
+  readonly storage: Pick<RaftStorage, 'write'>;
+}
+
 /** First writes of new groups: of many that begin at a time, one for all. */
 export class Foundings {
-  readonly #options: Pick<CheckedHostOptions, 'clock' | 'storage'>;
+  readonly #options: FoundingOptions;
   readonly #disk: DiskWriter;
   readonly #waiting: GroupWrite[] = [];
   #writing: Promise<void> | undefined;
 
-  constructor(options: Pick<CheckedHostOptions, 'clock' | 'storage'>, disk: DiskWriter) {
+  constructor(options: FoundingOptions, disk: DiskWriter) {
     this.#options = options;
     this.#disk = disk;
   }
@@ -95,6 +101,16 @@ export function beginningOf(
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
   return configuration;
+}
+
+/** The number of a new replica. @throws {InvalidArgumentError} */
+export function replicaOf(name: string, { initial, replica = 0 }: NewGroupOptions, host: string): number {
+  if (replica === 0) return 0;
+  if (typeof replica !== 'number') throw new InvalidArgumentError('replica must be a number');
+  for (const id of [name, host]) checkReplicaNumber(id, String(replica));
+  if (initial !== 'existing')
+    throw new InvalidArgumentError(`replica ${replica} of group ${name} can only join: give it initial 'existing'`);
+  return replica;
 }
 
 /**

@@ -1,9 +1,10 @@
 import type { ConsensusState } from '../consensus/state.js';
 import type { AccessRole } from '../model/access.js';
-import { findMember, isJoint, type Configuration } from '../model/configuration.js';
+import { findMember, isJoint, membersOf, type Configuration } from '../model/configuration.js';
 import { InvalidArgumentError, type RaftError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import { copyChanges, type ConfigurationChange, type MemberChange } from '../model/membership.js';
+import { resolveMember } from '../model/replica-ids.js';
 import {
   copyRequest,
   type NodeStatus,
@@ -40,7 +41,9 @@ function areThere(changes: readonly ConfigurationChange[], configuration: Config
     changes.length > 0 &&
     !isJoint(configuration) &&
     changes.every(
-      (change) => change.type === 'move' && findMember(configuration, change.id)?.address === change.address,
+      (change) =>
+        change.type === 'move' &&
+        findMember(configuration, resolveMember(membersOf(configuration), change.id))?.address === change.address,
     )
   );
 }

@@ -12,6 +12,8 @@ import { crc32c } from '../model/crc32c.js';
 import { DEFAULT_GROUP, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
 import type { ReceivedEnvelope } from '../model/messages.js';
 import { isRemoving, REMOVAL_NOTES } from '../model/notes.js';
+import { hostOfReplica, replicaId } from '../model/replica-ids.js';
+import { storedMemberName } from '../model/replica-names.js';
 import type { PeerBuild, VersionRange } from '../model/versions.js';
 import type { SnapshotOwner } from '../ports/snapshots.js';
 import type { StoredGroup, StoredState } from '../ports/storage.js';
@@ -21,11 +23,12 @@ import type { DiskWriter } from './disk-writer.js';
 import { foundingConfiguration, isRecord } from './founding.js';
 import { RaftGroup } from './group.js';
 import { GroupDriver } from './group-driver.js';
-import { beginGroup, beginningOf, Foundings, type NewGroup } from './group-founding.js';
+import { beginGroup, beginningOf, Foundings, replicaOf, type NewGroup } from './group-founding.js';
 import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
-import type { HostServices } from './host-services.js';
+import type { ConnectedPeer, HostServices } from './host-services.js';
 import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from './recovery.js';
+import type { ReplicaStorage } from './replica-storage.js';
 import { divergedOwnerOf } from './snapshots/diverged-state.js';
 
 /** A group that the storage of a host holds. */
@@ -53,6 +56,7 @@ export interface GroupCallOptions {
 export interface GroupsSite {
   readonly options: CheckedHostOptions;
   readonly services: HostServices;
+  readonly storage: ReplicaStorage;
   readonly disk: DiskWriter;
   readonly build: VersionRange;
 }
@@ -88,7 +92,7 @@ function checksumOf(group: GroupId): number {
  *
  * A name is for one group for ever, as the id of a node is. A copy that was removed has forgotten its votes, and entries that it had
  * acknowledged: if the name came back, members that were away, late messages, and clients with old sessions would take the new group
- * for the former one (rule 19).
+ * for the former one (rule 19). So the same group returns only as a new member: a replica with a higher number.
  */
 export class HostGroups {
   /** Those that run, and those that have failed. */
@@ -101,7 +105,7 @@ export class HostGroups {
   readonly #removing = new Map<GroupId, StoredGroup | undefined>();
   readonly #removed: Set<GroupId>;
   readonly #missing: MissingGroups;
-  readonly #peers = new Map<NodeId, PeerIdentity>();
+  readonly #peers = new Map<NodeId, ConnectedPeer>();
   /** The last change of each group that is under way: one at a time. */
   readonly #changes = new Map<GroupId, Promise<void>>();
   /** Apps that were still at work when their groups were stopped. */
@@ -124,7 +128,7 @@ export class HostGroups {
     this.#removed = new Set(removed);
     const { initial, members } = site.options;
     this.#initialMembers = initial === 'new' && !isRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
-    this.#foundings = new Foundings(site.options, site.disk);
+    this.#foundings = new Foundings({ clock: site.options.clock, storage: site.storage }, site.disk);
     this.#missing = new MissingGroups(site.services.events, (group) => this.#stateOf(group));
   }
 
@@ -153,7 +157,7 @@ export class HostGroups {
         options.initial === 'existing' ? BLANK_CONFIGURATION : foundingConfiguration(options.members, group.settings);
       begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options));
     }
-    if (begun.length > 0) await options.storage.write(begun.map(({ write }) => write));
+    if (begun.length > 0) await this.#site.storage.write(begun.map(({ write }) => write));
     for (const { stored: group } of begun) stored.set(group.group, group);
     for (const [id, group] of wanted) {
       const own = stored.get(id);
@@ -174,8 +178,8 @@ export class HostGroups {
   }
 
   peerUp(peer: PeerIdentity): void {
-    this.#peers.set(peer.node, peer);
     const build = buildOf(peer);
+    this.#peers.set(peer.node, { identity: peer, build });
     for (const driver of this.drivers.values()) driver.peerUp(peer, build);
   }
 
@@ -183,6 +187,11 @@ export class HostGroups {
     this.#peers.delete(peer);
     this.#missing.forget(peer);
     for (const driver of this.drivers.values()) driver.peerDown(peer);
+  }
+
+  /** The host of a member, if it is connected. */
+  peerOf(member: NodeId): ConnectedPeer | undefined {
+    return this.#peers.get(hostOfReplica(member));
   }
 
   otherCluster(peer: NodeId): void {
@@ -218,7 +227,10 @@ export class HostGroups {
     );
     const stopped = [...this.#stopped.keys()].map((id) => ({ id, state: 'stopped' }) as const);
     const removing = [...this.#removing.keys()].map((id) => ({ id, state: 'removing' }) as const);
-    return [...running, ...stopped, ...removing];
+    return [...running, ...stopped, ...removing].map((group) => {
+      const replica = this.#site.storage.numberOf(group.id);
+      return replica === 0 ? group : { ...group, replica };
+    });
   }
 
   /** Ends all groups and whatever is under way with them. */
@@ -241,12 +253,22 @@ export class HostGroups {
       const { options } = this.#site;
       const group = options.checkGroup(id, given);
       const configuration = beginningOf(id, given, options, group.settings);
-      this.#refuseRemoved(id);
+      const replica = replicaOf(id, given, options.id);
+      const former = this.#site.storage.numberOf(id);
+      if (replica <= former) this.#refuseRemoved(id);
       if (this.running.has(id) || this.#stopped.has(id))
         throw new GroupExistsError(`group ${id} is on this host already: if it does not run, start it`);
-      const { write, stored } = await beginGroup(this.#ownerOf(id), configuration, group, options);
+      if (this.#removing.has(id)) await this.#finishRemoval(id, call);
+      const { write, stored } = await beginGroup(this.#ownerOf(id, replica), configuration, group, options);
       this.#checkWanted(call);
-      await this.#foundings.write(write);
+      this.#site.storage.setNumber(id, replica);
+      try {
+        await this.#foundings.write(write);
+      } catch (error) {
+        this.#site.storage.setNumber(id, former);
+        throw error;
+      }
+      this.#removed.delete(id);
       this.#stopped.set(id, stored);
       return this.#run(id, group, call);
     });
@@ -283,9 +305,7 @@ export class HostGroups {
       if (driver !== undefined) await this.#leave(driver);
       if (this.#stopped.has(id)) {
         this.#checkWanted(call);
-        await this.#site.disk.exclusively(() =>
-          this.#site.options.storage.write([{ group: id, notes: REMOVAL_NOTES }]),
-        );
+        await this.#site.disk.exclusively(() => this.#site.storage.write([{ group: id, notes: REMOVAL_NOTES }]));
         this.#removing.set(id, this.#stopped.get(id));
         this.#stopped.delete(id);
       }
@@ -307,7 +327,7 @@ export class HostGroups {
     this.#stopped.delete(id);
     const group = this.#add(driver);
     this.#start(driver);
-    for (const peer of this.#peers.values()) driver.peerUp(peer, buildOf(peer));
+    for (const { identity, build } of this.#peers.values()) driver.peerUp(identity, build);
     const { failure } = this.#site.disk;
     if (failure !== undefined) driver.stop(failure);
     this.#missing.found(id);
@@ -316,10 +336,10 @@ export class HostGroups {
   }
 
   async #look(id: GroupId): Promise<StoredGroup> {
-    const { storage } = this.#site.options;
-    if (storage.loadGroup === undefined)
+    const { storage, options } = this.#site;
+    if (options.storage.loadGroup === undefined)
       throw new InvalidArgumentError(`this storage has no loadGroup: group ${id} starts again with its host`);
-    const stored = await this.#site.disk.exclusively(async () => storage.loadGroup?.(id));
+    const stored = await this.#site.disk.exclusively(() => storage.loadGroup(id));
     if (stored === undefined) throw new GroupNotFoundError(id);
     return stored;
   }
@@ -330,16 +350,18 @@ export class HostGroups {
     stored: StoredGroup,
     call: GroupCallOptions = {},
   ): Promise<GroupDriver> {
-    const { clock, storage, snapshots, consensus: settings, limits } = this.#site.options;
+    const { clock, snapshots, consensus: settings, limits } = this.#site.options;
     if (stored.snapshot.tag === undefined) {
       const installing = options.app.install(undefined);
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);
     } else if (snapshots === undefined)
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
     // One by one: each object that is made of another one's parts would have a shape of its own.
-    const { node, store } = this.#identity;
-    const { build } = this.#site;
-    const initialMembers = this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
+    const { store } = this.#identity;
+    const { build, storage } = this.#site;
+    const replica = storage.numberOf(id);
+    const node = replicaId(this.#identity.node, replica);
+    const initialMembers = replica === 0 && this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
     const commandAfterRestore = options.app.commandAfterRestore?.bind(options.app);
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
@@ -417,7 +439,8 @@ export class HostGroups {
   }
 
   async #finishRemoval(id: GroupId, call: GroupCallOptions): Promise<void> {
-    const { snapshots, storage } = this.#site.options;
+    const { storage } = this.#site;
+    const { snapshots } = this.#site.options;
     if (snapshots !== undefined) {
       for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id))])
         for await (const { tag } of snapshots.list(owner)) {
@@ -435,8 +458,9 @@ export class HostGroups {
     this.#site.services.events.emit('groupChanged', { group: id, change: 'removed' });
   }
 
-  #ownerOf(group: GroupId): SnapshotOwner {
-    return { cluster: this.#site.services.clusterId, group, ...this.#identity };
+  #ownerOf(group: GroupId, replica = this.#site.storage.numberOf(group)): SnapshotOwner {
+    const { node, store } = this.#identity;
+    return { cluster: this.#site.services.clusterId, group, node: storedMemberName(replicaId(node, replica)), store };
   }
 
   #stateOf(id: GroupId): 'stopped' | 'removed' | undefined {

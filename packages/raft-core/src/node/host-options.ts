@@ -3,6 +3,7 @@ import { InvalidArgumentError } from '../model/errors.js';
 import { checkFoundingSettings, type FoundingSettings } from '../model/group-settings.js';
 import { clusterId, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../model/option-names.js';
+import { refuseStoredName } from '../model/replica-names.js';
 import { MAX_REALM } from '../model/snapshot-record.js';
 import type { RaftApp } from '../ports/app.js';
 import type { Clock } from '../ports/clock.js';
@@ -141,6 +142,7 @@ function checkedGroup(
   host: Pick<HostOptions, 'snapshots' | 'compaction' | 'settings'>,
 ): GroupOptions {
   checkOptionNames(`group ${name}`, group, ANY_GROUP_OPTIONS);
+  refuseStoredName('group', name);
   const { app, compaction, settings, restore } = group;
   for (const method of ['apply', 'query', 'install'] as const)
     if (typeof app[method] !== 'function')
@@ -168,6 +170,7 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
   const groups = new Map<GroupId, GroupOptions>();
   for (const [name, group] of Object.entries(options.groups)) groups.set(groupId(name), checkGroup(name, group));
   checkCluster(options.cluster);
+  refuseStoredName('node', options.id);
   const realm = options.snapshots?.realm;
   if (realm !== undefined && (realm.length === 0 || realm.length > MAX_REALM))
     throw new InvalidArgumentError(`the realm of the snapshot store must have 1 to ${MAX_REALM} characters`);

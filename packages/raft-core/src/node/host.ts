@@ -1,7 +1,8 @@
-import { seatOf } from '../consensus/seats.js';
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../model/ids.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../model/messages.js';
+import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '../model/replica-ids.js';
+import { envelopeGroup, parseEnvelopeGroup } from '../model/replica-names.js';
 import type { NodeStatus } from '../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../model/versions.js';
 import { callHandler } from '../ports/call-handler.js';
@@ -37,6 +38,7 @@ import { neededRole } from './needed-role.js';
 import { Outbox } from './outbox.js';
 import { PeerRequests } from './peer-requests.js';
 import type { PendingWrite } from './pending-write.js';
+import { ReplicaStorage } from './replica-storage.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
 import { Slots } from './snapshots/slots.js';
@@ -73,6 +75,7 @@ export class RaftHost {
   readonly #clock: Clock;
   readonly #transport: Transport;
   readonly #storage: RaftStorage;
+  readonly #replicas: ReplicaStorage;
   readonly #snapshots: SnapshotStore | undefined;
   readonly #outbox: Outbox;
   readonly #requests: PeerRequests;
@@ -103,6 +106,7 @@ export class RaftHost {
   private constructor(
     options: CheckedHostOptions,
     stored: StoredState,
+    replicas: ReplicaStorage,
     clusterId: ClusterId,
     build: VersionRange,
     start: RecordedStart,
@@ -117,6 +121,7 @@ export class RaftHost {
     this.#clock = options.clock;
     this.#transport = options.transport;
     this.#storage = options.storage;
+    this.#replicas = replicas;
     this.#snapshots = options.snapshots;
     this.#outbox = new Outbox(options.transport);
     this.#turns = new Turns(options.clock, () => {
@@ -156,7 +161,7 @@ export class RaftHost {
       () => this.#closed,
       () => this.#mounts,
     );
-    this.#disk = new DiskWriter(options.storage, options.clock, options.consensus.electionTimeoutMin / 2, {
+    this.#disk = new DiskWriter(replicas, options.clock, options.consensus.electionTimeoutMin / 2, {
       onWritten: (group, write) => {
         this.#groups.drivers.get(group)?.written(write);
       },
@@ -183,7 +188,8 @@ export class RaftHost {
         this.#turns.ask();
       },
     });
-    this.#groups = new HostGroups({ options, services: this.#services(options), disk: this.#disk, build }, stored);
+    const services = this.#services(options);
+    this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#found.forget(group);
@@ -200,7 +206,8 @@ export class RaftHost {
     let host: RaftHost | undefined;
     try {
       const options = checkedOptions(given);
-      const stored = await options.storage.load();
+      const replicas = new ReplicaStorage(options.storage);
+      const stored = replicas.adopt(await options.storage.load());
       if (stored.identity === undefined) checkAddresses(options.id, options.members, options.transport);
       const restores = restoresOf(options, stored);
       const cluster = await establishIdentity(options.storage, stored, {
@@ -209,7 +216,7 @@ export class RaftHost {
         foundedFromSnapshots: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
       });
       const start = await RecordedStart.record(options.storage, stored, () => options.clock.random());
-      host = new RaftHost(options, stored, cluster, build, start);
+      host = new RaftHost(options, stored, replicas, cluster, build, start);
       await host.#begin(stored, given.services);
       host.#hasSystemClock = given.clock === undefined;
       await host.#awaitListening();
@@ -266,7 +273,7 @@ export class RaftHost {
     return {
       clock: this.#clock,
       checkAddress: (address) => this.#transport.checkAddress?.(address),
-      storage: this.#storage,
+      storage: this.#replicas,
       snapshots: this.#snapshots,
       fetches,
       get limits() {
@@ -283,8 +290,15 @@ export class RaftHost {
       events: this.events,
       clusterId: this.clusterId,
       clusterName: 'name' in options.cluster ? options.cluster.name : undefined,
-      requests: this.#requests,
-      peersUp: this.#peersUp,
+      requests: {
+        request: (to, group, request, timeout) => {
+          const name = this.#envelopeGroup(to, group);
+          if (name === undefined) return Promise.resolve(undefined);
+          return this.#requests.request(hostOfReplica(to), name, request, timeout);
+        },
+      },
+      peersUp: { has: (member) => this.#peersUp.has(hostOfReplica(member)) },
+      peerOf: (member) => this.#groups.peerOf(member),
       now: () => this.#clock.now(),
       turns: this.#turns,
       logMemory: new LogMemory(() => this.#limits.maxCachedLogBytes),
@@ -303,19 +317,27 @@ export class RaftHost {
         this.#disk.drop(group);
       },
       diskFull: () => this.#disk.full,
-      send: (to, group, message) => {
-        this.#outbox.add(to, group, this.#liveness.stamp(to, message));
+      send: (member, group, message) => {
+        const to = hostOfReplica(member);
+        const name = this.#envelopeGroup(member, group);
+        if (name !== undefined) this.#outbox.add(to, name, this.#liveness.stamp(to, message));
       },
       companionsChanged: (group, peers) => {
-        this.#liveness.set(group, peers);
+        this.#liveness.set(group, peers.map(hostOfReplica));
       },
-      beatsOf: (peer) => this.#liveness.beatsOf(peer),
+      beatsOf: (peer) => this.#liveness.beatsOf(hostOfReplica(peer)),
       contactsChanged: (group, members) => {
         this.#contacts.set(group, members);
         this.#peersChanged = true;
         this.#turns.ask();
       },
     };
+  }
+
+  /** Undefined if the message cannot be sent: a build without replica ids would close the connection. */
+  #envelopeGroup(to: NodeId, group: GroupId): GroupId | undefined {
+    const name = envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
+    return name === group || (this.#groups.peerOf(to)?.build.max ?? 0) >= REPLICA_IDS_SINCE ? name : undefined;
   }
 
   #handlers(): TransportHandlers {
@@ -326,8 +348,7 @@ export class RaftHost {
         this.#liveness.heard(from);
         for (const envelope of envelopes) this.#received(from, envelope);
       },
-      knows: ({ node, store }) =>
-        [...this.#groups.drivers.values()].some(({ consensus }) => seatOf(consensus.state, node, store) === 'taken'),
+      knows: (peer) => [...this.#groups.drivers.values()].some((driver) => driver.knows(peer)),
       onPeerUp: (peer) => {
         if (peer.maxMessageBytes === undefined) this.#receives.delete(peer.node);
         else this.#receives.set(peer.node, peer.maxMessageBytes);
@@ -373,21 +394,32 @@ export class RaftHost {
     };
   }
 
-  #received(from: PeerIdentity, { group, message }: ReceivedEnvelope): void {
-    const driver = this.#groups.drivers.get(group);
+  #received(from: PeerIdentity, { group: name, message }: ReceivedEnvelope): void {
+    const route = name.includes('.') ? parseEnvelopeGroup(name) : undefined;
+    const group = route?.group ?? name;
+    const sender = route?.from ?? 0;
+    const receiver = route?.to ?? 0;
+    const running = this.#groups.drivers.get(group);
+    // A message for another replica of the group has no effect (rule 19).
+    const driver = running?.replica === receiver ? running : undefined;
     switch (message.type) {
       case 'hostBeat':
         this.#liveness.received(from, message);
         return;
       case 'peerRequest':
-        void this.#requests.respond(from.node, group, message, driver?.respond(message));
+        void this.#requests.respond(
+          from.node,
+          envelopeGroup(group, receiver, sender),
+          message,
+          driver?.respond(message),
+        );
         return;
       case 'peerResponse':
         this.#requests.received(from.node, message);
         return;
       default:
-        if (driver === undefined) this.#groups.missed(group, from.node, message);
-        else driver.received(from, this.#liveness.admit(from, message));
+        if (running === undefined) this.#groups.missed(group, from.node, message);
+        else driver?.received(from, this.#liveness.admit(from, message), replicaId(from.node, sender));
     }
   }
 
@@ -518,7 +550,7 @@ export class RaftHost {
    * options say the same from the start. Who is found there is moved in the configuration.
    */
   lookFor(members: ReadonlyMap<NodeId, string>): void {
-    for (const [id, address] of members) this.#otherPlaces.set(id, address);
+    for (const [id, address] of members) this.#otherPlaces.set(hostOfReplica(id), address);
     this.#peersChanged = true;
     this.#turns.ask();
   }

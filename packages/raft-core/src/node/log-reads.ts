@@ -7,13 +7,13 @@ import type { RaftStorage } from '../ports/storage.js';
  * sees to it that no read of them begins any more.
  */
 export class LogReads {
-  readonly #storage: RaftStorage;
+  readonly #storage: Pick<RaftStorage, 'read'>;
   readonly #group: GroupId;
   /** Where each one that is under way begins. */
   readonly #under: number[] = [];
   #waiting: { to: number; resolve: () => void }[] = [];
 
-  constructor(storage: RaftStorage, group: GroupId) {
+  constructor(storage: Pick<RaftStorage, 'read'>, group: GroupId) {
     this.#storage = storage;
     this.#group = group;
   }

@@ -15,7 +15,7 @@ import type { RaftStorage, StoredGroup } from '../ports/storage.js';
  * @throws {CorruptionError} where the log has a gap or contradicts itself.
  */
 export async function recoverConsensus(
-  storage: RaftStorage,
+  storage: Pick<RaftStorage, 'read'>,
   stored: StoredGroup,
   identity: Identity,
   options: ConsensusOptions,
@@ -60,7 +60,7 @@ export async function recoverConsensus(
 }
 
 /** The first entry that compaction has left: its term is known, that of the one before is not, so the log begins behind it. */
-async function oldestKept(storage: RaftStorage, { group, firstIndex }: StoredGroup): Promise<LogBase> {
+async function oldestKept(storage: Pick<RaftStorage, 'read'>, { group, firstIndex }: StoredGroup): Promise<LogBase> {
   const batch = await storage.read(group, firstIndex, firstIndex, 1);
   if (batch.firstIndex !== firstIndex) throw new CorruptionError(`group ${group}: entry ${firstIndex} is missing`);
   return { index: firstIndex, term: batch.term(firstIndex), time: batch.time(firstIndex) };

@@ -84,7 +84,7 @@ export interface StatusSources {
   readonly clusterId: ClusterId;
   readonly appliedIndex: number;
   readonly snapshot: SnapshotStatus | undefined;
-  readonly peersUp: ReadonlySet<NodeId>;
+  readonly peersUp: Pick<ReadonlySet<NodeId>, 'has'>;
   readonly pending: Omit<PendingStatus, 'uncommittedBytes'>;
   readonly diskFull: boolean;
   readonly settings: readonly ChangedSetting[];

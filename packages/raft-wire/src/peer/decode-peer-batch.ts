@@ -18,6 +18,7 @@ import {
   type ReceivedMessage,
   UnknownEntryError,
 } from '@lolraft/raft-core';
+import { checkEnvelopeGroup } from '@lolraft/raft-core/internal';
 import { measured } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
@@ -53,7 +54,7 @@ export function decodePeerBatch(bytes: Uint8Array): ReceivedEnvelope[] {
       envelopes.push(
         message.hostBeat
           ? { group: NO_GROUP, message: hostBeat(message.hostBeat) }
-          : { group: groupId(message.group), message: toMessage(message) },
+          : { group: checkEnvelopeGroup(message.group), message: toMessage(message) },
       );
       return true;
     });

@@ -3,7 +3,6 @@ import {
   checkPriority,
   InvalidArgumentError,
   MAX_ADDRESS,
-  nodeId,
   ProtocolError,
   storeId,
   type CatchUpStatus,
@@ -13,6 +12,7 @@ import {
   type MemberStatus,
   type NodeId,
 } from '@lolraft/raft-core';
+import { memberId } from '@lolraft/raft-core/internal';
 import { bounded, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
@@ -61,7 +61,7 @@ export function changesToProto(changes: readonly MemberChange[]): proto.MemberCh
 }
 
 function changeToProto(change: MemberChange): proto.MemberChange.$Properties {
-  const id = nodeId(change.id);
+  const id = memberId(change.id);
   switch (change.type) {
     case 'add':
       return { add: { id, address: checkAddress(change.address), role: ADDED_ROLES.valueOf(change.role) } };
@@ -72,7 +72,7 @@ function changeToProto(change: MemberChange): proto.MemberChange.$Properties {
     case 'demote':
       return { demote: { id } };
     case 'replace':
-      return { replace: { id, byId: nodeId(change.by.id), byAddress: checkAddress(change.by.address) } };
+      return { replace: { id, byId: memberId(change.by.id), byAddress: checkAddress(change.by.address) } };
     case 'renew':
       return { renew: { id } };
     case 'move':
@@ -92,14 +92,14 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
   if (m.add) {
     const { id, address, role } = scalars(m.add);
     const known = present('the role of a new member', ADDED_ROLES.nameOf(role));
-    return { type: 'add', id: nodeId(id), address: checkAddress(address), role: known };
+    return { type: 'add', id: memberId(id), address: checkAddress(address), role: known };
   }
   if (m.remove) return { type: 'remove', id: idOf(m.remove) };
   if (m.promote) return { type: 'promote', id: idOf(m.promote) };
   if (m.demote) return { type: 'demote', id: idOf(m.demote) };
   if (m.replace) {
     const { id, byId, byAddress } = scalars(m.replace);
-    return { type: 'replace', id: nodeId(id), by: { id: nodeId(byId), address: checkAddress(byAddress) } };
+    return { type: 'replace', id: memberId(id), by: { id: memberId(byId), address: checkAddress(byAddress) } };
   }
   if (m.renew) return { type: 'renew', id: idOf(m.renew) };
   if (m.move) return { type: 'move', id: idOf(m.move), address: checkAddress(scalars(m.move).address) };
@@ -112,7 +112,7 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
 }
 
 function idOf(m: { id?: string | null | undefined }): NodeId {
-  return nodeId(scalars(m).id);
+  return memberId(scalars(m).id);
 }
 
 export function membershipToProto(status: MembershipStatus): proto.MembershipStatus.$Properties | null {

@@ -5,7 +5,6 @@ import {
   type InvokeRequest,
   MAX_SERVICE_NAME,
   MAX_WINDOW,
-  nodeId,
   ProtocolError,
   type QueryRequest,
   type ReadLevel,
@@ -13,6 +12,7 @@ import {
   type SessionOperation,
   type StreamRequest,
 } from '@lolraft/raft-core';
+import { memberId } from '@lolraft/raft-core/internal';
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
@@ -81,7 +81,7 @@ export function requestToProto(request: Request): RequestFields {
     }
     case 'transferLeadership': {
       const { target } = request;
-      return { transferLeadership: { group, target: target === undefined ? null : nodeId(target) } };
+      return { transferLeadership: { group, target: target === undefined ? null : memberId(target) } };
     }
     case 'tune': {
       const { settings, expected } = request;
@@ -136,7 +136,7 @@ export function requestFromProto(m: RequestFields): Request {
   if (m.transferLeadership) {
     const { target } = m.transferLeadership;
     const group = groupId(scalars(m.transferLeadership).group);
-    return { type: 'transferLeadership', group, target: typeof target === 'string' ? nodeId(target) : undefined };
+    return { type: 'transferLeadership', group, target: typeof target === 'string' ? memberId(target) : undefined };
   }
   if (m.tune) {
     const { group } = scalars(m.tune);

@@ -3,7 +3,6 @@ import {
   clusterId,
   type DivergenceStatus,
   groupId,
-  nodeId,
   type NodeStatus,
   type PeerStatus,
   ProtocolError,
@@ -11,6 +10,7 @@ import {
   type SnapshotStatus,
   storeId,
 } from '@lolraft/raft-core';
+import { memberId } from '@lolraft/raft-core/internal';
 import { bounded, measured, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
@@ -119,12 +119,12 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     throw new ProtocolError(`a status has ${peers.length} peers, over the limit of ${MAX_PEERS}`);
   return {
     group: groupId(s.group),
-    id: nodeId(s.id),
+    id: memberId(s.id),
     clusterId: clusterId(s.clusterId),
     storeId: storeId(s.storeId),
     role: present('the role', ROLES.nameOf(s.role)),
     term: s.term,
-    leader: typeof m.leader === 'string' ? nodeId(m.leader) : undefined,
+    leader: typeof m.leader === 'string' ? memberId(m.leader) : undefined,
     leaderAddress:
       typeof m.leaderAddress === 'string' ? bounded('an address', m.leaderAddress, MAX_ADDRESS_BYTES) : undefined,
     commitIndex: s.commitIndex,
@@ -153,7 +153,7 @@ function divergenceFromProto(m: proto.DivergenceStatus.$Properties): DivergenceS
 function peerFromProto(m: proto.PeerStatus.$Properties): PeerStatus {
   const { id, address, role, connected, oldCopy } = scalars(m);
   return {
-    id: nodeId(id),
+    id: memberId(id),
     address: bounded('an address', address, MAX_ADDRESS_BYTES),
     role: present('the role of a peer', PEER_ROLES.nameOf(role)),
     connected,
