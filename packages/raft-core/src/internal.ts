@@ -10,10 +10,19 @@ export { trustStore } from './node/start-history.js';
 export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/init-service.js';
 export { restoreConflict } from './node/restore-conflict.js';
 export { wasRestored } from './node/restore.js';
-export { hostOfReplica, memberId, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from './model/replica-ids.js';
+export {
+  hostOfReplica,
+  memberId,
+  numberOfReplica,
+  REPLICA_IDS_SINCE,
+  replicaId,
+  resolveMember,
+} from './model/replica-ids.js';
 export {
   checkEnvelopeGroup,
+  parseEnvelopeGroup,
   parseStoredGroupName,
   parseStoredMemberName,
+  storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';

@@ -17,7 +17,7 @@ export const GROUPS: readonly Mutant[] = [
     'a-removal-leaves-no-word-of-itself',
     'rule 19: a removal that a crash interrupts is gone on with',
     'host-groups',
-    'this.#site.options.storage.write([{ group: id, notes: REMOVAL_NOTES }])',
+    'this.#site.storage.write([{ group: id, notes: REMOVAL_NOTES }])',
     'this.#site.options.storage.write([])',
   ),
   core(
@@ -45,7 +45,7 @@ export const GROUPS: readonly Mutant[] = [
     'a-new-group-does-not-know-who-is-connected',
     'RaftHost.createGroup',
     'host-groups',
-    'for (const peer of this.#peers.values()) driver.peerUp(peer, buildOf(peer));\n    const { failure }',
+    'for (const { identity, build } of this.#peers.values()) driver.peerUp(identity, build);\n    const { failure }',
     'const { failure }',
   ),
   core(

@@ -313,6 +313,7 @@ export const MAX_CHUNK_BYTES = 128 * 1024;
 
 /** A message and the group that it belongs to: what a transport carries. */
 export interface PeerEnvelope {
+  /** The id of the group. The numbers of two replicas may follow it, as in `orders.17.0`: carry it unchanged. */
   readonly group: GroupId;
   readonly message: PeerMessage;
 }

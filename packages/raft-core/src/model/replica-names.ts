@@ -40,7 +40,7 @@ export function refuseStoredName(what: 'node' | 'group', id: string): void {
     );
 }
 
-/** The two replicas that a message is between. */
+/** @internal The two replicas that a message is between. */
 export interface ReplicaRoute {
   readonly group: GroupId;
   readonly from: number;
@@ -55,7 +55,7 @@ export function envelopeGroup(group: GroupId, from: number, to: number): GroupId
   return from === 0 && to === 0 ? group : (`${group}.${from}.${to}` as GroupId);
 }
 
-/** The reverse of `envelopeGroup`. */
+/** @internal The reverse of `envelopeGroup`. */
 export function parseEnvelopeGroup(name: string): ReplicaRoute {
   const [, group = name, from = 0, to = 0] = ENVELOPE_GROUP.exec(name) ?? [];
   return { group: group as GroupId, from: Number(from), to: Number(to) };

@@ -1073,7 +1073,10 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** 1 to 63 letters, digits, "-" or "_", the first a letter or digit. Empty in a message of the host. */
+            /**
+             * 1 to 63 letters, digits, "-" or "_", the first a letter or digit. Empty in a message of the host.
+             * If the sender or the receiver is a later replica, both numbers follow, the sender's first: "orders.17.0".
+             */
             group: string;
 
             /** PeerMessage preVoteRequest. */
@@ -1166,7 +1169,10 @@ export namespace lol {
             /** Properties of a PeerMessage. */
             interface $Properties {
 
-                /** 1 to 63 letters, digits, "-" or "_", the first a letter or digit. Empty in a message of the host. */
+                /**
+                 * 1 to 63 letters, digits, "-" or "_", the first a letter or digit. Empty in a message of the host.
+                 * If the sender or the receiver is a later replica, both numbers follow, the sender's first: "orders.17.0".
+                 */
                 group?: (string|null);
 
                 /** PeerMessage preVoteRequest */
@@ -5553,7 +5559,10 @@ export namespace lol {
         interface IMemberChange extends lol.v1.MemberChange.$Properties {
         }
 
-        /** Ids are 1 to 63 letters, digits, "-" or "_", the first a letter or digit; addresses have 1 to 512 characters. */
+        /**
+         * Ids are 1 to 63 letters, digits, "-" or "_", the first a letter or digit; addresses have 1 to 512 characters.
+         * The id of a later replica has its number behind a dot: "n1.17".
+         */
         class MemberChange {
 
             /**

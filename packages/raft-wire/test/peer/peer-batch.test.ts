@@ -289,3 +289,15 @@ describe('peer batches', function () {
     });
   });
 });
+
+describe('messages of later replicas', () => {
+  const batch = (group: string): PeerEnvelope[] => [
+    { group: group as GroupId, message: { type: 'memberRemoved', term: 1 } },
+  ];
+
+  it('carry both numbers in their group', () => {
+    expect(decodePeerBatch(encodePeerBatch(batch('main.17.0')))).to.deep.equal(batch('main.17.0'));
+    for (const group of ['main.17', 'main.0.0', '.1.1'])
+      expect(() => decodePeerBatch(encodePeerBatch(batch(group))), group).to.throw(ProtocolError);
+  });
+});

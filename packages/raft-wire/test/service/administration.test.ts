@@ -56,6 +56,17 @@ const double = (field: number, value: number): number[] => {
 const named = (content: readonly number[]): number[] => [...delimited(1, 'a.b'), ...content];
 
 describe('requests of administrators', () => {
+  it('carry the ids of later replicas', () => {
+    const id = 'n1.17' as NodeId;
+    const changes = change(
+      { type: 'add', id, address: 'a', role: 'voter' },
+      { type: 'replace', id, by: { id: 'n1.18' as NodeId, address: 'a' } },
+      ...(['remove', 'promote', 'renew'] as const).map((type) => ({ type, id })),
+    );
+    for (const message of [changes, call({ type: 'transferLeadership', group, target: id })])
+      expect(sent(message)).to.deep.equal(message);
+  });
+
   it('carry as much as is allowed', () => {
     const moves = Array.from(
       { length: 1024 },
