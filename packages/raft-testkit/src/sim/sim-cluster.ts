@@ -37,6 +37,13 @@ import { SimNetwork } from './sim-network.js';
 import { SimNode } from './sim-node.js';
 import { QUICK_SNAPSHOTS, SimSnapshotPlace, type SnapshotSettings } from './sim-snapshots.js';
 import { MemorySnapshotPlace } from '@lolraft/memory-kit';
+import {
+  hostOfReplica,
+  numberOfReplica,
+  parseEnvelopeGroup,
+  parseStoredGroupName,
+  replicaId,
+} from '@lolraft/raft-core/internal';
 
 export interface ClusterSettings {
   readonly seed: number;
@@ -127,7 +134,7 @@ export class SimCluster {
     const diskOf = new Map(ids.map((id, i) => [id, disks[i]]));
     const imageOf = (group: string) => {
       const name = groupId(group);
-      return (node: NodeId) => diskOf.get(node)?.group(name);
+      return (node: NodeId) => diskOf.get(hostOfReplica(node))?.replica(name, numberOfReplica(node));
     };
     const snapshots = { ...QUICK_SNAPSHOTS, ...settings.snapshots };
     const shared = new MemorySnapshotPlace();
@@ -186,9 +193,11 @@ export class SimCluster {
   #watchWire(): void {
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
     const repairs = new RepairWatch();
-    this.network.onSend = (station, to, { group, message }) => {
+    this.network.onSend = (station, to, { group: name, message }) => {
       // It says nothing of any group's term or log.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
+      const route = parseEnvelopeGroup(name);
+      const { group } = route;
       const found = this.#byGroup.get(group);
       const node = this.nodes[station.index];
       // An `OutsideHost` has checks of its own.
@@ -202,22 +211,22 @@ export class SimCluster {
       // Whatever it says, nobody who remembers its later start listens.
       if (node.hasOldCopy) return;
       const sender = {
-        id: node.id,
+        id: replicaId(node.id, route.from),
         options: this.consensus,
-        image: node.disk.group(group),
-        state: node.group(found.i)?.consensusState,
+        image: node.disk.replica(group, route.from),
+        state: node.stateOf(found.i, route.from),
       };
       const target = byId.get(to);
       if (target?.hasOldCopy === true)
         checkOldCopyIgnored(found.ledger, node.id, to, message, target.disk.group(group));
-      const state = target?.group(found.i)?.consensusState;
+      const state = target?.stateOf(found.i, route.to);
       const process = target?.process;
       const leading = state === undefined || process === undefined ? undefined : { process, state };
       // The bytes of snapshots say nothing about consensus.
       if (!isTransfer(message))
-        checkSent(found.ledger, sender, to, message, {
+        checkSent(found.ledger, sender, replicaId(to, route.to), message, {
           leading,
-          image: target?.disk.group(group),
+          image: target?.disk.replica(group, route.to),
           store: target?.disk.store,
         });
     };
@@ -226,11 +235,11 @@ export class SimCluster {
   #watchDisks(): void {
     for (const { disk, id } of this.nodes) {
       disk.onApply = (image, write) => {
-        const ledger = this.#byGroup.get(image.group)?.ledger;
+        const ledger = this.#byGroup.get(parseStoredGroupName(image.group).group)?.ledger;
         if (ledger !== undefined) checkTruncation(ledger, id, image, write);
       };
       disk.onApplied = (image, write) => {
-        const ledger = this.#byGroup.get(image.group)?.ledger;
+        const ledger = this.#byGroup.get(parseStoredGroupName(image.group).group)?.ledger;
         if (ledger !== undefined) checkStored(ledger, id, image, write);
       };
     }

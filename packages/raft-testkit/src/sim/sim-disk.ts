@@ -12,6 +12,7 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { storedGroupName } from '@lolraft/raft-core/internal';
 import { copyPlain } from './copy-plain.js';
 import { GroupImage } from './disk-image.js';
 import type { Kernel } from './kernel.js';
@@ -72,6 +73,7 @@ export class SimDisk {
   readonly #random: SimRandom;
   readonly #groups = new Map<GroupId, GroupImage>();
   readonly #removed = new Set<GroupId>();
+  readonly #removedImages = new Map<GroupId, GroupImage>();
   identity: StoreIdentity | undefined;
   /** @internal */
   notes: Uint8Array | undefined;
@@ -109,6 +111,12 @@ export class SimDisk {
 
   group(id: GroupId): GroupImage | undefined {
     return this.#groups.get(id);
+  }
+
+  /** @internal A replica of a group, also a removed one: what that has acknowledged may still be counted. */
+  replica(id: GroupId, replica: number): GroupImage | undefined {
+    const name = storedGroupName(id, replica);
+    return this.#groups.get(name) ?? this.#removedImages.get(name);
   }
 
   hardState(id: GroupId): HardState | undefined {
@@ -238,6 +246,8 @@ export class SimDisk {
   }
 
   remove(id: GroupId): void {
+    const image = this.#groups.get(id);
+    if (image !== undefined) this.#removedImages.set(id, image);
     if (this.#groups.delete(id)) this.#removed.add(id);
   }
 

@@ -2,6 +2,7 @@ import {
   BUILD_VERSIONS,
   type CompactionOptions,
   type ConsensusOptions,
+  type ConsensusState,
   type GroupId,
   type FoundingSettings,
   type HostLimits,
@@ -18,6 +19,7 @@ import {
   type RaftGroup,
   type VersionRange,
 } from '@lolraft/raft-core';
+import { numberOfReplica } from '@lolraft/raft-core/internal';
 import { GroupWatch, type ImageOf } from './checks/group-watch.js';
 import type { Ledger } from './checks/ledger.js';
 import { OutvotedWatch } from './checks/repair-watch.js';
@@ -146,6 +148,12 @@ export class SimNode {
     return this.#life?.watches[index]?.group;
   }
 
+  /** @internal Undefined unless this replica of the group runs. */
+  stateOf(index: number, replica: number): Readonly<ConsensusState> | undefined {
+    const state = this.group(index)?.consensusState;
+    return state !== undefined && numberOfReplica(state.identity.node) === replica ? state : undefined;
+  }
+
   /** Undefined where the app is one of the caller's. */
   app(index: number): SimApp | undefined {
     const app = this.#life?.apps[index];
@@ -255,7 +263,7 @@ export class SimNode {
   }
 
   /** @internal Creates a group on the running host, unless the host has it or is creating it. */
-  createGroup(index: number, options: Pick<NewGroupOptions, 'initial' | 'members'>): void {
+  createGroup(index: number, options: Pick<NewGroupOptions, 'initial' | 'members' | 'replica'>): void {
     const life = this.#life;
     const ledger = this.#around.ledgers[index];
     if (life?.host === undefined || ledger === undefined) return;
@@ -274,6 +282,28 @@ export class SimNode {
           creating.delete(index);
           if (process.alive && !(error instanceof StorageFullError))
             this.#ended(life, `does not create ${ledger.group}: ${String(error)}`);
+        },
+      );
+    });
+  }
+
+  /** @internal Removes a group from the running host, unless it does not run there. */
+  removeGroup(index: number): void {
+    const life = this.#life;
+    const watch = life?.watches[index];
+    if (life?.host === undefined || watch === undefined) return;
+    const { host, process } = life;
+    const { id } = watch.group;
+    this.#note(Happening.Stopped, `removes ${id}`);
+    process.input(() => {
+      host.removeGroup(id).then(
+        () => {
+          if (life.watches[index] !== watch) return;
+          life.watches[index] = undefined;
+          life.creating.delete(index);
+        },
+        (error: unknown) => {
+          if (process.alive) this.#ended(life, `does not remove ${id}: ${String(error)}`);
         },
       );
     });
@@ -310,7 +340,8 @@ export class SimNode {
 
   #watch(life: Life, ledger: Ledger, index: number, group: RaftGroup): GroupWatch {
     const { kernel, imageOf, onRole, onConfiguration } = this.#around;
-    const watch = new GroupWatch(kernel, ledger, this, group, imageOf(group.id), this.settings.limits.maxEntryBytes);
+    const member = { index: this.index, id: group.consensusState.identity.node };
+    const watch = new GroupWatch(kernel, ledger, member, group, imageOf(group.id), this.settings.limits.maxEntryBytes);
     watch.checkRecovered();
     if (this.settings.leaseChecks)
       watch.leaseNow = () =>

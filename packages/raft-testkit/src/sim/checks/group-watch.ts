@@ -6,6 +6,7 @@ import {
   type NodeId,
   type RaftGroup,
 } from '@lolraft/raft-core';
+import { storedMemberName } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../disk-image.js';
 import type { Kernel } from '../kernel.js';
 import { Happening } from '../trace.js';
@@ -159,7 +160,7 @@ export class GroupWatch {
         this.#checkLease(s);
       });
       const stored = this.#imageOf(this.#node.id)?.state?.hardState;
-      if (stored?.term !== s.term || stored.votedFor !== this.#node.id)
+      if (stored?.term !== s.term || stored.votedFor !== storedMemberName(this.#node.id))
         this.#fail('one vote', `leads term ${s.term} before its own vote is synced`);
       // By log matching, the last entry vouches for the rest; a snapshot for what it covers.
       const committed = this.#ledger.committedBefore(s.term);

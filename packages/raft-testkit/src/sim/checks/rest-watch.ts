@@ -1,4 +1,5 @@
 import type { ConsensusState } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel.js';
 import type { NetworkSettings } from '../network-settings.js';
 import type { SimProcess } from '../process.js';
@@ -83,8 +84,13 @@ export class RestWatch {
     if (state.stopped) return true;
     // With more groups than election slots, a group may wait for its slot as long as other elections take.
     if (state.leader === undefined || this.#around.ledgers.length > ELECTION_SLOTS) return true;
-    const leader = this.#around.nodes.find(({ id }) => id === state.leader);
+    const leader = this.#hostOfLeader(state);
     return leader?.process !== undefined && !this.#around.network.isCut(leader.index, node.index);
+  }
+
+  #hostOfLeader({ leader }: Readonly<ConsensusState>): RestingNode | undefined {
+    const host = leader && hostOfReplica(leader);
+    return this.#around.nodes.find(({ id }) => id === host);
   }
 
   /** How much later a follower's election timer may fire, if its app has no state or is replaying its log. */
@@ -94,7 +100,7 @@ export class RestWatch {
 
   /** The process of a follower's leader, if that leads its term and is not cut off from it. */
   #leaderOf(node: RestingNode, state: Readonly<ConsensusState>, group: number): SimProcess | undefined {
-    const leader = this.#around.nodes.find(({ id }) => id === state.leader);
+    const leader = this.#hostOfLeader(state);
     if (leader === undefined || leader === node || this.#around.network.isCut(leader.index, node.index))
       return undefined;
     const leading = this.#livingState(leader, group);

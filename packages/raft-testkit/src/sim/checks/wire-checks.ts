@@ -7,6 +7,7 @@ import type {
   PeerMessage,
   StoreId,
 } from '@lolraft/raft-core';
+import { storedMemberName } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../disk-image.js';
 import type { SimProcess } from '../process.js';
 import type { Ledger } from './ledger.js';
@@ -53,12 +54,13 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
       if (!m.granted && !holdsTerm(stored, m.term)) early(`term ${m.term}`);
       return;
     case 'voteRequest':
-      if (stored?.term !== m.term || stored.votedFor !== sender.id) early(`a candidacy in term ${m.term}`);
+      if (stored?.term !== m.term || stored.votedFor !== storedMemberName(sender.id))
+        early(`a candidacy in term ${m.term}`);
       ledger.votes(voterOf(sender), m.term, sender.id);
       return;
     case 'voteReply':
       if (!m.granted) break;
-      if (stored?.term !== m.term || stored.votedFor !== to) early(`a vote in term ${m.term}`);
+      if (stored?.term !== m.term || stored.votedFor !== storedMemberName(to)) early(`a vote in term ${m.term}`);
       ledger.votes(voterOf(sender), m.term, to);
       return;
     case 'append': {
