@@ -1,5 +1,6 @@
 import { commaList } from '@lolraft/cli-kit';
 import { type AccessRole, InvalidArgumentError, type LeaderHint, nodeId } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
 import { type Given, text } from './given.js';
 import type { AppHttp } from './node-app.js';
@@ -52,7 +53,7 @@ export interface LeaderAccess {
 /** Checks callers of an app, and passes their requests on to the leader. */
 export function leaderAccess(http: AppHttp, httpMembers: ReadonlyMap<string, string>): LeaderAccess {
   return {
-    leaderUrl: ({ id }) => httpMembers.get(id),
+    leaderUrl: ({ id }) => httpMembers.get(hostOfReplica(id)),
     passOn: (url, request) => http.passOn?.(url, request),
     authorize: (role, caller) => http.authorize(role, caller),
   };

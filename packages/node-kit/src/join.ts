@@ -112,10 +112,10 @@ export function logWaiting(host: RaftHost, { join, members: named }: Settings, l
   // The bootstrap record names this node, so nobody has to add it.
   if (named.some(({ initialStore }) => initialStore !== undefined)) return;
   const members = join ?? named.filter(({ id }) => id !== host.id).map(({ address }) => address);
-  for (const { group, membership } of host.status()) {
+  for (const { id: member, group, membership } of host.status()) {
     if (membership.members.length > 0) continue;
     const of = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
-    const how = `raftctl add ${host.id} ${host.address}${of} --endpoints ${members.join()}`;
+    const how = `raftctl add ${member} ${host.address}${of} --endpoints ${members.join()}`;
     log.info({ group }, `waits to be added to the cluster: ${how}`);
   }
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { type MemberChange, nodeId, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { resolveMember } from '@lolraft/raft-core/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 
@@ -60,6 +61,9 @@ export class LostSeat {
     return this.#soon(async (call) => {
       const { id } = this.#options;
       const { membership } = await this.#client.status(undefined, call);
+      // An empty directory would join as replica 0, which is not this member.
+      const own = resolveMember(membership.members, nodeId(id));
+      if (own !== id) throw unsafe(`${own} is a later replica of its group: replace it by hand`);
       const seat = membership.members.find((member) => member.id === id);
       this.#hasMetOriginal ||= await this.#answers(seat?.address, call);
       if (this.#hasMetOriginal) throw unsafe(`another ${id} runs`);

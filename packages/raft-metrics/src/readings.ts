@@ -1,4 +1,5 @@
 import type { NodeStatus, RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { MEMBER_ROLES, REPLICATION_STATES, ROLES, SNAPSHOT_ACTIVITIES } from './definition/label-values.js';
 import { METRICS } from './definition/metrics.js';
 import type { GaugeDefinition } from './definition/metric.js';
@@ -71,7 +72,9 @@ function readPending(samples: Samples, group: RaftGroup): void {
 
 /** A connection serves all groups, so each of them tells the same of it. */
 function readConnections(samples: Samples, statuses: readonly NodeStatus[]): void {
-  const connected = new Map(statuses.flatMap(({ peers }) => peers.map((peer) => [peer.id, peer.connected] as const)));
+  const connected = new Map(
+    statuses.flatMap(({ peers }) => peers.map((peer) => [hostOfReplica(peer.id), peer.connected] as const)),
+  );
   for (const [peer, isConnected] of connected) samples.add(METRICS.connected, [peer], isConnected);
 }
 

@@ -1,4 +1,5 @@
 import type { Events, GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { SNAPSHOT_OPERATIONS } from './definition/label-values.js';
 import { ALL_METRICS, METRICS } from './definition/metrics.js';
 import type { CounterDefinition, HistogramDefinition } from './definition/metric.js';
@@ -118,7 +119,7 @@ export class Recorder<D extends Distribution> {
       this.#count(METRICS.dropped, [peer], messages);
     });
     this.#on(events, 'peerFault', ({ group, peer }) => {
-      this.#count(METRICS.peerFaults, [group, peer]);
+      this.#count(METRICS.peerFaults, [group, hostOfReplica(peer)]);
     });
     this.#on(events, 'connectionRefused', () => {
       this.#count(METRICS.connectionsRefused, []);
@@ -136,7 +137,7 @@ export class Recorder<D extends Distribution> {
       this.#count(METRICS.snapshotsFailed, [group, what]);
     });
     this.#on(events, 'snapshotServed', ({ group, peer, bytes }) => {
-      this.#count(METRICS.snapshotBytesServed, [group, peer], bytes);
+      this.#count(METRICS.snapshotBytesServed, [group, hostOfReplica(peer)], bytes);
     });
   }
 

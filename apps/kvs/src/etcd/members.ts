@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { NodeStatus } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { unsupported } from './errors.js';
 import type { proto } from './wire.js';
 
@@ -38,7 +39,7 @@ export class ClientUrls {
     const { protocol, port, origin } = this.#own();
     return members.map(({ id, address, role }, i) => {
       const guess = isSpread ? `${protocol}//${hosts[i] ?? ''}:${port}` : undefined;
-      const url = this.#given.get(id) ?? guess ?? (id === self ? origin : undefined);
+      const url = this.#given.get(hostOfReplica(id)) ?? guess ?? (id === self ? origin : undefined);
       return {
         ID: numberOf(id),
         name: id,

@@ -1,5 +1,6 @@
-import { InvalidArgumentError, type MemberChange, nodeId } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
 import { wholeNumber } from '@lolraft/cli-kit';
+import { memberId } from '@lolraft/raft-core/internal';
 
 const FORMS: Readonly<Record<MemberChange['type'], string>> = {
   add: 'add ID ADDRESS [learner]',
@@ -37,14 +38,14 @@ export function parseChange(text: string): MemberChange {
 function changeOf(type: MemberChange['type'], words: readonly string[]): MemberChange | undefined {
   const [first, second, third] = words;
   if (first === undefined || words.length > 3) return undefined;
-  const id = nodeId(first);
+  const id = memberId(first);
   switch (type) {
     case 'add':
       if (second === undefined || (third !== undefined && third !== 'learner')) return undefined;
       return { type, id, address: second, role: third ?? 'voter' };
     case 'replace':
       if (second === undefined || third === undefined) return undefined;
-      return { type, id, by: { id: nodeId(second), address: third } };
+      return { type, id, by: { id: memberId(second), address: third } };
     case 'move':
       return second === undefined || third !== undefined ? undefined : { type, id, address: second };
     case 'prioritize':

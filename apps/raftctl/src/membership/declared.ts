@@ -1,12 +1,6 @@
 import { parseJson } from '@lolraft/cli-kit';
-import {
-  clusterId,
-  type Configuration,
-  InvalidArgumentError,
-  MAX_PRIORITY,
-  nodeId,
-  type NodeId,
-} from '@lolraft/raft-core';
+import { clusterId, type Configuration, InvalidArgumentError, MAX_PRIORITY, type NodeId } from '@lolraft/raft-core';
+import { memberId } from '@lolraft/raft-core/internal';
 
 export interface DeclaredMember {
   readonly id: NodeId;
@@ -76,7 +70,7 @@ function parseMember(value: unknown, at: string): DeclaredMember {
     throw wrong(`${at}.address`, 'must be an address such as "ws://host:7001"', address);
   if (role !== 'voter' && role !== 'learner') throw wrong(`${at}.role`, 'must be "voter" or "learner"', role);
   if (!isPriority(priority)) throw wrong(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, given);
-  return { id: wrapped(`${at}.id`, () => nodeId(id as string)), address, role, priority };
+  return { id: wrapped(`${at}.id`, () => memberId(id as string)), address, role, priority };
 }
 
 function isPriority(value: unknown): value is number {

@@ -1,4 +1,5 @@
 import type { Configuration, Member, MemberChange } from '@lolraft/raft-core';
+import { resolveMember } from '@lolraft/raft-core/internal';
 import type { DeclaredMember } from './declared.js';
 
 /**
@@ -6,7 +7,9 @@ import type { DeclaredMember } from './declared.js';
  * they are. The changes are made at once, so that their order says nothing about when each takes effect.
  */
 export function changesTo(current: Configuration, declared: readonly DeclaredMember[]): MemberChange[] {
-  const wanted = new Map(declared.map((member) => [member.id, member]));
+  const members = [...current.voters, ...current.learners];
+  const resolved = declared.map((member) => ({ ...member, id: resolveMember(members, member.id) }));
+  const wanted = new Map(resolved.map((member) => [member.id, member]));
   const found = new Map<string, { readonly member: Member; readonly role: 'voter' | 'learner' }>();
   for (const member of current.voters) found.set(member.id, { member, role: 'voter' });
   for (const member of current.learners) found.set(member.id, { member, role: 'learner' });

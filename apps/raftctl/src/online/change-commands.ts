@@ -1,5 +1,6 @@
 import { wholeNumber } from '@lolraft/cli-kit';
-import { InvalidArgumentError, type MemberChange, nodeId } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
+import { memberId } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { CHANGE_FORMS, parseChange } from '../membership/change-text.js';
@@ -21,12 +22,12 @@ interface ReplaceFlags extends RenewFlags {
 
 function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
   const { with: by, address, voter } = call.options;
-  if (by === undefined && address === undefined) return renew(call, nodeId(id));
+  if (by === undefined && address === undefined) return renew(call, memberId(id));
   if (by === undefined || address === undefined)
     throw new InvalidArgumentError('--with and --address go together: the id and the address of the new member');
   if (voter === true)
     throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
-  return makeChangeAsked(call, [{ type: 'replace', id: nodeId(id), by: { id: nodeId(by), address } }]);
+  return makeChangeAsked(call, [{ type: 'replace', id: memberId(id), by: { id: memberId(by), address } }]);
 }
 
 export function changeCommands(calls: Calls): Command[] {
@@ -43,20 +44,20 @@ export function changeCommands(calls: Calls): Command[] {
       .action(
         one<{ readonly learner?: true }>(({ learner }, id = '', address = '') => ({
           type: 'add',
-          id: nodeId(id),
+          id: memberId(id),
           address,
           role: learner === true ? 'learner' : 'voter',
         })),
       ),
     changing('remove', 'remove a member, for ever: its id is never used again')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'remove', id: nodeId(id) }))),
+      .action(one((_, id = '') => ({ type: 'remove', id: memberId(id) }))),
     changing('promote', 'make a learner a voter, once it has caught up')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'promote', id: nodeId(id) }))),
+      .action(one((_, id = '') => ({ type: 'promote', id: memberId(id) }))),
     changing('demote', 'make a voter a learner')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'demote', id: nodeId(id) }))),
+      .action(one((_, id = '') => ({ type: 'demote', id: memberId(id) }))),
     changing('replace', 'put a new member in the place of one or, without --with, renew it')
       .argument('<id>')
       .option('--with <id>', 'id of the new member')
@@ -66,18 +67,18 @@ export function changeCommands(calls: Calls): Command[] {
     changing('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
       .option('--voter', AS_VOTER)
-      .action(calls.online((call: ChangeCall<RenewFlags>, id: string) => renew(call, nodeId(id)))),
+      .action(calls.online((call: ChangeCall<RenewFlags>, id: string) => renew(call, memberId(id)))),
     changing('move', 'reach a member at another address')
       .argument('<id>')
       .argument('<address>')
-      .action(one((_, id = '', address = '') => ({ type: 'move', id: nodeId(id), address }))),
+      .action(one((_, id = '', address = '') => ({ type: 'move', id: memberId(id), address }))),
     changing('prioritize', 'let leadership go to a member rather than to those of lower priority')
       .argument('<id>')
       .argument('<priority>', 'a whole number; the default is 0')
       .action(
         one((_, id = '', priority = '') => ({
           type: 'prioritize',
-          id: nodeId(id),
+          id: memberId(id),
           priority: wholeNumber(priority, 'priority'),
         })),
       ),

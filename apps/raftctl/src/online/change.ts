@@ -10,6 +10,7 @@ import {
   type NodeStatus,
   RaftError,
 } from '@lolraft/raft-core';
+import { resolveMember } from '@lolraft/raft-core/internal';
 import type { Command } from 'commander';
 import type { OnlineCall } from '../command.js';
 import { changeText } from '../membership/change-text.js';
@@ -140,7 +141,7 @@ async function progress(
 
 /** What a change waits for, as its leader sees it; undefined where that is nothing. */
 export function progressLine({ membership }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
-  const wanted = new Set(changes.flatMap(newVoters));
+  const wanted = new Set(changes.flatMap(newVoters).map((id) => resolveMember(membership.members, id)));
   const unmet = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
   const parts = [
     ...unmet.map(({ id, address }) => `waits for ${id} at ${address} to be started`),

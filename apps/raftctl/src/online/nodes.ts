@@ -1,12 +1,12 @@
 import { survey, type Survey } from '@lolraft/cli-kit';
 import {
   type MemberStatus,
-  nodeId,
   type NodeStatus,
   InvalidArgumentError,
   UnauthenticatedError,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { memberId, resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
 
 /**
@@ -28,7 +28,8 @@ export async function look({ client, endpoints }: OnlineCall): Promise<Survey & 
 
 /** The member of that id. @throws {InvalidArgumentError} */
 export function memberOf({ membership }: NodeStatus, id: string): MemberStatus {
-  const member = membership.members.find((each) => each.id === nodeId(id));
+  const meant = resolveMember(membership.members, memberId(id));
+  const member = membership.members.find((each) => each.id === meant);
   if (member !== undefined) return member;
   throw new InvalidArgumentError(
     `${id} is not a member: the members are ${membership.members.map((each) => each.id).join(', ')}`,

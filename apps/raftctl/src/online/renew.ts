@@ -1,5 +1,6 @@
 import { EXIT } from '@lolraft/cli-kit';
 import { LearnerBehindError, type NodeId, RaftError } from '@lolraft/raft-core';
+import { resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
 import { type ChangeFlags, makeChange, makeChangeAsked } from './change.js';
 
@@ -74,7 +75,7 @@ async function standingOf(
   id: NodeId,
 ): Promise<{ readonly isVoter: boolean; readonly isLearner: boolean; readonly index: number }> {
   const { members, index } = (await client.status()).membership;
-  const role = members.find((member) => member.id === id)?.role;
+  const role = members.find((member) => member.id === resolveMember(members, id))?.role;
   return {
     isVoter: role === 'voter' || role === 'incoming',
     isLearner: role === 'learner',

@@ -1,11 +1,12 @@
 import { EXIT } from '@lolraft/cli-kit';
+import { memberId, resolveMember } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { nodeId } from '@lolraft/raft-core';
 
 async function transfer(call: OnlineCall, target: string | undefined): Promise<number> {
-  const to = target === undefined ? undefined : nodeId(target);
+  const named = target === undefined ? undefined : memberId(target);
   const before = await call.client.status();
+  const to = named && resolveMember(before.membership.members, named);
   // What is asked for is so already: the same command may be given twice.
   const isThere = to !== undefined && before.leader === to;
   const { leader, term } = isThere ? { leader: to, term: before.term } : await call.client.transferLeadership(to);
