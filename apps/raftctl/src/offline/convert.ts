@@ -2,6 +2,7 @@ import { EXIT, table } from '@lolraft/cli-kit';
 import { type ConvertedDirectory, convertDirectory, STORAGE_NAMES } from '@lolraft/data-directory';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Call } from '../command.js';
+import { groupText, shownGroup } from './replicas.js';
 
 interface ConvertFlags {
   readonly to?: string;
@@ -16,7 +17,7 @@ export async function convert(call: Call<ConvertFlags>, directory: string): Prom
   const converted = await convertDirectory(directory, storage);
   call.show(
     () => linesOf(converted),
-    () => converted,
+    () => ({ ...converted, groups: converted.groups?.map((each) => ({ ...each, ...shownGroup(each.group) })) }),
   );
   return EXIT.ok;
 }
@@ -29,7 +30,11 @@ function linesOf({ directory, from, to, groups }: ConvertedDirectory): string[] 
       : [
           table([
             ['GROUP', 'FIRST', 'LAST'],
-            ...groups.map((each) => [each.group, String(each.firstIndex), String(each.lastIndex)]),
+            ...groups.map((each) => [
+              groupText(shownGroup(each.group)),
+              String(each.firstIndex),
+              String(each.lastIndex),
+            ]),
           ]),
         ]),
     `${directory} is kept by storage ${to} now. The files of ${from} were compared with it, and are removed.`,

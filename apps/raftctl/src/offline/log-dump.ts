@@ -9,6 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import type { Call } from '../command.js';
 import { configurationText, kindName } from './kinds.js';
+import { groupText, shownGroup } from './replicas.js';
 
 export interface DumpFlags {
   readonly from?: string;
@@ -32,12 +33,13 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
   await using inspector = await (await existingFormat(directory)).inspect(directory);
   for (const problem of inspector.problems) terminal.note(`raftctl: ${problem}`);
   for (const group of selected(inspector.groups, call.namedGroup)) {
+    const shown = shownGroup(group.group);
     if (!json) {
-      terminal.print(`group ${group.group}:`);
+      terminal.print(`group ${groupText(shown)}:`);
       terminal.print([...COLUMNS.map(([name, width]) => name.padEnd(width)), 'STATE'].join('  '));
     }
     for await (const entry of inspector.entries(group.group, from, to)) {
-      terminal.print(json ? JSON.stringify({ group: group.group, ...plain(entry, options) }) : row(entry, options));
+      terminal.print(json ? JSON.stringify({ ...shown, ...plain(entry, options) }) : row(entry, options));
       await terminal.drained();
     }
   }
@@ -47,9 +49,10 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
 /** The group that was named, or all. @throws {InvalidArgumentError} */
 export function selected(groups: readonly InspectedGroup[], name: string | undefined): readonly InspectedGroup[] {
   if (name === undefined) return groups;
-  const found = groups.filter(({ group }) => group === name);
+  const ids = groups.map(({ group }) => shownGroup(group).group);
+  const found = groups.filter((_, i) => ids[i] === name);
   if (found.length > 0) return found;
-  throw new InvalidArgumentError(`there is no group ${name}, only ${groups.map(({ group }) => group).join(', ')}`);
+  throw new InvalidArgumentError(`there is no group ${name}, only ${ids.join(', ')}`);
 }
 
 export function payloadOf({ bytes }: InspectedEntry): Uint8Array {

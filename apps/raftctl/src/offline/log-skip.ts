@@ -16,6 +16,7 @@ import { decodeCheck } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
 import { payloadOf } from './log-dump.js';
+import { shownGroup } from './replicas.js';
 import { asFailedTimer } from './timer-entry.js';
 
 export interface SkipFlags {
@@ -50,8 +51,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const backup = options.backup ?? path.join(directory, `skipped-${group}-${index}.entry`);
   let skipped: Entry | undefined;
   const format = await existingFormat(directory);
+  const stored = await storedNameOf(format, directory, group);
   // This call changes no entry: the storage checks that the index is replaceable before any report is cleared.
-  await format.replaceEntry(directory, group, index, async (entry) => {
+  await format.replaceEntry(directory, stored, index, async (entry) => {
     if (entry.kind !== EntryKind.Command)
       throw new InvalidArgumentError(`entry ${index} is a ${kindName(entry.kind)}: only a command can be skipped`);
     await writeBackup(backup, entry);
@@ -60,9 +62,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   });
   const failedTimer = skipped && asFailedTimer(skipped.payload);
   const { copies, reports } =
-    skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, group, skipped);
-  for (const each of [...reports, ...copies]) await format.replaceEntry(directory, group, each, () => NOTHING);
-  await format.replaceEntry(directory, group, index, (entry) =>
+    skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, stored, skipped);
+  for (const each of [...reports, ...copies]) await format.replaceEntry(directory, stored, each, () => NOTHING);
+  await format.replaceEntry(directory, stored, index, (entry) =>
     failedTimer === undefined ? NOTHING : { ...entry, payload: failedTimer },
   );
   const size = skipped?.payload.length ?? 0;
@@ -75,6 +77,12 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
     () => ({ group, index, term: skipped?.term, bytes: size, backup, copies }),
   );
   return EXIT.ok;
+}
+
+/** The name under which the directory has its replica of a group; the group's id if it has none. */
+async function storedNameOf(format: DirectoryFormat, directory: string, id: GroupId): Promise<GroupId> {
+  await using inspector = await format.inspect(directory);
+  return inspector.groups.find(({ group }) => shownGroup(group).group === id)?.group ?? id;
 }
 
 /** The indexes of the later copies of a command in its session, and of the later reports of the comparison. */

@@ -13,9 +13,10 @@ import {
   type StoreInspection,
   tagged,
 } from '@lolraft/raft-core';
-import { decodeStoreNotes } from '@lolraft/raft-core/internal';
+import { decodeStoreNotes, parseStoredMemberName } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { payloadOf, selected } from './log-dump.js';
+import { groupText, type ShownGroup, shownGroup } from './replicas.js';
 import { snapshotFolder } from './snapshot-folder.js';
 
 export interface VerifyFlags {
@@ -23,8 +24,7 @@ export interface VerifyFlags {
 }
 
 /** What was found of one group. */
-interface VerifiedGroup {
-  readonly group: string;
+interface VerifiedGroup extends ShownGroup {
   readonly term: number | undefined;
   readonly votedFor: string | undefined;
   readonly firstIndex: number;
@@ -58,7 +58,7 @@ export async function logVerify(call: Call<VerifyFlags>, directory: string): Pro
       table([
         ['GROUP', 'FIRST', 'LAST', 'LAST TERM', 'SNAPSHOT', 'TERM', 'VOTED FOR'],
         ...groups.map((each) => [
-          each.group,
+          groupText(each),
           String(each.firstIndex),
           String(each.lastIndex),
           String(each.lastTerm),
@@ -102,9 +102,9 @@ async function verifyGroup(
   if (hardState !== undefined && last.term > hardState.term)
     problems.push(`the log reaches term ${last.term}, and the hard state is of term ${hardState.term}`);
   return {
-    group,
+    ...shownGroup(group),
     term: hardState?.term,
-    votedFor: hardState?.votedFor,
+    votedFor: hardState?.votedFor && parseStoredMemberName(hardState.votedFor),
     firstIndex,
     lastIndex: last.index,
     lastTerm: last.term,

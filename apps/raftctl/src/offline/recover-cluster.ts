@@ -4,6 +4,7 @@ import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../command.js';
 import { recover, type Recovered, type RecoveredMember } from './recover.js';
+import { groupText } from './replicas.js';
 import { snapshotFolder } from './snapshot-folder.js';
 
 interface RecoverFlags {
@@ -75,8 +76,8 @@ function linesOf({ cluster, formerCluster, node, groups, missing, problems }: Re
     `node ${node} is now cluster ${cluster}, in ${into}; it was of ${formerCluster}`,
     table([
       ['GROUP', 'LAST', 'LAST TERM', 'VOTER', 'LEARNERS', 'REMOVED'],
-      ...groups.map(({ group, lastIndex, lastTerm, configuration }) => [
-        group,
+      ...groups.map(({ lastIndex, lastTerm, configuration, ...shown }) => [
+        groupText(shown),
         String(lastIndex),
         String(lastTerm),
         configuration.voters.map(({ id, address }) => `${id} at ${address}`).join(', '),

@@ -31,7 +31,9 @@ import {
   tagged,
   validateConfiguration,
 } from '@lolraft/raft-core';
+import { hostOfReplica, replicaId, resolveMember, storedMemberName } from '@lolraft/raft-core/internal';
 import { checkMemberAddress } from '@lolraft/transport-kit';
+import { type ShownGroup, shownGroup } from './replicas.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor } from './survivor.js';
 
 /** Who is to be in the recovered cluster beside the survivor: learners, for they have nothing yet. */
@@ -53,8 +55,7 @@ export interface RecoveryPlaces {
   openSnapshots(at: string): SnapshotStore;
 }
 
-export interface RecoveredGroup {
-  readonly group: GroupId;
+export interface RecoveredGroup extends ShownGroup {
   /** The last entry that was kept. */
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -100,7 +101,9 @@ export async function recover(
   try {
     const { node, cluster: formerCluster } = survivor.identity;
     // Before anything is written.
-    for (const { configuration } of survivor.groups) recoveredConfiguration(configuration, node, members, undefined);
+    const memberIn = (group: GroupId): NodeId => replicaId(node, shownGroup(group).replica ?? 0);
+    for (const { group, configuration } of survivor.groups)
+      recoveredConfiguration(configuration, memberIn(group), members, undefined);
     await mkdir(path.dirname(into), { recursive: true });
     const cluster = clusterId(randomBytes(16).toString('hex'));
     const target = await format.open(draft);
@@ -110,9 +113,9 @@ export async function recover(
       await target.bind({ cluster, node });
       const recovered: RecoveredGroup[] = [];
       for (const surviving of survivor.groups) {
-        const configuration = recoveredConfiguration(surviving.configuration, node, members, store);
         const { group, snapshot, term, lastIndex, lastTerm } = surviving;
-        const owner = { cluster, group, node, store };
+        const configuration = recoveredConfiguration(surviving.configuration, memberIn(group), members, store);
+        const owner = { cluster, group: shownGroup(group).group, node: storedMemberName(memberIn(group)), store };
         const first = withAgreement(configuration, snapshot.configuration);
         const record = await carrySnapshot(snapshot, first, owner, places.snapshots, snapshots);
         // Its vote was for a candidate of another cluster.
@@ -121,12 +124,13 @@ export async function recover(
         ]);
         for await (const batch of survivor.entries(surviving))
           await target.write([{ group, entries: withMembers(batch, configuration) }]);
-        recovered.push({ group, lastIndex, lastTerm, configuration });
+        recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();
       await rename(draft, into);
       await syncDirectory(path.dirname(into));
-      const { missing, problems } = survivor;
+      const { problems } = survivor;
+      const missing = survivor.missing.map((each) => ({ ...each, ...shownGroup(each.group) }));
       return { cluster, formerCluster, node, store, groups: recovered, missing, problems };
     } finally {
       await target.close();
@@ -159,7 +163,11 @@ export function recoveredConfiguration(
   if (isBlank(former))
     throw new InvalidArgumentError(`${node} has never had anything of its cluster: recover from another member`);
   const known = findMember(former, node);
-  const named = members ?? (known === undefined ? [] : [{ id: node, address: known.address }]);
+  // A host keeps the member id that it has in this group.
+  const idOn = (host: NodeId): NodeId => (host === hostOfReplica(node) ? node : resolveMember(membersOf(former), host));
+  const named =
+    members?.map(({ id, address }) => ({ id: idOn(id), address })) ??
+    (known === undefined ? [] : [{ id: node, address: known.address }]);
   const self = named.find(({ id }) => id === node);
   if (self === undefined)
     throw new InvalidArgumentError(
