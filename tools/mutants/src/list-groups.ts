@@ -18,7 +18,7 @@ export const GROUPS: readonly Mutant[] = [
     'rule 19: a removal that a crash interrupts is gone on with',
     'host-groups',
     'this.#site.storage.write([{ group: id, notes: REMOVAL_NOTES }])',
-    'this.#site.options.storage.write([])',
+    'this.#site.storage.write([])',
   ),
   core(
     'a-removed-group-leaves-its-snapshots',
