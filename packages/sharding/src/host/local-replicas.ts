@@ -47,30 +47,56 @@ export class LocalReplicas {
   readonly #options: LocalReplicasOptions;
   /** Groups that the store is known to remember as removed. */
   readonly #excluded = new Set<string>();
+  /** The next change of each group, oldest first. */
+  readonly #waiting = new Map<string, () => Promise<void>>();
+  readonly #running = new Map<string, Promise<void>>();
+  #isClosed = false;
 
   constructor(options: LocalReplicasOptions) {
     this.#options = options;
   }
 
-  /** @param map It must be the map of this data directory: see `HostNote`. */
-  async follow(map: ShardMap, signal: AbortSignal): Promise<void> {
-    const { host, onTrouble } = this.#options;
+  /**
+   * Begins the changes that the map asks for.
+   * @param map It must be the map of this data directory: see `HostNote`.
+   */
+  follow(map: ShardMap): void {
+    const { host } = this.#options;
     const present = new Map(host.listGroups().map((group) => [group.id as string, group]));
-    const changes: [string, () => Promise<void>][] = [];
+    const changes = new Map<string, () => Promise<void>>();
     for (const id of this.#formerInitialGroups(map))
-      if (!present.has(id) && !this.#excluded.has(id)) changes.push([id, () => this.#exclude(id)]);
+      if (!present.has(id) && !this.#excluded.has(id)) changes.set(id, () => this.#exclude(id));
     for (const [id, group] of Object.entries(map.groups))
-      if (!present.has(id) && hostsOf(group).includes(host.id)) changes.push([id, () => this.#create(id, group, map)]);
+      if (!present.has(id) && hostsOf(group).includes(host.id)) changes.set(id, () => this.#create(id, group, map));
     for (const [id, replica] of present)
-      if (this.#hasTombstone(replica, map)) changes.push([id, () => this.#deleteIfObsolete(replica, map)]);
-      else if (isRefusedBlank(host.groups.get(replica.id))) changes.push([id, () => this.#restart(replica, map)]);
-    const work = async (): Promise<void> => {
-      for (let next = changes.shift(); next !== undefined && !signal.aborted; next = changes.shift()) {
-        const [id, change] = next;
-        await change().catch((error: unknown) => signal.aborted || onTrouble?.(`group ${id} of this host`, error));
-      }
-    };
-    await Promise.all(Array.from({ length: Math.min(AT_ONCE, changes.length) }, work));
+      if (this.#hasTombstone(replica, map)) changes.set(id, () => this.#deleteIfObsolete(replica, map));
+      else if (isRefusedBlank(host.groups.get(replica.id))) changes.set(id, () => this.#restart(replica, map));
+    for (const id of this.#waiting.keys()) if (!changes.has(id)) this.#waiting.delete(id);
+    for (const [id, change] of changes) if (!this.#running.has(id)) this.#waiting.set(id, change);
+    this.#beginNext();
+  }
+
+  #beginNext(): void {
+    for (const [id, change] of this.#waiting) {
+      if (this.#isClosed || this.#running.size >= AT_ONCE) return;
+      this.#waiting.delete(id);
+      const report = (error: unknown): void => {
+        if (!this.#isClosed) this.#options.onTrouble?.(`group ${id} of this host`, error);
+      };
+      const ended = change()
+        .catch(report)
+        .finally(() => {
+          this.#running.delete(id);
+          this.#beginNext();
+        });
+      this.#running.set(id, ended);
+    }
+  }
+
+  /** Begins no more changes, and waits for those that run. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#running.values());
   }
 
   /** Only if the map says so: a group that it does not know may be newer than the map, or none of its groups. */

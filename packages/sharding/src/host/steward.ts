@@ -23,7 +23,7 @@ export interface StewardOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'groups'>;
   readonly directory: DirectoryClient;
   readonly note: HostNote;
-  readonly replicas: Pick<LocalReplicas, 'follow'>;
+  readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
   /** Asks the leader of the directory to raise its cluster version. */
   readonly raiseVersion: (map: ShardMap, version: number) => Promise<unknown>;
   /** What the map begins with. */
@@ -85,7 +85,7 @@ export class Steward {
       return;
     }
     await this.#register(map);
-    await replicas.follow(map, this.#end.signal);
+    replicas.follow(map);
     await this.#completeMap(map);
   }
 
@@ -165,6 +165,6 @@ export class Steward {
   /** Ends before the next step, and waits for the present one. */
   async close(): Promise<void> {
     this.#end.abort();
-    await this.#running;
+    await Promise.all([this.#running, this.#options.replicas.close()]);
   }
 }

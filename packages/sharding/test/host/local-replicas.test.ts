@@ -50,7 +50,8 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     recentMembers: async () => members as never,
     onTrouble: (what, error) => told.push(`${what}: ${String(error)}`),
   });
-  await replicas.follow(map, new AbortController().signal);
+  replicas.follow(map);
+  await replicas.close();
   return told.sort();
 }
 
