@@ -301,9 +301,9 @@ export const DRIVER: readonly Mutant[] = [
   one(
     'a-former-replica-speaks-for-a-later-one',
     'rule 19',
-    'node/host',
-    'const sender = route?.from ?? 0;',
-    'const sender = route?.from ?? 2;',
+    'node/group-driver',
+    'from: sender, store',
+    'from: membersOf(this.consensus.state.configuration).find(({ id }) => hostOfReplica(id) === from.node)?.id ?? sender, store',
   ),
   one(
     'numbered-messages-go-to-an-older-build',

@@ -277,6 +277,11 @@ export class RaftGroup {
     this.#driver.step({ type: 'olderCluster', now: this.#driver.host.now(), peer });
   }
 
+  /** @internal See `NewGroupOptions.replica`. */
+  get replica(): number {
+    return this.#driver.replica;
+  }
+
   /** The core's state as it stands, for tests and tools: to be looked at, never kept or changed. */
   get consensusState(): Readonly<ConsensusState> {
     return this.#driver.consensus.state;

@@ -134,6 +134,7 @@ describe('a group that returns to a host', () => {
     expect(await cluster.create('c', 3)).to.equal('done');
     for (const _ of ['before', 'after']) {
       expect(cluster.host('c').listGroups()).to.deep.include({ id: X, state: 'running', replica: 3 });
+      expect(cluster.host('c').groups.get(X)).to.include({ id: X, replica: 3 });
       expect(cluster.x('c').status()).to.include({ group: 'x', id: 'c.3' });
       for (const replica of [0, 3, 4]) expect(await cluster.create('c', replica)).to.equal('GROUP_EXISTS');
       await cluster.restart('c');
@@ -218,11 +219,12 @@ describe('a group that returns to a host', () => {
     const cluster = await hosts();
     await cluster.comeBack('b', 1);
     await cluster.comeBack('c', 1);
-    for (const end of [() => cluster.stop('b'), () => cluster.cut('b')]) {
+    for (const isSilent of [false, true]) {
       await cluster.lead('b');
       await cluster.say('busy');
       await cluster.until('x rests', () => ['a', 'c'].every((name) => cluster.x(name).consensusState.atRest));
-      await end();
+      if (isSilent) cluster.cut('b');
+      else await cluster.stop('b');
       await cluster.until('another leads', () => ['a', 'c'].some((name) => cluster.x(name).status().role === 'leader'));
       cluster.heal();
       await cluster.restart('b');
