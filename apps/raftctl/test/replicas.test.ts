@@ -24,6 +24,10 @@ for (const storage of STORAGE_NAMES)
       await n2().createGroup('main', { initial: 'existing', replica: 7, app: listApp() });
       await cluster.json(['add', 'n2.7', 'mem:n2']);
       for (const _ of ['asked', 'again']) expect(await cluster.json(['transfer', 'n2'])).to.include({ leader: 'n2.7' });
+      const metrics = (await cluster.ctl(['metrics', '--node', 'n1'])).out;
+      expect(metrics)
+        .to.match(/connected.*\bn2\b/)
+        .and.not.contain('n2.7');
       await n2().group('main').write(bytes('one'));
       await n2().group('main').takeSnapshot();
       await n2().group('main').write(bytes('two'));

@@ -15,6 +15,7 @@ import {
   type RestoreSource,
   type Transport,
 } from '@lolraft/raft-core';
+import { parseStoredGroupName } from '@lolraft/raft-core/internal';
 import { drainHost, logHost } from '@lolraft/service-kit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { TlsOptions } from '@lolraft/transport-ws';
@@ -71,7 +72,7 @@ async function clusterOf(
 async function warnOfIgnoredRestore(settings: Settings, storage: RaftStorage, log: Logger): Promise<void> {
   if (settings.restore === undefined) return;
   const { groups } = await storage.load();
-  const lastIndex = groups.find(({ group }) => group === DEFAULT_GROUP)?.lastIndex ?? 0;
+  const lastIndex = groups.find(({ group }) => parseStoredGroupName(group).group === DEFAULT_GROUP)?.lastIndex ?? 0;
   const warning = ignoredRestore(settings, lastIndex);
   if (warning !== undefined) log.warn(warning);
 }

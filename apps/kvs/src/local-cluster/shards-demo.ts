@@ -3,6 +3,7 @@ import { findFreePorts, type LocalApp, type LocalCluster, LOOPBACK, NodeProcess 
 import { RaftClient } from '@lolraft/raft-client';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import path from 'node:path';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { Counters } from './counters.js';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { stage } from './stage.js';
@@ -96,7 +97,7 @@ async function hostTable({ transport, endpoints }: LocalCluster, { hosts, groups
   );
   const rows = Object.keys(hosts).map((id) => {
     const has = Object.values(groups).filter((group) => group.hosts.includes(id)).length;
-    const leads = leaders.filter((leader) => leader === id).length;
+    const leads = leaders.filter((leader) => leader !== undefined && hostOfReplica(leader) === id).length;
     return `  ${id.padEnd(6)}${String(has).padEnd(8)}${leads}`;
   });
   return ['  node  groups  leads', ...rows].join('\n');

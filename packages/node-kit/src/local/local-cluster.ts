@@ -201,7 +201,7 @@ export class LocalCluster {
     for (;;) {
       const leader = this.leader;
       const agree = running.every(
-        ({ status }) => status?.term === leader?.status?.term && status?.leader === leader?.id,
+        ({ status }) => status?.term === leader?.status?.term && status?.leader === leader?.status?.id,
       );
       if (leader !== undefined && agree) return;
       if (this.#stopping !== undefined) throw new LocalFailure('the cluster was ended before a node led');

@@ -35,7 +35,7 @@ export class Story implements LocalEvents {
       this.#leader = node.id;
       this.#leaderLost = undefined;
     } else if (isNews(status, before)) {
-      const whom = status.leader === undefined || status.leader === node.id ? '' : ` of ${status.leader}`;
+      const whom = status.leader === undefined || status.leader === status.id ? '' : ` of ${status.leader}`;
       this.#say(`${node.id} is ${roleName(status)}${whom}, in term ${status.term}`);
     }
     if (status.failure !== undefined) this.#say(`${node.id} has stopped: ${status.failure}`);
