@@ -5,7 +5,7 @@ const MAX_LEARNED = 64;
 
 /** Where nodes may be: as the user said, and as nodes said of each other. */
 export class AddressBook {
-  readonly #given: readonly string[];
+  #given: readonly string[];
   readonly #learned = new Set<string>();
   /** Of the newest committed configuration that was heard of. */
   #membership = -1;
@@ -14,6 +14,12 @@ export class AddressBook {
 
   constructor(given: readonly string[]) {
     this.#given = given;
+  }
+
+  /** Replaces the given addresses. */
+  give(addresses: readonly string[]): void {
+    this.#given = [...new Set(addresses)];
+    for (const address of addresses) this.#learned.delete(address);
   }
 
   learn(address: string): void {

@@ -114,6 +114,10 @@ export class Call implements AttemptOwner {
     signal.addEventListener('abort', this.#onAbort, { once: true });
   }
 
+  get end(): CallEnd {
+    return this.#end;
+  }
+
   get isSettled(): boolean {
     return this.#settled;
   }

@@ -23,6 +23,8 @@ export interface CallerOptions {
   readonly tracestate?: string;
 }
 
+export type CallSelector = (request: ServiceRequest, end: object) => boolean;
+
 type CallsOptions = Pick<CheckedOptions, 'clock' | 'timeout' | 'maxPending' | 'maxPendingBytes'>;
 
 /** The calls of a client that are not settled: bounded in number and bytes, each ended by its deadline or its signal. */
@@ -119,6 +121,14 @@ export class Calls implements CallKeeper {
       call.outcome,
       why === undefined ? message : `${message}; before it: ${why.message}`,
     );
+  }
+
+  /** Rejects the selected calls that have had no effect, and will have none. */
+  withdraw(error: RaftError, selects: CallSelector): void {
+    const calls = [...this.#pending].filter(
+      (call) => call.outcome === 'not_applied' && selects(call.request, call.end),
+    );
+    for (const call of calls.sort((a, b) => a.number - b.number)) call.reject(error);
   }
 
   /** Settles all of them, and takes no more. */

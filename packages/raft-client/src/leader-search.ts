@@ -19,6 +19,9 @@ const FOLLOW_INTERVAL = 30_000;
 /** Milliseconds before the leader is looked for again, if another node stands in for it. */
 const SEEK_INTERVAL = 30_000;
 
+/** Milliseconds of a search after which each further round is reported. */
+const LEADERLESS_AFTER = 250;
+
 export interface LeaderSearchOptions {
   readonly clock: Clock;
   readonly group: GroupId;
@@ -30,6 +33,8 @@ export interface LeaderSearchOptions {
   /** Whether somebody waits for a leader. */
   readonly isWanted: () => boolean;
   readonly onFound: () => void;
+  /** Calls have waited for a leader for some time. Called again in each round. */
+  readonly onLeaderless: () => void;
   /** No node will ever answer: it is no use to wait. */
   readonly onHopeless: (error: RaftError) => void;
 }
@@ -118,6 +123,7 @@ export class LeaderSearch {
     this.#standIn.begin(addresses.all);
     for (let round = 1; this.#goesOn || round <= least; round++) {
       this.#asked.clear();
+      if (this.#goesOn && clock.now() - this.#soughtAt >= LEADERLESS_AFTER) this.#options.onLeaderless();
       for (const address of addresses.all) void this.#ask(address);
       await this.#wait(backoff(this.#options.backoff, round, () => clock.random()));
     }

@@ -33,7 +33,7 @@ import {
   type TuneOptions,
 } from './administration.js';
 import { type Call, type CallEnd, misanswered, type ResponseTo } from './call.js';
-import { type CallerOptions, Calls } from './calls.js';
+import { type CallerOptions, Calls, type CallSelector } from './calls.js';
 import { LeaderCalls } from './leader-calls.js';
 import { LeaderSearch } from './leader-search.js';
 import { Links } from './links.js';
@@ -118,6 +118,8 @@ export class RaftClient implements AsyncDisposable {
   readonly #patient: LeaderCalls;
   readonly #services: ServiceCalls;
   #closing: Promise<void> | undefined;
+  /** @internal Called repeatedly while calls wait for a leader. A layer above may know another way: see `withdraw`. */
+  onLeaderless: (() => void) | undefined;
 
   /**
    * Connects when it is first used.
@@ -147,6 +149,7 @@ export class RaftClient implements AsyncDisposable {
       patience: checked.silence,
       isWanted: () => this.#leader.areWaiting || this.#patient.areWaiting,
       onFound: resume,
+      onLeaderless: () => this.onLeaderless?.(),
       onHopeless: (error) => {
         this.#leader.fail(error);
         this.#patient.fail(error);
@@ -172,6 +175,16 @@ export class RaftClient implements AsyncDisposable {
   /** Addresses of nodes: first those that you gave, then those that the client has learned. */
   get addresses(): readonly string[] {
     return this.#addresses.all;
+  }
+
+  /** @internal Replaces the endpoints, also for calls that wait. For a layer above that knows where the group is. */
+  setEndpoints(endpoints: readonly string[]): void {
+    if (endpoints.length > 0) this.#addresses.give(endpoints);
+  }
+
+  /** @internal Rejects the selected calls that have had no effect, so that a layer above can send them elsewhere. */
+  withdraw(error: RaftError, selects: CallSelector): void {
+    this.#calls.withdraw(error, selects);
   }
 
   /**

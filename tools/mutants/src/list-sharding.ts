@@ -40,6 +40,20 @@ export const SHARDING: readonly Mutant[] = [
     'await this.#create(first, members, restore);',
     'await this.#create(DIRECTORY, members);\n        await this.#create(first, members, restore);',
   ),
+  sharding(
+    'a-client-takes-the-map-of-another-service',
+    'a client stays with its service',
+    'client/host-maps',
+    '(host.store === undefined || host.store === other.hosts[id]?.store)',
+    'other.epoch > 0',
+  ),
+  client(
+    'a-write-in-doubt-is-withdrawn',
+    'a command is applied once',
+    'calls',
+    "call.outcome === 'not_applied' && selects(",
+    'selects(',
+  ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
   sharding(
     'stores-enter-the-map-of-older-builds',

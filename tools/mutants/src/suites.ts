@@ -74,6 +74,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-client': [
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },
     { project: 'packages/raft-client' },
+    { project: 'packages/sharding', only: /^client\b/, sources: /\/calls\.ts$/ },
   ],
   'packages/raft-testkit': [{ project: 'packages/raft-testkit', only: /^history\/(brute-force|verdicts)\b/ }],
   'packages/kvs-client': [{ project: 'packages/kvs-client', only: /^watch\b/ }],

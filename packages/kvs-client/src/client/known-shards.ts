@@ -1,16 +1,25 @@
-import type { RaftClientOptions } from '@lolraft/raft-client';
+import type { RaftClient, RaftClientOptions } from '@lolraft/raft-client';
 import { AppError, RaftError } from '@lolraft/raft-core';
-import { GROUP_ELSEWHERE, NOT_HERE, ShardClient } from '@lolraft/sharding/client';
+import { addressesOf, GROUP_ELSEWHERE, mapAt, NOT_HERE, ShardClient } from '@lolraft/sharding/client';
+import { LESSOR_SERVICE } from '../model/lessor.js';
+import { StoreCall } from './store-call.js';
 
 /** The shards of a store, once it is known that it has any. */
 export class KnownShards {
+  readonly #raft: RaftClient;
   readonly #options: RaftClientOptions;
   #known: ShardClient | undefined;
   /** The same, from when they are first looked for. */
   #found: ShardClient | undefined;
+  /** Addresses of nodes whose map is requested just now. */
+  readonly #requested = new Set<string>();
+  #isClosed = false;
 
-  constructor(options: RaftClientOptions) {
+  /** @param raft The client of the first group. */
+  constructor(raft: RaftClient, options: RaftClientOptions) {
+    this.#raft = raft;
     this.#options = options;
+    raft.onLeaderless = () => this.#bypassFirstGroup();
   }
 
   get known(): ShardClient | undefined {
@@ -20,7 +29,8 @@ export class KnownShards {
   /** For who knows that there are some. */
   find(): ShardClient {
     const { group: _, ...options } = this.#options;
-    return (this.#found ??= new ShardClient(options));
+    // The caller's endpoints may be retired by now.
+    return (this.#found ??= new ShardClient({ ...options, endpoints: this.#raft.addresses }));
   }
 
   /**
@@ -34,14 +44,43 @@ export class KnownShards {
     const shards = this.find();
     // A group that does not exist may as well have a wrong name.
     if (isGone)
-      await shards.map().catch(() => {
+      await shards.recentMap().catch(() => {
         throw error;
       });
     this.#known = shards;
     return shards;
   }
 
+  /** Without a leader, the first group cannot say that other shards have the keys. Any node's map can. */
+  #bypassFirstGroup(): void {
+    if (this.#known !== undefined) this.#redirect();
+    else for (const address of this.#raft.addresses) if (!this.#requested.has(address)) void this.#requestMap(address);
+  }
+
+  async #requestMap(address: string): Promise<void> {
+    this.#requested.add(address);
+    const map = await mapAt(this.#raft, address);
+    this.#requested.delete(address);
+    if (map === undefined || this.#isClosed) return;
+    if (map.shards.some(({ group }) => group !== map.first)) {
+      this.#known = this.find();
+      this.#redirect();
+    } else {
+      // The store may be in the middle of its conversion, so calls stay with the first group. It may have moved.
+      this.#raft.setEndpoints([...this.#options.endpoints, ...addressesOf(map, map.first)]);
+    }
+  }
+
+  /** Hands the waiting calls to `after`. Calls that users make by `KvsClient.raft` keep waiting. */
+  #redirect(): void {
+    this.#raft.withdraw(
+      new AppError(NOT_HERE, 'the store has shards: look at the map of shards'),
+      (request, end) => end instanceof StoreCall || (request.type === 'invoke' && request.service === LESSOR_SERVICE),
+    );
+  }
+
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#found?.close();
   }
 }

@@ -34,7 +34,7 @@ import { compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.
 import { resultOf } from './result-of.js';
 import { countKeys, type GetOptions, type RangeOptions, readPages, type Stretch } from './range-pages.js';
 import { type PartStats, type RangePage, StoreCalls } from './store-calls.js';
-import { GroupWatches } from '../shards/group-watches.js';
+import { GroupWatches, isGone } from '../shards/group-watches.js';
 import { type Leg, legsAfter, ShardWatch, type ShardWatchSite } from '../shards/shard-watch.js';
 import { KeysMoved, noRevisions } from '../watch/keys-moved.js';
 import { type BegunWatch, Watch } from '../watch/watch.js';
@@ -126,7 +126,7 @@ export class KvsClient implements AsyncDisposable {
     this.raft = new RaftClient(options);
     const clock = options.clock ?? systemClock();
     this.#group = options.group ?? DEFAULT_GROUP;
-    this.#watches = new WatchCalls(this.raft, clock, this.#group);
+    this.#watches = new WatchCalls(this.raft, clock, this.#group, () => this.calls.hasShards);
     this.calls = new StoreCalls(this.raft, options);
     this.#shardWatches = { groups: new GroupWatches(() => this.calls.shards(), clock), clock };
     this.leases = new Leases(this.calls, options.group ?? '', clock);
@@ -236,11 +236,14 @@ export class KvsClient implements AsyncDisposable {
   /** In a store without shards, or what is its first one as long as that has the keys. */
   #watchFrom(terms: FeedTerms, from: number): BegunWatch {
     const { range } = terms;
+    const begun = this.#watches.begin(terms, from);
     const follow = async (why: unknown, signal: AbortSignal): Promise<BegunWatch | undefined> => {
       if (why instanceof KeysMoved) return this.#watchShards(terms, legsAfter({ range, group: this.#group }, why));
-      return why instanceof NotOnShardsError ? this.#watchShard(terms, from, signal) : undefined;
+      // Nodes without a replica of the first group cannot say that the store has shards.
+      const isMisrouted = isGone(why) && terms.isNamed === true && begun.feed.position.from === from;
+      return why instanceof NotOnShardsError || isMisrouted ? this.#watchShard(terms, from, signal) : undefined;
     };
-    return { ...this.#watches.begin(terms, from), follow };
+    return { ...begun, follow };
   }
 
   /** From a revision that the caller has named: it is one of the shard that has the keys. @throws {NotOnShardsError} if there are several. */

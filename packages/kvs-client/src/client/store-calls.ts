@@ -7,7 +7,7 @@ import type {
   ReadOptions,
   WriteOptions,
 } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, readAnswer } from '@lolraft/raft-core';
+import { AppError, DEFAULT_GROUP, readAnswer } from '@lolraft/raft-core';
 import { CrossShardError, keyOfBytes, rangeOf, type ShardClient } from '@lolraft/sharding/client';
 import { decodeCommand, lendCommand } from '../codec/command-codec.js';
 import { decodeQuery, encodeQuery, lendQuery } from '../codec/query-codec.js';
@@ -26,9 +26,12 @@ import { gather } from '../shards/gather.js';
 import { firstKeyFrom, keysOf, placeOfLease } from '../shards/shard-keys.js';
 import { TO_THE_END } from './keys.js';
 import { KnownShards } from './known-shards.js';
-import { asKvsError } from './kvs-error.js';
+import { asKvsError, NOT_ON_SHARDS } from './kvs-error.js';
 import { resultOf, type StoreAnswer } from './result-of.js';
 import { StoreCall, type Way } from './store-call.js';
+
+const NO_COMMON_STATS =
+  'this store has shards, which have no revision in common: each counts its own changes, so ask for the size of each shard';
 
 /** @param group Undefined: that of the client. @returns an answer for each lease. */
 type LeaseCall<T> = (
@@ -74,7 +77,7 @@ export class StoreCalls {
   constructor(raft: RaftClient, options: RaftClientOptions) {
     this.raft = raft;
     this.#group = options.group ?? DEFAULT_GROUP;
-    this.#shards = new KnownShards(options);
+    this.#shards = new KnownShards(raft, options);
   }
 
   /** @throws {KvsError | RaftError} */
@@ -183,6 +186,8 @@ export class StoreCalls {
     atStore: (payload, options, end) => this.raft.readThen(payload, options, end),
     atShards: async (shards, payload, options) => {
       const asked = decodeQuery(payload);
+      // Every shard would refuse it, and the first one may have no leader.
+      if (asked.type === 'stats' && asked.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
       return gather(shards, asked, options) ?? shards.read(placeOf(asked), payload, options);
     },
   };

@@ -50,6 +50,7 @@ export class WatchCalls {
   readonly #raft: RaftClient;
   readonly #clock: Clock;
   readonly #group: string;
+  readonly #hasShards: () => boolean;
   readonly #feeds = new Map<number, WatchFeed>();
   #lastId = 0;
   /** Of the stream, while there is one that goes on. */
@@ -66,7 +67,9 @@ export class WatchCalls {
   #turn: number;
   readonly #closed = new AbortController();
 
-  constructor(raft: RaftClient, clock: Clock, group: string) {
+  /** @param hasShards Whether other calls have found shards. No node of this group may be there to say so. */
+  constructor(raft: RaftClient, clock: Clock, group: string, hasShards: () => boolean = () => false) {
+    this.#hasShards = hasShards;
     this.#raft = raft;
     this.#clock = clock;
     this.#group = group;
@@ -151,6 +154,7 @@ export class WatchCalls {
         const isFinal = OF_THE_CALLER.has(error.code) || (error instanceof AppError && !error.retryable);
         if (isFinal || addresses.every((one) => refusals.has(one))) this.#failAll(asKvsError(error));
       }
+      if (this.#hasShards()) this.#refuseNamed();
       if (this.#feeds.size === 0) break;
       // Whoever comes again at once keeps a busy node from answering anybody in time.
       const isSlow = this.#clock.now() - since >= SLOW_MS;

@@ -3,8 +3,8 @@ import { type ClientTransport, type Clock, RaftError, systemClock } from '@lolra
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import { askForMap } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
+import { addressesOf, HostMaps } from './host-maps.js';
 
 export interface DirectoryClientOptions {
   readonly transport: ClientTransport;
@@ -18,45 +18,95 @@ export interface DirectoryClientOptions {
   readonly clock?: Clock | undefined;
 }
 
-/** Reads and changes the map of shards. It keeps the newest one that it has seen. */
+/** Milliseconds that a call waits for the directory before hosts are asked for their maps, and between two rounds. */
+const ASK_HOSTS = { after: 300, interval: 1_000 };
+
+/**
+ * Reads and changes the map of shards. It keeps the newest one that it has seen. It finds the directory as long as any
+ * endpoint or any host of that map responds.
+ */
 export class DirectoryClient implements AsyncDisposable {
-  readonly #clientOf: (endpoints: readonly string[]) => RaftClient;
-  #client: RaftClient;
-  /** To hosts that have no replica of the directory. */
-  readonly #former: RaftClient[] = [];
+  readonly #client: RaftClient;
+  readonly #endpoints: readonly string[];
+  readonly #group: string;
+  readonly #clock: Clock;
+  readonly #hosts: HostMaps;
   #map = EMPTY_MAP;
+  /** The newest map that a host has given since the directory last responded. It only says where to send requests. */
+  #hint = EMPTY_MAP;
+  readonly #hintListeners = new Set<() => void>();
   #reading: Promise<ShardMap> | undefined;
+  #locating: Promise<ShardMap> | undefined;
 
   constructor({ transport, endpoints, directory = DIRECTORY, timeout, credential, clock }: DirectoryClientOptions) {
-    this.#clientOf = (addresses) =>
-      new RaftClient({
-        ...{ transport, endpoints: addresses, group: directory, clock: clock ?? systemClock() },
-        ...(timeout === undefined ? undefined : { timeout }),
-        ...(credential === undefined ? undefined : { credential }),
-      });
-    this.#client = this.#clientOf(endpoints);
+    this.#clock = clock ?? systemClock();
+    const options = {
+      ...{ transport, endpoints, group: directory, clock: this.#clock },
+      ...(timeout === undefined ? undefined : { timeout }),
+      ...(credential === undefined ? undefined : { credential }),
+    };
+    this.#client = new RaftClient(options);
+    this.#endpoints = endpoints;
+    this.#group = directory;
+    this.#hosts = new HostMaps(options, (map) => this.#takeHint(map));
   }
 
   async #call<T>(run: (client: RaftClient) => Promise<T>): Promise<T> {
-    const client = this.#client;
+    const askHosts = (): void => {
+      void this.#hosts.ask(this.recent);
+      timer = this.#clock.setTimer(ASK_HOSTS.interval, askHosts);
+    };
+    let timer = this.#clock.setTimer(ASK_HOSTS.after, askHosts);
+    this.#updateEndpoints();
+    const tried = this.#client.addresses;
     try {
-      return await run(client);
+      return await run(this.#client);
     } catch (error) {
       if (!(error instanceof RaftError) || !GROUP_ELSEWHERE.has(error.code) || error.outcome !== 'not_applied')
         throw error;
-      await this.#follow(client, error);
-      return run(this.#client);
+      const hasNewAddress = (): boolean => this.#client.addresses.some((address) => !tried.includes(address));
+      if (!hasNewAddress()) await this.#untilHint(hasNewAddress, this.#hosts.ask(this.recent));
+      if (!hasNewAddress()) throw error;
+      return await run(this.#client);
+    } finally {
+      timer.cancel();
     }
   }
 
-  /** Goes on with the hosts of the directory, which any host knows. @throws `why` if they are those that were asked. */
-  async #follow(client: RaftClient, why: RaftError): Promise<void> {
-    const { directory = '', groups, hosts } = await askForMap(client).catch(() => EMPTY_MAP);
-    if (client !== this.#client) return;
-    const addresses = (groups[directory]?.hosts ?? []).flatMap((id) => hosts[id]?.address ?? []);
-    if (addresses.every((address) => client.addresses.includes(address))) throw why;
-    this.#former.push(client);
-    this.#client = this.#clientOf(addresses);
+  #takeHint(map: ShardMap): void {
+    if (map.epoch > this.#hint.epoch) this.#hint = map;
+    this.#updateEndpoints();
+    for (const listener of this.#hintListeners) listener();
+  }
+
+  #updateEndpoints(): void {
+    this.#client.setEndpoints([...this.#endpoints, ...addressesOf(this.recent, this.#group)]);
+  }
+
+  /** Settles as `otherwise` does, or earlier if a host gives its map and `isEnough` holds then. */
+  #untilHint(isEnough: () => boolean, otherwise: Promise<unknown>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const listener = (): void => {
+        if (isEnough()) resolve();
+      };
+      this.#hintListeners.add(listener);
+      otherwise.then(() => resolve(), reject).finally(() => this.#hintListeners.delete(listener));
+    });
+  }
+
+  /** @internal As `known`, or a newer map from a host. Good for routing, since groups refuse keys that they lack. */
+  get recent(): ShardMap {
+    return this.#hint.epoch > this.#map.epoch ? this.#hint : this.#map;
+  }
+
+  /** @internal As `refresh`. If the directory does not respond soon, it resolves with `recent` once a host has. */
+  locate(): Promise<ShardMap> {
+    this.#locating ??= this.#untilHint(() => true, this.refresh())
+      .then(() => this.recent)
+      .finally(() => {
+        this.#locating = undefined;
+      });
+    return this.#locating;
   }
 
   /** The newest map that was seen. It may be old, and is empty at first. */
@@ -68,6 +118,7 @@ export class DirectoryClient implements AsyncDisposable {
   async read(): Promise<ShardMap> {
     const query = directoryCodec.query.encode({ unless: this.#map.epoch });
     const { value } = await this.#call((client) => client.read(query));
+    this.#hint = EMPTY_MAP;
     return this.learn(directoryCodec.answer.decode(value));
   }
 
@@ -93,7 +144,7 @@ export class DirectoryClient implements AsyncDisposable {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#former, this.#client].map((client) => client.close()));
+    await Promise.all([this.#client.close(), this.#hosts.close()]);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,7 +1,15 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { ClosedError, type ErrorCode, RaftError, UnavailableError } from '@lolraft/raft-core';
-import { hostsOf, type ShardMap } from '../directory/shard-map.js';
+import {
+  ClosedError,
+  type ErrorCode,
+  groupId,
+  GroupNotFoundError,
+  RaftError,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import type { ShardMap } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
+import { addressesOf } from './host-maps.js';
 import { SharedConnections } from './shared-connections.js';
 
 /** What all clients of groups have in common. */
@@ -9,8 +17,8 @@ export type GroupClientOptions = Omit<RaftClientOptions, 'endpoints' | 'group'>;
 
 interface Entry {
   readonly client: RaftClient;
-  /** The group's hosts when the client was made. */
-  readonly hosts: readonly string[];
+  /** Of the map that the client has its endpoints from. */
+  epoch: number;
   /** Calls that are under way. */
   calls: number;
   isRetired: boolean;
@@ -23,12 +31,17 @@ const GONE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UN
 export class GroupClients {
   readonly #options: GroupClientOptions;
   readonly #endpoints: readonly string[];
+  readonly #onLeaderless: (() => void) | undefined;
   readonly #entries = new Map<string, Entry>();
   readonly #ends = new Set<Promise<void>>();
   #isClosed = false;
 
-  /** @param endpoints that the caller gave. They may be tunnels or balancers, and the only addresses it can dial. */
-  constructor(options: GroupClientOptions, endpoints: readonly string[] = []) {
+  /**
+   * @param endpoints that the caller gave. They may be tunnels or balancers, and the only addresses it can dial.
+   * @param onLeaderless Called while a call waits for a leader: a newer map may have other hosts.
+   */
+  constructor(options: GroupClientOptions, endpoints: readonly string[] = [], onLeaderless?: () => void) {
+    this.#onLeaderless = onLeaderless;
     this.#endpoints = endpoints;
     this.#options = { ...options, transport: new SharedConnections(options.transport) };
   }
@@ -53,25 +66,36 @@ export class GroupClients {
   }
 
   /**
-   * Ends the clients of groups that the map does not have any more, and with them their sessions. The same if a group
-   * has left all its first hosts: its client might wait for a dead address.
+   * Gives each client the present hosts of its group, so that none waits for dead addresses. Ends the clients of groups
+   * that the map does not have any more, and with them their sessions.
    */
-  retain({ groups }: ShardMap): void {
+  retain(map: ShardMap): void {
     for (const [group, entry] of this.#entries) {
-      const found = Object.hasOwn(groups, group) ? groups[group] : undefined;
-      if (found === undefined || !hostsOf(found).some((id) => entry.hosts.includes(id))) this.#retire(group, entry);
+      if (map.epoch === entry.epoch) continue;
+      entry.epoch = map.epoch;
+      if (Object.hasOwn(map.groups, group)) entry.client.setEndpoints(this.#endpointsOf(group, map));
+      else {
+        // With one dead address among the others, the client would never find out by itself.
+        entry.client.onLeaderless = () => entry.client.withdraw(new GroupNotFoundError(groupId(group)), () => true);
+        this.#retire(group, entry);
+      }
     }
+  }
+
+  #endpointsOf(group: string, map: ShardMap): string[] {
+    const addresses = addressesOf(map, group);
+    if (addresses.length === 0) return [];
+    const hosts = Object.values(map.hosts);
+    return [...addresses, ...this.#endpoints.filter((given) => !hosts.some(({ address }) => address === given))];
   }
 
   #open(group: string, map: ShardMap): Entry {
     if (this.#isClosed) throw new ClosedError('the client');
-    const found = Object.hasOwn(map.groups, group) ? map.groups[group] : undefined;
-    const hosts = found === undefined ? [] : hostsOf(found);
-    const addresses = hosts.flatMap((id) => map.hosts[id]?.address ?? []);
-    if (addresses.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
-    const ofHosts = new Set(Object.values(map.hosts).map(({ address }) => address));
-    const endpoints = [...addresses, ...this.#endpoints.filter((address) => !ofHosts.has(address))];
-    const entry = { client: new RaftClient({ ...this.#options, endpoints, group }), hosts, calls: 0, isRetired: false };
+    const endpoints = this.#endpointsOf(group, map);
+    if (endpoints.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
+    const client = new RaftClient({ ...this.#options, endpoints, group });
+    client.onLeaderless = this.#onLeaderless;
+    const entry = { client, epoch: map.epoch, calls: 0, isRetired: false };
     this.#entries.set(group, entry);
     return entry;
   }

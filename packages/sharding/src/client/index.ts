@@ -2,4 +2,6 @@
 export * from '../keys/key-range.js';
 export { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 export { CrossShardError } from './errors.js';
+/** @internal */
+export { addressesOf, mapAt } from './host-maps.js';
 export { ShardClient, type ShardClientOptions } from './shard-client.js';

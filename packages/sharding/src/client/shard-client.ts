@@ -51,8 +51,8 @@ export interface PartAnswer extends Answer {
 const PAUSE = { first: 2, last: 100 };
 /** Milliseconds after which the map is read again beside the calls. So clients of groups that are gone end. */
 const STALE_AFTER = 30_000;
-/** Milliseconds between two readings of the map because a host cannot be reached. */
-const FAILURE_REFRESH_INTERVAL = 1_000;
+/** Milliseconds between two readings of the map beside the calls: it is old, or a host cannot be reached. */
+const BACKGROUND_INTERVAL = 1_000;
 
 /** The group is not where the map had it. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
@@ -78,14 +78,16 @@ export class ShardClient implements AsyncDisposable {
   readonly #clock: Clock;
   readonly #timeout: number;
   #readAt = -Infinity;
-  #failedAt = -Infinity;
+  #requestedAt = -Infinity;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor({ endpoints, directory, ...options }: ShardClientOptions) {
     const { transport, timeout = 10_000, credential, clock = systemClock() } = options;
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
-    this.#hosts = new MovedHosts(transport, () => this.#refreshAfterFailure());
-    this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock }, endpoints);
+    this.#hosts = new MovedHosts(transport, () => this.#refreshInBackground());
+    this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock }, endpoints, () =>
+      this.#refreshInBackground(),
+    );
     this.#clock = clock;
     this.#timeout = timeout;
   }
@@ -93,6 +95,11 @@ export class ShardClient implements AsyncDisposable {
   /** The map of shards as of now. */
   async map(): Promise<ShardMap> {
     return this.#learn(await this.#directory.read());
+  }
+
+  /** @internal A map that may be old: that of any host, if the directory does not respond. */
+  async recentMap(): Promise<ShardMap> {
+    return this.#learn(await this.#directory.locate());
   }
 
   /**
@@ -172,8 +179,9 @@ export class ShardClient implements AsyncDisposable {
    * @throws {GroupNotFoundError} if the service has no such group now.
    */
   async inGroup<T>(group: string, run: (client: RaftClient) => Promise<T>): Promise<T> {
-    const known = this.#directory.known;
-    const map = Object.hasOwn(known.groups, group) ? known : await this.map();
+    let map = this.#directory.recent;
+    if (!Object.hasOwn(map.groups, group)) map = await this.recentMap();
+    if (!Object.hasOwn(map.groups, group)) map = await this.map();
     if (!Object.hasOwn(map.groups, group)) throw new GroupNotFoundError(groupId(group));
     return this.#groups.call(group, map, run);
   }
@@ -188,9 +196,9 @@ export class ShardClient implements AsyncDisposable {
     isWhole: boolean,
     run: (client: RaftClient, part: ShardRange, timeout: number) => Promise<T>,
   ): Promise<[T, ShardRange]> {
-    let map = this.#directory.known;
+    let map = this.#directory.recent;
     if (map.epoch === 0) map = await this.#refresh(call);
-    else if (this.#clock.now() - this.#readAt > STALE_AFTER) void this.#refresh(call).catch(ignore);
+    else if (this.#clock.now() - this.#readAt > STALE_AFTER) this.#refreshInBackground();
     for (let attempt = 0; ; attempt++) {
       const parts = call.keys.flatMap((range) => shardsOf(map, range));
       const [part] = parts;
@@ -213,7 +221,7 @@ export class ShardClient implements AsyncDisposable {
   async #refresh(call: Pending): Promise<ShardMap> {
     for (let attempt = 0; ; attempt++) {
       try {
-        return this.#learn(await this.#unlessOver(call, this.#directory.refresh()));
+        return this.#learn(await this.#unlessOver(call, this.#directory.locate()));
       } catch (error) {
         const isWorthMore = error instanceof RaftError && error.retryable && this.#clock.now() < call.deadline;
         if (!isWorthMore || call.signal?.aborted === true) throw error;
@@ -222,11 +230,11 @@ export class ShardClient implements AsyncDisposable {
     }
   }
 
-  #refreshAfterFailure(): void {
+  #refreshInBackground(): void {
     const now = this.#clock.now();
-    if (now - this.#failedAt < FAILURE_REFRESH_INTERVAL) return;
-    this.#failedAt = now;
-    this.#directory.refresh().then((map) => this.#learn(map), ignore);
+    if (now - this.#requestedAt < BACKGROUND_INTERVAL) return;
+    this.#requestedAt = now;
+    this.recentMap().catch(ignore);
   }
 
   #learn(map: ShardMap): ShardMap {

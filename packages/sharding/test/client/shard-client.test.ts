@@ -1,3 +1,4 @@
+import { RaftClient } from '@lolraft/raft-client';
 import {
   type CallOptions,
   type ClientConnection,
@@ -12,6 +13,7 @@ import { describe, it } from 'mocha';
 import { MovedHosts } from '../../src/client/moved-hosts.js';
 import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { ShardClient, SharedConnections } from '../../src/index.js';
+import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
 
@@ -59,6 +61,19 @@ describe('a client of shards', function () {
     const error = await client.write('a', append).catch((thrown: unknown) => thrown);
     expect(error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
     expect(await service.get('a')).to.equal('xx');
+  });
+
+  it('withdraws no command from a group that may have applied it', async () => {
+    await using service = await new MapService(['h1']).start();
+    const tap = new Tap(service.network.client());
+    await using client = new RaftClient({ transport: tap, endpoints: ['mem:h1'] });
+    tap.losesAnswers = true;
+    const written = client.write(append);
+    await until('the command is applied', async () => (await service.get('a')) === 'x');
+    client.withdraw(new UnavailableError('withdrawn', 'not_applied'), () => true);
+    tap.losesAnswers = false;
+    await written;
+    expect(await service.get('a')).to.equal('x');
   });
 
   it('reaches the groups through a tunnel, if no address of the map can be dialled', async () => {

@@ -1,0 +1,85 @@
+import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
+import { RaftError } from '@lolraft/raft-core';
+import { askForMap } from '../directory/map-service.js';
+import { hostsOf, type ShardMap } from '../directory/shard-map.js';
+
+/** Hosts that are asked at once. The next round asks the next ones. */
+const HOSTS_PER_ROUND = 8;
+const TIMEOUT_MS = 2_000;
+
+/** Asks hosts for the maps that they know. That needs no majority of any group, and the maps may be old. */
+export class HostMaps {
+  readonly #options: RaftClientOptions;
+  readonly #onMap: (map: ShardMap) => void;
+  /** Lives for one round, so that no connections stay open to hosts that are not needed. */
+  #client: RaftClient | undefined;
+  #round: Promise<void> | undefined;
+  #offset = 0;
+  #isClosed = false;
+
+  /** @param onMap Gets each map as it arrives, so that a dead host delays nothing. */
+  constructor(options: RaftClientOptions, onMap: (map: ShardMap) => void) {
+    this.#options = options;
+    this.#onMap = onMap;
+  }
+
+  /** Asks the endpoints and the hosts of `known`, or joins the round that is under way. */
+  ask(known: ShardMap): Promise<void> {
+    if (this.#isClosed) return Promise.resolve();
+    this.#round ??= this.#ask(known).finally(() => {
+      this.#round = undefined;
+    });
+    return this.#round;
+  }
+
+  async #ask(known: ShardMap): Promise<void> {
+    const { endpoints } = this.#options;
+    const all = [...new Set([...endpoints, ...Object.values(known.hosts).map(({ address }) => address)])];
+    const first = this.#offset % all.length;
+    const addresses = [...all.slice(first), ...all.slice(0, first)].slice(0, HOSTS_PER_ROUND);
+    this.#offset = first + addresses.length;
+    const client = new RaftClient({ ...this.#options, timeout: TIMEOUT_MS, maxDials: HOSTS_PER_ROUND });
+    this.#client = client;
+    const askHost = async (address: string): Promise<void> => {
+      const map = await mapAt(client, address);
+      if (map !== undefined && (endpoints.includes(address) || hasSameHost(known, map, address))) this.#onMap(map);
+    };
+    try {
+      await Promise.all(addresses.map(askHost));
+    } finally {
+      await client.close();
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#client?.close();
+  }
+}
+
+/** The map that one host knows. Undefined if it has none or does not respond: the caller's own request reports why. */
+export async function mapAt(client: Pick<RaftClient, 'call'>, address: string): Promise<ShardMap | undefined> {
+  try {
+    const map = await askForMap(client, address);
+    return map.epoch > 0 ? map : undefined;
+  } catch (error) {
+    if (error instanceof RaftError) return undefined;
+    throw error;
+  }
+}
+
+/** The address of a former host may belong to another service by now. */
+function hasSameHost(known: ShardMap, other: ShardMap, address: string): boolean {
+  return Object.entries(known.hosts).some(
+    ([id, host]) =>
+      host.address === address &&
+      Object.hasOwn(other.hosts, id) &&
+      (host.store === undefined || host.store === other.hosts[id]?.store),
+  );
+}
+
+/** The addresses of the hosts that a group is on, or moves to. */
+export function addressesOf(map: ShardMap, group: string): string[] {
+  const found = Object.hasOwn(map.groups, group) ? map.groups[group] : undefined;
+  return (found === undefined ? [] : hostsOf(found)).flatMap((id) => map.hosts[id]?.address ?? []);
+}

@@ -1,0 +1,83 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { HostMaps } from '../../src/client/host-maps.js';
+import { DirectoryClient, ShardClient, type ShardMap } from '../../src/index.js';
+import { Hosts, until } from '../support/hosts.js';
+import { mapCodec } from '../support/map-app.js';
+
+const get = async (client: ShardClient, key: string): Promise<unknown> =>
+  mapCodec.answer.decode((await client.read(key, mapCodec.query.encode({ key }))).value);
+
+/** Resolves when a host gives a map of this epoch, or a newer one. */
+async function knows(hosts: Hosts, id: string, { epoch }: ShardMap): Promise<void> {
+  let known = 0;
+  const maps = new HostMaps({ transport: hosts.network.client(), endpoints: [`mem:${id}`] }, (map) => {
+    known = map.epoch;
+  });
+  await until(`${id} knows the map`, async () => {
+    await maps.ask({ ...(await hosts.admin.map()), hosts: {} });
+    return known >= epoch;
+  });
+}
+
+describe('the way of a client to the shards', function () {
+  this.timeout(60_000);
+
+  it('leads through any host while the directory has no majority', async () => {
+    await using hosts = new Hosts(['h1', 'h2']);
+    await hosts.start(['h1', 'h2', 'h3']);
+    const group = await hosts.split('m', ['h3']);
+    await hosts.put('z', 'kept');
+    for (const id of ['h2', 'h3']) await knows(hosts, id, await hosts.admin.map());
+    await hosts.stop('h1');
+    for (const endpoints of [['mem:h2'], ['mem:h3'], ['mem:h1', 'mem:h3']]) {
+      await using client = new ShardClient({ transport: hosts.network.client(), endpoints });
+      expect(await get(client, 'z')).to.equal('kept');
+      expect(await client.inGroup(group, (raft) => raft.status())).to.include({ id: 'h3' });
+    }
+  });
+
+  it('leads through the hosts of the last map once all endpoints are retired', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1', 'h2', 'h3']);
+    await hosts.untilMap('has all hosts', (map) => Object.keys(map.hosts).length === 3);
+    await hosts.put('a', 'kept');
+    const options = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    await using directory = new DirectoryClient(options);
+    await using client = new ShardClient(options);
+    // Neither has called a leader that could name the later members.
+    directory.learn(await hosts.admin.map());
+    await client.map();
+    await hosts.place('main', ['h2']);
+    await hosts.place('directory', ['h3']);
+    await hosts.stop('h1');
+    expect((await directory.read()).groups['directory']?.hosts).to.deep.equal(['h3']);
+    expect(await get(client, 'a')).to.equal('kept');
+  });
+
+  it('leaves a group that is removed, though one of its addresses is dead', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1', 'h2']);
+    const group = await hosts.split('m', ['h2']);
+    await hosts.put('z', 'kept');
+    await using client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await client.map();
+    await hosts.admin.merge('m');
+    await hosts.untilMap('has lost the group', ({ groups }) => !(group in groups));
+    await hosts.stop('h2');
+    expect(await get(client, 'z')).to.equal('kept');
+  });
+
+  it('takes no map from another service at the address of a former host', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1']);
+    const map = await hosts.untilMap('has the store', (each) => each.hosts['h1']?.store !== undefined);
+    await knows(hosts, 'h1', map);
+    const given: ShardMap[] = [];
+    const maps = new HostMaps({ transport: hosts.network.client(), endpoints: ['mem:gone'] }, (one) => given.push(one));
+    await maps.ask({ ...map, hosts: { h1: { address: 'mem:h1', store: 'another' } } });
+    expect(given).to.have.length(0);
+    await maps.ask(map);
+    expect(given).to.have.length(1);
+  });
+});
