@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const sharding = mutantsOf('packages/sharding/src');
+const kvs = mutantsOf('apps/kvs/src');
 const client = mutantsOf('packages/raft-client/src');
 
 /** Faults of services that are split over groups: of the fences that keep each key in one place, and of who follows the keys. */
@@ -53,6 +54,20 @@ export const SHARDING: readonly Mutant[] = [
     'calls',
     "call.outcome === 'not_applied' && selects(",
     'selects(',
+  ),
+  kvs(
+    'a-copied-lease-has-a-deadline',
+    'a lease never ends early',
+    'service/store-leases',
+    '(app.isHomeOf(id) ? app.store.leases.get(id) : undefined)',
+    'app.store.leases.get(id)',
+  ),
+  kvs(
+    'a-sweeper-trusts-an-incomplete-feed',
+    'the keys of an ended lease are deleted',
+    'shards/lease-sweeper',
+    'if (!hasWork || !feed.isComplete) this.reset();',
+    'if (!hasWork) this.reset();',
   ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
   sharding(

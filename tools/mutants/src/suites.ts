@@ -118,6 +118,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       only: /^etcd\/(import|bolt-file)\./,
       sources: /\/etcd\/(import|bolt)\/|\/bcrypt|\/users-items/,
     },
+    { project: 'apps/kvs', only: /^shards\/(moving-leases|lease-sweeper)/, sources: /\/(store-leases|lease-sweeper)/ },
     { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
     { project: 'apps/kvs', only: /^state\/lease-aliases/, sources: /\/(lease-aliases|machine|shown-leases)\.ts$/ },
     { project: 'apps/kvs', only: /^etcd\/lease-ids/, sources: /\/lease-ids/ },

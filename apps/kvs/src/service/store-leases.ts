@@ -6,7 +6,8 @@ import {
   type LeaseTime,
   MAX_KEPT_LEASES,
 } from '@lolraft/kvs-client';
-import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, readAnswer, UnavailableError } from '@lolraft/raft-core';
+import { NOT_HERE } from '@lolraft/sharding/client';
 import type { LeaseListener } from '../app.js';
 import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
 import { decodeUserAnswer } from '../users/envelope.js';
@@ -23,7 +24,8 @@ export class StoreLeases implements LeaseListener {
     this.#keeper = new LeaseKeeper(
       {
         clock,
-        terms: (id) => app.store.leases.get(id),
+        // A lease that is moving here is still renewed in its former shard. A deadline here would be too early.
+        terms: (id) => (app.isHomeOf(id) ? app.store.leases.get(id) : undefined),
         ids: () => idsOf(site),
         term: () => leadership.term,
         confirm: () => leadership.confirm(),
@@ -31,7 +33,6 @@ export class StoreLeases implements LeaseListener {
         expire: (expiry) => this.#write({ type: 'leaseExpire', ...expiry }),
         checkpoints: {
           isEnabled: () => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
-          // A lease that is moving here is still renewed in its former shard.
           isRenewedHere: (id, epoch) => app.store.leases.get(id)?.epoch === epoch && app.isHomeOf(id),
           isEmpty: () => app.store.leases.checkpoints.size === 0,
           clock: () => app.store.leases.checkpoints.clock,
@@ -47,6 +48,8 @@ export class StoreLeases implements LeaseListener {
     const command = this.#site.app.ownCommand(request);
     const { value } = await this.#site.group.write(command, { acknowledge: 'apply' }, NOT_PASSED_ON);
     const response = value ?? new Uint8Array();
+    // The log has decided: some of the leases have moved, and the keeper goes on with the others.
+    if (isNotHere(response)) return;
     if (decodeUserAnswer(response) !== undefined || decodeResponse(response).result.type === 'failure')
       throw new UnavailableError(`users were changed while a ${request.type} was written: try again`, 'not_applied');
   }
@@ -99,6 +102,16 @@ export class StoreLeases implements LeaseListener {
 
   close(): void {
     this.#keeper.close();
+  }
+}
+
+function isNotHere(response: Uint8Array): boolean {
+  try {
+    readAnswer(response);
+    return false;
+  } catch (error) {
+    if (error instanceof AppError && error.appCode === NOT_HERE) return true;
+    throw error;
   }
 }
 

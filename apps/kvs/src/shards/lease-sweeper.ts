@@ -1,17 +1,27 @@
-import { compareKey, type KvsClient, MAX_KEPT_LEASES, MAX_TXN_OPERATIONS } from '@lolraft/kvs-client';
+import {
+  compareKey,
+  type KvsClient,
+  MAX_KEPT_LEASES,
+  MAX_TXN_OPERATIONS,
+  REQUEST_OVERHEAD_BYTES,
+} from '@lolraft/kvs-client';
 import { type Clock, waitFor } from '@lolraft/raft-core';
+import { CrossShardError } from '@lolraft/sharding';
 import { toKey } from '../state/keys.js';
 import type { Store } from '../state/store.js';
+import type { EndListener, LeaseEndFeed } from './lease-end-feed.js';
 
 /** A `rangeEnd` that means: only the key. */
 const NO_END = new Uint8Array(0);
 /** Between two looks, at least, in milliseconds: so long keys may outlive their lease. */
 const PAUSE_MS = 500;
-/** A look that has much to do is followed by a pause that is so much longer, up to a limit: leases are not worth all the time of their homes. */
+/** The pause is so much longer than it took to check the leases, up to a limit: that must not keep a node busy. */
 const SHARE = 10;
 const LONGEST_PAUSE_MS = 5_000;
 /** Who does not answer for so long is asked again. */
 const TIMEOUT_MS = 2_000;
+/** Bytes of the keys of one transaction. It has each key twice, and must fit into an entry of any node. */
+const MAX_BATCH_BYTES = REQUEST_OVERHEAD_BYTES / 4;
 
 /** A key as it was before anybody was asked about its lease. */
 interface AttachedKey {
@@ -19,13 +29,17 @@ interface AttachedKey {
   readonly modRevision: number;
 }
 
+/** Keys of one lease that are deleted together. */
+type KeyGroup = readonly AttachedKey[];
+
 export interface SweptShard {
   readonly store: () => Store;
   /** Whether it is for this node to look after the keys of the shard. */
   readonly isActive: () => boolean;
   readonly clock: Clock;
   /** Of the whole store. */
-  readonly client: () => KvsClient;
+  readonly client: () => Pick<KvsClient, 'txn'> & { readonly leases: Pick<KvsClient['leases'], 'timesToLive'> };
+  readonly feed: Pick<LeaseEndFeed, 'isComplete' | 'subscribe' | 'unsubscribe'>;
   /** Whether the shard's group has stopped. If the node's start fails, nothing else closes the sweeper. */
   readonly hasStopped: () => boolean;
   /** Told why keys may outlive their lease. It is tried again. */
@@ -35,35 +49,60 @@ export interface SweptShard {
 /**
  * Deletes the keys of a shard whose lease has ended in another one, or here.
  *
- * Only the shard that has the place of a lease knows whether it lives. So it is asked for each lease that keys here are attached to. Ids that are there no
- * more have ended, and whatever was attached to them before the question is deleted, unless it has changed since. Two who do so at a time do no
- * harm, nor does one who does not lead any more.
+ * Only the shard that has the place of a lease knows whether it lives. It is asked once for each lease that keys here
+ * are attached to, and again when the feed reports an end. Whatever was attached to an ended lease before the request is
+ * deleted, unless it has changed since. Two sweepers at a time do no harm, nor does one that does not lead any more.
  */
 export class LeaseSweeper {
   readonly #shard: SweptShard;
   readonly #end = new AbortController();
+  /** Leases that were alive, and whose end the feed will report. */
+  #alive = new Set<number>();
+  /** The store's revision at the last look. Undefined if another look is due anyway. */
+  #checkedRevision: number | undefined;
 
   constructor(shard: SweptShard) {
     this.#shard = shard;
     void this.#run();
   }
 
+  /** Checks all leases at the next look. Call it when keys have come without a new revision. */
+  reset(): void {
+    this.#alive.clear();
+    this.#checkedRevision = undefined;
+  }
+
+  readonly #onEnded: EndListener = (ids) => {
+    if (ids === undefined) this.reset();
+    else for (const id of ids) if (this.#alive.delete(id)) this.#checkedRevision = undefined;
+  };
+
   /** Never rejects. */
   async #run(): Promise<void> {
-    const { clock, isActive, onTrouble, store } = this.#shard;
-    const { signal } = this.#end;
+    const { clock, feed, onTrouble } = this.#shard;
     let pause = PAUSE_MS;
     while (!this.#isOver()) {
-      await waitFor(clock, pause, signal);
-      const begun = clock.now();
+      await waitFor(clock, pause, this.#end.signal);
       pause = PAUSE_MS;
       try {
-        if (!this.#isOver() && isActive() && store().leases.attached > 0) await this.#look(store().clone());
-        pause = Math.min(LONGEST_PAUSE_MS, Math.max(PAUSE_MS, SHARE * (clock.now() - begun)));
+        if (!this.#isOver() && this.#prepareLook())
+          pause = Math.min(LONGEST_PAUSE_MS, Math.max(PAUSE_MS, SHARE * (await this.#look())));
       } catch (error) {
+        this.reset();
         if (!this.#isOver()) onTrouble(error);
       }
     }
+    feed.unsubscribe(this.#onEnded);
+  }
+
+  /** Follows the feed as long as there are keys to look after. @returns whether a look is due. */
+  #prepareLook(): boolean {
+    const { feed, isActive, store } = this.#shard;
+    const hasWork = isActive() && store().leases.attached > 0;
+    if (hasWork) feed.subscribe(this.#onEnded);
+    else feed.unsubscribe(this.#onEnded);
+    if (!hasWork || !feed.isComplete) this.reset();
+    return hasWork && this.#checkedRevision !== store().revision;
   }
 
   get #options(): { readonly signal: AbortSignal; readonly timeout: number } {
@@ -74,59 +113,85 @@ export class LeaseSweeper {
     return this.#end.signal.aborted || this.#shard.hasStopped();
   }
 
-  /** @param store as it was when the look began: what changes later is left alone. */
-  async #look(store: Store): Promise<void> {
-    let ids: number[] = [];
-    for (const id of store.leases.used()) {
-      ids.push(id);
-      if (ids.length < MAX_KEPT_LEASES) continue;
-      await this.#lookAt(store, ids);
-      ids = [];
+  /** @returns the milliseconds that it has spent on living leases. */
+  async #look(): Promise<number> {
+    const { clock, client } = this.#shard;
+    const begun = clock.now();
+    // What changes later is left alone.
+    const store = this.#shard.store().clone();
+    const used = [...store.leases.used()];
+    const unknown = used.filter((id) => !this.#alive.has(id));
+    // Before the requests, so that an end which the feed reports meanwhile is not overwritten.
+    this.#alive = new Set(used);
+    this.#checkedRevision = store.revision;
+    let spent = clock.now() - begun;
+    for (let at = 0; at < unknown.length; at += MAX_KEPT_LEASES) {
+      const ids = unknown.slice(at, at + MAX_KEPT_LEASES);
+      const sentAt = clock.now();
+      const times = await client().leases.timesToLive(ids, this.#options);
+      const ended = ids.filter((_, i) => times[i] === undefined);
+      if (!this.#shard.feed.isComplete) spent += (clock.now() - sentAt) * (1 - ended.length / ids.length);
+      for (const id of ended) this.#alive.delete(id);
+      for (const batch of batchesOf(keyGroupsOf(store, ended), (group) => group)) await this.#delete(batch);
     }
-    if (ids.length > 0) await this.#lookAt(store, ids);
+    return spent;
   }
 
-  async #lookAt(store: Store, ids: readonly number[]): Promise<void> {
-    const times = await this.#shard.client().leases.timesToLive(ids, this.#options);
-    for (const [i, id] of ids.entries()) if (times[i] === undefined) await this.#deleteKeys(store, id);
+  /** If a key has changed or moved, the others are deleted lease by lease, and those of its lease one by one. */
+  async #delete(groups: readonly KeyGroup[]): Promise<void> {
+    const keys = groups.flat();
+    if ((await this.#deleteTogether(keys)) || keys.length === 1) return;
+    for (const group of groups.length > 1 ? groups : keys.map((key) => [key])) await this.#delete([group]);
   }
 
-  /** Together, as far as a transaction goes. */
-  async #deleteKeys(store: Store, lease: number): Promise<void> {
-    let keys: AttachedKey[] = [];
-    for (const key of store.leases.keysOf(lease)) {
-      const found = store.get(toKey(key));
-      if (found === undefined) continue;
-      keys.push({ key, modRevision: found.modRevision });
-      if (keys.length < MAX_TXN_OPERATIONS) continue;
-      await this.#delete(keys);
-      keys = [];
-    }
-    if (keys.length > 0) await this.#delete(keys);
-  }
-
-  async #delete(keys: readonly AttachedKey[]): Promise<void> {
-    const isDone = await this.#shard
-      .client()
-      .txn(
+  async #deleteTogether(keys: KeyGroup): Promise<boolean> {
+    try {
+      const { succeeded } = await this.#shard.client().txn(
         keys.map(({ key, modRevision }) => compareKey(key, '=', { field: 'modRevision', number: modRevision })),
         keys.map(({ key }) => ({ type: 'deleteRange', key, rangeEnd: NO_END, prevKv: false })),
         [],
-        this.#options,
-      )
-      .then(
-        ({ succeeded }) => succeeded,
-        (error: unknown) => {
-          // Some of them are in other shards by now.
-          if (keys.length === 1) throw error;
-          return false;
-        },
+        // A second attempt fails its comparisons. And a session would wake the group to be kept alive.
+        { ...this.#options, idempotent: true },
       );
-    if (!isDone && keys.length > 1) for (const one of keys) await this.#delete([one]);
+      return succeeded;
+    } catch (error) {
+      if (error instanceof CrossShardError) return false;
+      throw error;
+    }
   }
 
   /** Ends what is under way. */
   close(): void {
     this.#end.abort();
   }
+}
+
+function* keyGroupsOf(store: Store, leases: readonly number[]): Generator<KeyGroup, void, undefined> {
+  for (const lease of leases) yield* batchesOf(attachedKeys(store, lease), (key) => [key]);
+}
+
+function* attachedKeys(store: Store, lease: number): Generator<AttachedKey, void, undefined> {
+  for (const key of store.leases.keysOf(lease)) {
+    const found = store.get(toKey(key));
+    if (found !== undefined) yield { key, modRevision: found.modRevision };
+  }
+}
+
+/** The items in order, as many at a time as one transaction can delete. */
+function* batchesOf<T>(items: Iterable<T>, keysOf: (item: T) => KeyGroup): Generator<T[], void, undefined> {
+  let batch: T[] = [];
+  let count = 0;
+  let bytes = 0;
+  for (const item of items) {
+    const keys = keysOf(item);
+    const size = keys.reduce((sum, { key }) => sum + key.length, 0);
+    if (count > 0 && (count + keys.length > MAX_TXN_OPERATIONS || bytes + size > MAX_BATCH_BYTES)) {
+      yield batch;
+      [batch, count, bytes] = [[], 0, 0];
+    }
+    batch.push(item);
+    count += keys.length;
+    bytes += size;
+  }
+  if (count > 0) yield batch;
 }

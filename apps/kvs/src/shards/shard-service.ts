@@ -20,6 +20,8 @@ import type { ServedGroup } from '../service/site.js';
 import { StoreHistory } from '../service/store-history.js';
 import { StoreLeases } from '../service/store-leases.js';
 import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
+import { EndedLeases } from './ended-leases.js';
+import { LeaseEndFeed } from './lease-end-feed.js';
 import { LeaseSweeper } from './lease-sweeper.js';
 import { toldRetention } from './retention.js';
 import type { ShardedKvsApp } from './sharded-app.js';
@@ -31,6 +33,8 @@ interface Kept {
   readonly history: StoreHistory;
   readonly version: InitialVersion;
   readonly sweeper: LeaseSweeper;
+  readonly leadership: Leadership;
+  readonly ends: EndedLeases;
 }
 
 export interface ShardServiceSite {
@@ -56,11 +60,17 @@ export class ShardService {
   readonly #shards = new Map<GroupId, Kept>();
   readonly #site: ShardServiceSite;
   readonly #clock: Clock;
+  readonly #feed: LeaseEndFeed;
   #isRoomCheckQueued = false;
 
   constructor(site: ShardServiceSite, clock: Clock = systemClock()) {
     this.#site = site;
     this.#clock = clock;
+    this.#feed = new LeaseEndFeed({
+      shards: () => site.client().calls.shards(),
+      onError: (error) => site.onTrouble('the ended leases of other shards', error),
+      clock,
+    });
     const on = (run: (request: string) => Promise<void>) => ({
       passedOn: true,
       handle: async (request: Uint8Array): Promise<Uint8Array> => {
@@ -73,24 +83,37 @@ export class ShardService {
       {
         name: SHARD_SERVICE,
         methods: {
-          Compact: { ...SHARD_METHODS.Compact, ...on((group) => this.#historyOf(group).compact()) },
+          Compact: { ...SHARD_METHODS.Compact, ...on((group) => this.#shardOf(group).history.compact()) },
           Retain: { ...SHARD_METHODS.Retain, ...on((request) => this.#retain(request)) },
+          EndedLeases: {
+            ...SHARD_METHODS.EndedLeases,
+            passedOn: true,
+            handle: (request, { signal }) => this.#endedLeases(request, signal),
+          },
         },
       },
     ];
   }
 
   /** @throws {GroupNotFoundError} */
-  #historyOf(name: string): StoreHistory {
+  #shardOf(name: string): Kept {
     const group = groupId(name);
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
-    return shard.history;
+    return shard;
+  }
+
+  /** @throws {NotLeaderError} A follower may be far behind. */
+  async #endedLeases(request: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
+    const [generation = '', count = '', group = ''] = new TextDecoder().decode(request).split(' ');
+    const { leadership, ends } = this.#shardOf(group);
+    leadership.require();
+    return new TextEncoder().encode(JSON.stringify(await ends.after({ generation, count: Number(count) }, signal)));
   }
 
   async #retain(request: string): Promise<void> {
     const [bytes = '', group = ''] = request.split(' ');
-    await this.#historyOf(group).retain(toldRetention(Number(bytes)));
+    await this.#shardOf(group).history.retain(toldRetention(Number(bytes)));
   }
 
   /** @throws {AppError} `NOT_HERE` if another shard decides about one of the leases: what this one knows may be old, or not all. */
@@ -101,9 +124,12 @@ export class ShardService {
   ): Promise<Uint8Array> {
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
+    const isHome = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
+    // The keeper takes a lease for gone until it has arrived.
+    const wasHome = isHome();
     const answer = await ask(shard.leases);
     // Only now: it has confirmed that it leads, and has applied everything that any leader has answered.
-    if (!ids.every((id) => shard.app.isHomeOf(id)))
+    if (!wasHome || !isHome())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
     return answer;
   }
@@ -125,12 +151,22 @@ export class ShardService {
       isActive: () => app.isDivided && leadership.term !== undefined,
       hasStopped: () => group.failure !== undefined,
       onTrouble: (error) => onTrouble(`the ended leases of group ${group.id}`, error),
+      feed: this.#feed,
       client,
       clock,
     });
-    this.#shards.set(group.id, { group, app, leases, history, version, sweeper });
+    const ends = new EndedLeases(clock);
+    this.#shards.set(group.id, { group, app, leases, history, version, sweeper, leadership, ends });
     app.attach({
-      leases,
+      leases: {
+        granted: (id) => leases.granted(id),
+        ended: (id) => {
+          leases.ended(id);
+          if (leadership.term !== undefined) ends.add(id);
+        },
+        replaced: () => this.divided(group.id),
+        checkpoint: () => leases.checkpoint(),
+      },
       refusal: (version) => needed.refusal(version),
       makeRoom: (missing) => this.#makeRoom(missing),
     });
@@ -168,19 +204,24 @@ export class ShardService {
   stateChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
     shard?.leases.stateChanged();
+    shard?.ends.reset();
     shard?.version.stateChanged();
     shard?.history.stateChanged();
   }
 
   /** Others decide about some leases from now on, or this shard does: those have their full time again. */
   divided(group: GroupId): void {
-    this.#shards.get(group)?.leases.replaced();
+    const shard = this.#shards.get(group);
+    shard?.leases.replaced();
+    shard?.ends.reset();
+    shard?.sweeper.reset();
   }
 
   stop(group: GroupId): void {
     const shard = this.#shards.get(group);
     this.#shards.delete(group);
     shard?.leases.close();
+    shard?.ends.reset();
     shard?.history.close();
     shard?.version.close();
     shard?.sweeper.close();

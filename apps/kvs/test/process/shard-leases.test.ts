@@ -1,4 +1,4 @@
-import { KvsError } from '@lolraft/kvs-client';
+import { KvsError, placeOfLease } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { kvs } from '../support/call.js';
@@ -75,5 +75,25 @@ describe('leases of a store with shards', function () {
     await gone(client, '/cli');
     await early.revoke();
     await gone(client, '/early');
+  });
+
+  it('end in each shard that decides about some, and take no guarded put then', async () => {
+    await using store = await ShardedStore.found(['n1'], 2);
+    const { admin, client } = store;
+    await store.cut(2);
+    const ids = [1, 2 ** 52 + 1, 2 ** 52 + 2];
+    for (const id of ids) {
+      await client.leases.grant(600_000, { id });
+      await Promise.all(KEYS.map((key) => client.put(`${key}/${id}`, 'v', { lease: id })));
+    }
+    for (const id of ids) {
+      await client.leases.revoke(id);
+      await gone(client, `/${id}`);
+      if (id === 1) await admin.split(placeOfLease(2 ** 52));
+    }
+    await client.put('z', 'kept');
+    const guard = { name: 'lock', token: 1 };
+    const failure = await client.put('z', 'lost', { lease: 1, guard }).catch((error: unknown) => error);
+    expect(failure).to.be.instanceOf(KvsError).and.include({ code: 'LEASE_NOT_FOUND' });
   });
 });

@@ -328,6 +328,8 @@ function leasesOf(request: Command | Operation): number[] {
   switch (request.type) {
     case 'put':
       return request.lease === undefined || request.lease === 0 ? [] : [request.lease];
+    case 'guarded':
+      return leasesOf(request.change);
     case 'txn':
       return [...new Set([...request.success, ...request.failure].flatMap(leasesOf))];
     default:

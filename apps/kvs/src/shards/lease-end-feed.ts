@@ -1,0 +1,115 @@
+import { placeOfLease, SHARD_SERVICE } from '@lolraft/kvs-client';
+import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
+import { keyAfter, type ShardClient, shardsOf } from '@lolraft/sharding';
+import { type EndCursor, type LeaseEnds, MAX_WAIT_MS } from './ended-leases.js';
+
+const LEASE_PLACES = { from: placeOfLease(1), to: keyAfter(placeOfLease(Number.MAX_SAFE_INTEGER)) };
+/** Milliseconds between two requests to one shard, so that ends come in batches. */
+const PAUSE_MS = 100;
+/** Milliseconds before the feed begins again after a failure. */
+const RETRY_MS = 2_000;
+/** Milliseconds that a response may be late. */
+const TIMEOUT_MS = 5_000;
+
+/** Gets leases that have ended. Undefined: any lease may have. */
+export type EndListener = (ids: readonly number[] | undefined) => void;
+
+export interface LeaseEndFeedDeps {
+  readonly shards: () => Pick<ShardClient, 'map' | 'inGroup'>;
+  readonly clock: Clock;
+  readonly onError: (error: unknown) => void;
+}
+
+/**
+ * Receives the ends of leases for all shards of a node, with one waiting request for each shard that decides about
+ * leases. It runs while it has listeners. It only says when to check a lease: no key is deleted on its word.
+ */
+export class LeaseEndFeed {
+  readonly #deps: LeaseEndFeedDeps;
+  readonly #listeners = new Set<EndListener>();
+  #running: AbortController | undefined;
+  #isComplete = false;
+
+  constructor(deps: LeaseEndFeedDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether listeners get every end. Not while the directory is out of reach, or a leader runs an older build. */
+  get isComplete(): boolean {
+    return this.#isComplete;
+  }
+
+  /** Idempotent. */
+  subscribe(listener: EndListener): void {
+    this.#listeners.add(listener);
+    if (this.#running !== undefined) return;
+    this.#running = new AbortController();
+    void this.#run(this.#running.signal);
+  }
+
+  unsubscribe(listener: EndListener): void {
+    if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return;
+    this.#running?.abort();
+    this.#running = undefined;
+    this.#isComplete = false;
+  }
+
+  /** Never rejects. */
+  async #run(stopped: AbortSignal): Promise<void> {
+    const isStopped = (): boolean => stopped.aborted;
+    while (!isStopped()) {
+      const attempt = new AbortController();
+      let pause = PAUSE_MS;
+      try {
+        await this.#followAll(AbortSignal.any([stopped, attempt.signal]));
+      } catch (error) {
+        // Without the feed, sweepers check all their leases, and report it if that fails too.
+        if (!(error instanceof RaftError)) this.#deps.onError(error);
+        pause = RETRY_MS;
+      }
+      attempt.abort();
+      if (isStopped()) return;
+      this.#isComplete = false;
+      await waitFor(this.#deps.clock, pause, stopped);
+    }
+  }
+
+  /** Resolves once ends may be missing. */
+  async #followAll(signal: AbortSignal): Promise<void> {
+    const groups = await this.#leaseGroups();
+    const cursors = await Promise.all(groups.map((group) => this.#request(group, undefined, signal)));
+    // A later move resets the list of its source. One that came before the cursors shows only in the map.
+    if ((await this.#leaseGroups()).join() !== groups.join() || groups.length === 0 || signal.aborted) return;
+    this.#isComplete = true;
+    this.#notify(undefined);
+    await Promise.race(groups.map((group, i) => this.#follow(group, cursors[i], signal)));
+  }
+
+  async #follow(group: string, first: EndCursor | undefined, signal: AbortSignal): Promise<void> {
+    for (let cursor = first; !signal.aborted; ) {
+      const { ids, ...next } = await this.#request(group, cursor, signal);
+      if (ids === undefined) return;
+      this.#notify(ids);
+      cursor = next;
+      await waitFor(this.#deps.clock, PAUSE_MS, signal);
+    }
+  }
+
+  async #leaseGroups(): Promise<string[]> {
+    const map = await this.#deps.shards().map();
+    return [...new Set(shardsOf(map, LEASE_PLACES).map(({ group }) => group))];
+  }
+
+  async #request(group: string, cursor: EndCursor | undefined, signal: AbortSignal): Promise<LeaseEnds> {
+    const request = new TextEncoder().encode(`${cursor?.generation ?? ''} ${cursor?.count ?? 0} ${group}`);
+    const options = { signal, timeout: MAX_WAIT_MS + TIMEOUT_MS, idempotent: true, waits: true };
+    const response = await this.#deps
+      .shards()
+      .inGroup(group, (client) => client.call(SHARD_SERVICE, 'EndedLeases', request, options));
+    return JSON.parse(new TextDecoder().decode(response)) as LeaseEnds;
+  }
+
+  #notify(ids: readonly number[] | undefined): void {
+    for (const listener of this.#listeners) listener(ids);
+  }
+}
