@@ -1,7 +1,9 @@
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { commonRange, isEmptyRange, type Key, type KeyRange, type Keys, rangeOf, rangesOf } from '../keys/key-range.js';
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
+import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
 import type { ImportContext, Parts } from './parted-app.js';
-import type { CopiedPiece, CopiedRange, Order, Standing } from './orders.js';
+import { type CopiedPiece, type CopiedRange, decodeOrder, type Order, type Standing } from './orders.js';
 import { type Serving, type Stay, withArrival, withDeparture, withoutOld } from './stays.js';
 
 /** What a group remembers of keys that were written to while they are copied. Beyond it, it copies more than it has to. */
@@ -22,6 +24,8 @@ interface Coming {
   readonly round: number;
   /** Where the next piece begins; undefined if the round is complete. */
   readonly next: Key | undefined;
+  /** Of a piece that has not come completely. */
+  readonly fragments?: Fragments | undefined;
 }
 
 /** Holdings as JSON. */
@@ -134,6 +138,9 @@ export class Holdings {
       case 'put':
         this.#put(order, bytes, parts, context);
         return;
+      case 'fragment':
+        this.#addFragment(order, bytes, parts, context);
+        return;
       case 'take':
         if (this.#coming?.round !== order.round || this.#coming.next !== undefined) return;
         this.#take(this.#coming.range, order.move, parts);
@@ -198,6 +205,26 @@ export class Holdings {
     this.#coming = { range: coming.range, round: piece.round, next: piece.next };
   }
 
+  #addFragment(order: FragmentOrder, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
+    const coming = this.#coming;
+    const fragments = withFragment(coming?.fragments, order, bytes);
+    if (coming === undefined || fragments === undefined) return;
+    this.#coming = { ...coming, fragments: order.isLast ? undefined : fragments };
+    const joined = order.isLast ? decodeOrder(joinFragments(fragments)) : undefined;
+    if (joined?.order.type === 'put') this.obey(joined.order, joined.bytes, parts, context);
+  }
+
+  /**
+   * The encoded order that a last fragment would complete now.
+   * @throws {InvalidArgumentError} if others are missing.
+   */
+  joinedWith(order: FragmentOrder, bytes: Uint8Array): Uint8Array {
+    const fragments = withFragment(this.#coming?.fragments, order, bytes);
+    if (fragments === undefined)
+      throw new InvalidArgumentError('this leader has not applied the earlier fragments: send the piece again');
+    return joinFragments(fragments);
+  }
+
   #sweep(parts: Parts, context: OrderContext): void {
     if (this.#leaving?.isReleased === true) {
       this.#unswept = this.#leaving.range;
@@ -233,9 +260,11 @@ export class Holdings {
       if (isEmptyRange(rest)) continue;
       if (room <= 0) return { piece: { ranges, next: rest.from, time }, bytes };
       const exported = parts.exportKeys(rest, room);
-      ranges.push({ from: rest.from, to: exported.next ?? rest.to, length: exported.bytes.length });
+      const copied = { from: rest.from, to: exported.next ?? rest.to, length: exported.bytes.length };
+      ranges.push(copied);
       bytes.push(exported.bytes);
-      room -= exported.bytes.length + RANGE_BYTES + rest.from.length;
+      // The order has both ends of the range as JSON, in which one character may take six bytes.
+      room -= copied.length + Buffer.byteLength(JSON.stringify(copied));
       if (exported.next !== undefined) return { piece: { ranges, next: exported.next, time }, bytes };
     }
     if (!leaving.isReleased || parts.exportCommon === undefined) return { piece: { ranges, time }, bytes };
@@ -253,6 +282,3 @@ export class Holdings {
 
 /** Where what belongs to no key begins: behind all keys. A piece has it as a range without any. */
 const COMMON = '\uffff';
-
-/** What a range takes in a piece beside its content, about. */
-const RANGE_BYTES = 64;

@@ -41,6 +41,17 @@ export type Order =
   | { readonly type: 'come'; readonly move: number; readonly range: KeyRange }
   /** To the target: a piece of the copy. It begins at `from`. */
   | ({ readonly type: 'put'; readonly move: number; readonly round: number; readonly from: Key } & CopiedPiece)
+  /**
+   * To the target: bytes of an encoded `put` order that is larger than an entry. The last fragment applies it. `id` is
+   * that of one encoding: two senders may have other bytes for the same piece.
+   */
+  | {
+      readonly type: 'fragment';
+      readonly move: number;
+      readonly id: string;
+      readonly offset: number;
+      readonly isLast: boolean;
+    }
   /** To the target: `round` was the last one, and from this entry on it serves the range. */
   | { readonly type: 'take'; readonly move: number; readonly round: number }
   /** To the source after the move, or to the target of one that is given up: a piece of the copy that is left goes. */
@@ -84,7 +95,7 @@ export interface ComingStanding {
 }
 
 const ORDERS: ReadonlySet<unknown> = new Set<Order['type']>([
-  ...(['leave', 'round', 'keep', 'come', 'put', 'take', 'sweep'] as const),
+  ...(['leave', 'round', 'keep', 'come', 'put', 'fragment', 'take', 'sweep'] as const),
 ]);
 
 const QUESTIONS: ReadonlySet<unknown> = new Set<Question['type']>(['standing', 'copy']);

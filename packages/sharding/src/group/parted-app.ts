@@ -20,7 +20,7 @@ export interface ImportContext {
 
 /** The content of some keys. */
 export interface ExportedKeys {
-  /** In a form of the app's own. It fits into one command (`maxEntryBytes`). */
+  /** In a form of the app's own. It fits into one message of the transport (`maxMessageBytes`). */
   readonly bytes: Uint8Array;
   /** The first key that is not in it. Absent: the range is complete. */
   readonly next?: Key | undefined;

@@ -1,0 +1,68 @@
+import { RaftError } from '@lolraft/raft-core';
+import { encodeOrder, type Order, type Standing } from '../group/orders.js';
+import type { Key } from '../keys/key-range.js';
+import type { GroupOrders } from './group-orders.js';
+
+/** Bytes of a piece, about. A single key may make it larger. */
+const PIECE_BYTES = 256 * 1024;
+/** If a fragment of this size is refused, an entry cannot hold any order. */
+const MIN_FRAGMENT_BYTES = 256;
+
+export interface PieceRequest {
+  readonly source: string;
+  readonly target: string;
+  readonly move: number;
+  readonly round: number;
+  readonly from: Key;
+}
+
+type Orders = Pick<GroupOrders, 'give' | 'copy'>;
+
+/**
+ * Copies the next piece of a move, in entries that the target accepts. Only the target knows its limit. So a piece that
+ * it refuses is made smaller, and a single key that is too large goes in fragments.
+ * @returns the target's standing; undefined if the source is in another round.
+ * @throws {RaftError}
+ */
+export async function copyPiece(
+  orders: Orders,
+  { source, target, ...position }: PieceRequest,
+): Promise<Standing | undefined> {
+  let refusedBytes = Infinity;
+  for (let maxBytes = PIECE_BYTES; ; ) {
+    const fetched = await orders.copy(source, { ...position, maxBytes });
+    if (fetched === undefined) return undefined;
+    const put: Order = { type: 'put', ...position, ...fetched.piece };
+    try {
+      return await orders.give(target, put, fetched.bytes);
+    } catch (error) {
+      if (!isTooLarge(error)) throw error;
+    }
+    const encoded = encodeOrder(put, fetched.bytes);
+    if (maxBytes === 1) return giveFragments(orders, target, position.move, encoded);
+    // If halving gains nothing, the piece has a large key, which must not be fetched again and again.
+    maxBytes = encoded.length < refusedBytes ? Math.ceil(Math.min(maxBytes, encoded.length) / 2) : 1;
+    refusedBytes = encoded.length;
+  }
+}
+
+async function giveFragments(orders: Orders, target: string, move: number, put: Uint8Array): Promise<Standing> {
+  const id = crypto.randomUUID();
+  let size = Math.min(PIECE_BYTES, put.length);
+  for (let offset = 0; ; ) {
+    const bytes = put.subarray(offset, offset + size);
+    const isLast = offset + bytes.length === put.length;
+    try {
+      const standing = await orders.give(target, { type: 'fragment', move, id, offset, isLast }, bytes);
+      if (isLast) return standing;
+      offset += bytes.length;
+    } catch (error) {
+      if (!isTooLarge(error) || size <= MIN_FRAGMENT_BYTES) throw error;
+      size = Math.ceil(size / 2);
+    }
+  }
+}
+
+function isTooLarge(error: unknown): boolean {
+  return error instanceof RaftError && error.code === 'ENTRY_TOO_LARGE';
+}

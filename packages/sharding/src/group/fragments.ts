@@ -1,0 +1,30 @@
+import type { Order } from './orders.js';
+
+/** The cluster version since which a log may have fragments. */
+export const FRAGMENTS_SINCE = 5;
+
+export type FragmentOrder = Extract<Order, { type: 'fragment' }>;
+
+/** The first fragments of a `put` order, as a snapshot keeps them. */
+export interface Fragments {
+  readonly id: string;
+  /** Bytes of all chunks together. */
+  readonly length: number;
+  /** In base64. */
+  readonly chunks: readonly string[];
+}
+
+/** The fragments with one more. Undefined if it neither begins an order, nor is the next one of the present order. */
+export function withFragment(
+  present: Fragments | undefined,
+  { id, offset }: FragmentOrder,
+  bytes: Uint8Array,
+): Fragments | undefined {
+  const before = offset === 0 ? { id, length: 0, chunks: [] } : present;
+  if (before?.id !== id || before.length !== offset) return undefined;
+  return { id, length: offset + bytes.length, chunks: [...before.chunks, Buffer.from(bytes).toString('base64')] };
+}
+
+export function joinFragments({ chunks }: Fragments): Uint8Array {
+  return Buffer.concat(chunks.map((chunk) => Buffer.from(chunk, 'base64')));
+}
