@@ -8,6 +8,7 @@ import {
   encodeError,
   InvalidArgumentError,
   type RaftApp,
+  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type Steps,
@@ -15,6 +16,7 @@ import {
 } from '@lolraft/raft-core';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
+import { FRAGMENTS_SINCE } from './fragments.js';
 import { Holdings, type StoredHoldings } from './holdings.js';
 import { decodeOrder, decodeQuestion, type Question } from './orders.js';
 import type { PartedApp } from './parted-app.js';
@@ -106,7 +108,9 @@ export class ShardApp implements RaftApp {
   }
 
   validate(payload: Uint8Array, terms: CommandTerms): void {
-    if (decodeOrder(payload) !== undefined) return;
+    const type = decodeOrder(payload)?.order.type;
+    if (type === 'fragment') requireClusterVersion(FRAGMENTS_SINCE, terms.clusterVersion, 'to move so large a key');
+    if (type !== undefined) return;
     this.#app.keysOfCommand(payload);
     this.#app.validate?.(payload, terms);
   }
@@ -119,6 +123,8 @@ export class ShardApp implements RaftApp {
   /** Lets the app refuse the keys that an order brings: see `Parts.checkImport`. */
   #checkOrder(payload: Uint8Array): Uint8Array {
     const ordered = this.#app.checkImport === undefined ? undefined : decodeOrder(payload);
+    if (ordered?.order.type === 'fragment' && ordered.order.isLast)
+      this.#checkOrder(this.#holdings.joinedWith(ordered.order, ordered.bytes));
     let at = 0;
     if (ordered?.order.type === 'put')
       for (const { length } of ordered.order.ranges) {

@@ -1,11 +1,9 @@
 import { UnavailableError } from '@lolraft/raft-core';
+import { copyPiece } from '../client/copy-piece.js';
 import type { GroupOrders } from '../client/group-orders.js';
 import type { MapChange } from '../directory/changes.js';
 import type { Move } from '../directory/shard-map.js';
 import { nextStep } from './next-step.js';
-
-/** Content that one piece brings, about, in bytes. A command has to hold it, and the largest key of the app. */
-const PIECE_BYTES = 256 * 1024;
 
 export interface MoveSite {
   readonly orders: Pick<GroupOrders, 'give' | 'standing' | 'copy'>;
@@ -39,10 +37,10 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
         break;
       case 'copy': {
         const { round, from: first } = step;
-        const fetched = await orders.copy(from, { move: id, round, from: first, maxBytes: PIECE_BYTES });
+        const copied = await copyPiece(orders, { source: from, target: to, move: id, round, from: first });
         // Somebody else has brought the target to another round.
-        if (fetched === undefined) return;
-        target = await orders.give(to, { type: 'put', move: id, round, from: first, ...fetched.piece }, fetched.bytes);
+        if (copied === undefined) return;
+        target = copied;
         break;
       }
       case 'order':
