@@ -69,6 +69,20 @@ export const SHARDING: readonly Mutant[] = [
     'if (!hasWork || !feed.isComplete) this.reset();',
     'if (!hasWork) this.reset();',
   ),
+  sharding(
+    'fragments-of-two-senders-are-joined',
+    'a move changes no value',
+    'group/fragments',
+    'before?.id !== id ||',
+    'before === undefined ||',
+  ),
+  sharding(
+    'fragments-enter-the-log-of-older-builds',
+    'rule 20',
+    'group/fragments',
+    'FRAGMENTS_SINCE = 5',
+    'FRAGMENTS_SINCE = 1',
+  ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
   sharding(
     'stores-enter-the-map-of-older-builds',
