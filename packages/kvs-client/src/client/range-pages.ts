@@ -63,6 +63,12 @@ export async function* readPages(
       next = asOfNow(asked);
       continue;
     }
+    if (stretch !== undefined && stretch.group !== page.group) {
+      // The keys have moved without a new revision. The former group may never have had those behind this page.
+      const { revision: pinned } = stretch;
+      endStretch(asked.key);
+      stretch = { key: asked.key, group: page.group, revision: pinned };
+    }
     stretch ??= { key: asked.key, group: page.group, revision: page.revision };
     yield* page.result.kvs;
     left -= page.result.kvs.length;
