@@ -3,6 +3,7 @@ import { keysOf, type KeyRange as WatchedRange, placeOfLease } from '@lolraft/kv
 import type { CommandTerms, StoredSnapshot } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
+  endsBehind,
   type ExportedKeys,
   holdsKey,
   type ImportContext,
@@ -36,6 +37,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   /** In keys of bytes. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
+  #hasWideBoundary = false;
 
   constructor({ onServing, ...options }: ShardedKvsAppOptions) {
     super(options);
@@ -82,7 +84,13 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     const { request } = readQuery(payload);
     if (request === undefined) return ALL_KEYS;
     refuseOnShards(request);
-    return keysOf(request);
+    const keys = keysOf(request);
+    return this.#hasWideBoundary && !this.#isInstalling ? keys.filter((range) => !this.#holdsAllBytes(range)) : keys;
+  }
+
+  /** Clients round a boundary that stands for no bytes up to the next key. No key is in what they ask for beyond it. */
+  #holdsAllBytes({ from, to }: KeyRange): boolean {
+    return this.#serving.held.some((held) => held.from <= from && !endsBehind(to, held.to));
   }
 
   override validate(payload: Uint8Array, terms: CommandTerms): void {
@@ -121,6 +129,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   onServing({ held, stays, settled }: Serving): void {
     const before = JSON.stringify(this.#serving.held);
     this.#serving = { held: held.flatMap(inBytes), stays: stays.flatMap(inBytes), settled };
+    this.#hasWideBoundary = held.some(({ to = '' }) => /[\u0100-\uffff]/.test(to));
     this.#isInstalling = false;
     // From the first move on: until then, a member may run that does not know of shards yet.
     if (settled > 0) this.store.divideLeases((id) => this.isHomeOf(id));
