@@ -11,6 +11,7 @@ import {
 } from '@lolraft/sharding';
 import { isDeepStrictEqual } from 'node:util';
 import type { OnlineCall } from '../command.js';
+import { boundaryKey } from './boundary-key.js';
 import type { ShardAction, ShardFlags } from './shard-actions.js';
 
 function mapLines(map: ShardMap): string[] {
@@ -177,5 +178,7 @@ export async function runShards(
   args: readonly string[],
 ): Promise<number> {
   await using admin = new ShardAdmin({ ...call.connection, directory: call.namedGroup });
-  return await ACTIONS[action](admin, call, ...args);
+  const [key = '', ...rest] = args;
+  const hasKey = action === 'split' || action === 'merge' || action === 'move';
+  return await ACTIONS[action](admin, call, hasKey ? await boundaryKey(key, admin, call.client) : key, ...rest);
 }
