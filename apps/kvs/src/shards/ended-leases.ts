@@ -36,7 +36,7 @@ export class EndedLeases {
     this.#wake();
   }
 
-  /** Leases may end without `add` from now on, or have done so: the leader, the state or the served keys have changed. */
+  /** Ends may be missing from the list: the leader, the state or the served keys have changed. */
   reset(): void {
     this.#generation = randomUUID();
     this.#ids = [];

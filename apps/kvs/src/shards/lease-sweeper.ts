@@ -50,8 +50,8 @@ export interface SweptShard {
  * Deletes the keys of a shard whose lease has ended in another one, or here.
  *
  * Only the shard that has the place of a lease knows whether it lives. It is asked once for each lease that keys here
- * are attached to, and again when the feed reports an end. Whatever was attached to an ended lease before the request is
- * deleted, unless it has changed since. Two sweepers at a time do no harm, nor does one that does not lead any more.
+ * are attached to, and again when the feed reports an end. Whatever was attached to an ended lease before the request
+ * is deleted, unless it has changed since. Two sweepers at a time do no harm, nor does one that leads no more.
  */
 export class LeaseSweeper {
   readonly #shard: SweptShard;

@@ -7,8 +7,8 @@ const KVS_METHOD = ['lol.kvs.v1.Lessor', 'TimeToLive'] as const;
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
 
 /**
- * The boundary that a key of the command line means. The key-value server has one character for each byte, so a text with
- * a wider character is no key there: it is taken as UTF-8, as `kvs` takes it. A boundary of the map stays as it is.
+ * The boundary that a key of the command line means. The key-value server has one character for each byte, so a text
+ * with a wider character is no key there: it is taken as UTF-8, as by `kvs`. A boundary of the map stays as it is.
  */
 export async function boundaryKey(
   key: string,

@@ -1,8 +1,13 @@
 import type { Answer, AnswerEnd } from '@lolraft/raft-client';
 import { copyBytes, readAnswer } from '@lolraft/raft-core';
 import type { ShardClient } from '@lolraft/sharding/client';
-import type { KnownShards } from './known-shards.js';
 import { asKvsError } from './kvs-error.js';
+
+/** What a call needs of `KnownShards`. */
+interface ShardFinder {
+  readonly known: ShardClient | undefined;
+  after(error: unknown): Promise<ShardClient>;
+}
 
 /** How a kind of request is asked. */
 export interface Way<O> {
@@ -12,7 +17,7 @@ export interface Way<O> {
 
 /** One command or query. It goes to the store, and on to the shards if the store says that there are some. */
 export class StoreCall<T, O> implements AnswerEnd {
-  readonly #shards: KnownShards;
+  readonly #shards: ShardFinder;
   readonly #way: Way<O>;
   readonly #options: O | undefined;
   readonly #read: (answer: Answer) => T;
@@ -21,7 +26,7 @@ export class StoreCall<T, O> implements AnswerEnd {
 
   /** @param read makes of the answer what `resolve` gets. */
   constructor(
-    shards: KnownShards,
+    shards: ShardFinder,
     way: Way<O>,
     options: O | undefined,
     read: (answer: Answer) => T,

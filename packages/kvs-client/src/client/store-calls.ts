@@ -31,7 +31,8 @@ import { resultOf, type StoreAnswer } from './result-of.js';
 import { StoreCall, type Way } from './store-call.js';
 
 const NO_COMMON_STATS =
-  'this store has shards, which have no revision in common: each counts its own changes, so ask for the size of each shard';
+  'this store has shards, which have no revision in common: ' +
+  'each counts its own changes, so ask for the size of each shard';
 
 /** @param group Undefined: that of the client. @returns an answer for each lease. */
 type LeaseCall<T> = (

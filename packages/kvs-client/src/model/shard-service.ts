@@ -8,6 +8,6 @@ export const SHARD_METHODS = {
   Compact: { kind: 'unary', role: 'write' },
   /** Sets how much of its past the shard keeps from now on, and those that get keys of it: before the id, there are the bytes and a space. */
   Retain: { kind: 'unary', role: 'write' },
-  /** For nodes. Waits until leases have ended in the shard. Before the id, there are the generation and count of a cursor. */
+  /** For nodes. Waits until leases have ended in the shard. A cursor's generation and count precede the id. */
   EndedLeases: { kind: 'unary', role: 'read' },
 } as const satisfies Readonly<Record<string, MethodDescription>>;
