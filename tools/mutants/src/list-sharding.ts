@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const sharding = mutantsOf('packages/sharding/src');
+const kvs = mutantsOf('apps/kvs/src');
 const client = mutantsOf('packages/raft-client/src');
 
 /** Faults of services that are split over groups: of the fences that keep each key in one place, and of who follows the keys. */
@@ -39,6 +40,48 @@ export const SHARDING: readonly Mutant[] = [
     'host/initial-groups',
     'await this.#create(first, members, restore);',
     'await this.#create(DIRECTORY, members);\n        await this.#create(first, members, restore);',
+  ),
+  sharding(
+    'a-client-takes-the-map-of-another-service',
+    'a client stays with its service',
+    'client/host-maps',
+    '(host.store === undefined || host.store === other.hosts[id]?.store)',
+    'other.epoch > 0',
+  ),
+  client(
+    'a-write-in-doubt-is-withdrawn',
+    'a command is applied once',
+    'calls',
+    "call.outcome === 'not_applied' && selects(",
+    'selects(',
+  ),
+  kvs(
+    'a-copied-lease-has-a-deadline',
+    'a lease never ends early',
+    'service/store-leases',
+    '(app.isHomeOf(id) ? app.store.leases.get(id) : undefined)',
+    'app.store.leases.get(id)',
+  ),
+  kvs(
+    'a-sweeper-trusts-an-incomplete-feed',
+    'the keys of an ended lease are deleted',
+    'shards/lease-sweeper',
+    'if (!hasWork || !feed.isComplete) this.reset();',
+    'if (!hasWork) this.reset();',
+  ),
+  sharding(
+    'fragments-of-two-senders-are-joined',
+    'a move changes no value',
+    'group/fragments',
+    'before?.id !== id ||',
+    'before === undefined ||',
+  ),
+  sharding(
+    'fragments-enter-the-log-of-older-builds',
+    'rule 20',
+    'group/fragments',
+    'FRAGMENTS_SINCE = 5',
+    'FRAGMENTS_SINCE = 1',
   ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
   sharding(

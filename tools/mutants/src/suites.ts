@@ -74,6 +74,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-client': [
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },
     { project: 'packages/raft-client' },
+    { project: 'packages/sharding', only: /^client\b/, sources: /\/calls\.ts$/ },
   ],
   'packages/raft-testkit': [{ project: 'packages/raft-testkit', only: /^history\/(brute-force|verdicts)\b/ }],
   'packages/kvs-client': [{ project: 'packages/kvs-client', only: /^watch\b/ }],
@@ -117,6 +118,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       only: /^etcd\/(import|bolt-file)\./,
       sources: /\/etcd\/(import|bolt)\/|\/bcrypt|\/users-items/,
     },
+    { project: 'apps/kvs', only: /^shards\/(moving-leases|lease-sweeper)/, sources: /\/(store-leases|lease-sweeper)/ },
     { project: 'apps/kvs', only: /^etcd\/lease-renewals/, sources: /\/lease-renewals/ },
     { project: 'apps/kvs', only: /^state\/lease-aliases/, sources: /\/(lease-aliases|machine|shown-leases)\.ts$/ },
     { project: 'apps/kvs', only: /^etcd\/lease-ids/, sources: /\/lease-ids/ },
