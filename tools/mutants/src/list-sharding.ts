@@ -40,6 +40,27 @@ export const SHARDING: readonly Mutant[] = [
     'await this.#create(first, members, restore);',
     'await this.#create(DIRECTORY, members);\n        await this.#create(first, members, restore);',
   ),
+  sharding(
+    'a-conversion-begins-from-the-initial-members',
+    'the directory has the members of the first group',
+    'host/initial-groups',
+    'if (this.#lacksOnlyDirectory()) return',
+    "if (this.#lacksOnlyDirectory() && initial !== 'new') return",
+  ),
+  sharding(
+    'a-sharded-service-is-converted-again',
+    'rule 21',
+    'host/conversion',
+    '(value).value.last > 0',
+    '(value).value.last < 0',
+  ),
+  sharding(
+    'a-cut-stops-a-learner-without-shards',
+    'no member stops before its restart',
+    'moves/check-members',
+    'membership.members.map(',
+    "membership.members.filter(({ role }) => role === 'voter').map(",
+  ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
   sharding(
     'stores-enter-the-map-of-older-builds',

@@ -79,6 +79,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/kvs-client': [{ project: 'packages/kvs-client', only: /^watch\b/ }],
   'packages/lock-client': [{ project: 'packages/lock-client', except: /^chaos\b/ }],
   'packages/sharding': [
+    { project: 'packages/sharding', only: /^host\b/, sources: /\/(conversion|check-members|initial-groups)/ },
     { project: 'packages/sharding', except: /^sim\b/ },
     { project: 'packages/sharding', only: /^sim\b/ },
   ],

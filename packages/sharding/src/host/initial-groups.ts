@@ -26,6 +26,7 @@ export interface InitialGroupsOptions {
 /**
  * Creates the two groups that exist before the map: the first group, and the directory. Only the options of a host
  * bootstrap them. The map never does, because it does not know whether the first group began from a backup.
+ * If the first group has run without a directory, `Conversion` bootstraps that.
  */
 export class InitialGroups {
   readonly #options: InitialGroupsOptions;
@@ -37,6 +38,7 @@ export class InitialGroups {
   /** @returns A function that removes the listeners from the host. @throws {RaftError} */
   async create(): Promise<() => void> {
     const { host, initial, members, first, restore } = this.#options;
+    if (this.#lacksOnlyDirectory()) return this.#joinOnRequest();
     if (initial === 'new') {
       if (!this.#hasJoined()) {
         // The directory comes last: it can be created after a crash, while the backup may be gone by then.
@@ -49,9 +51,6 @@ export class InitialGroups {
     if (members.some(({ id, initialStore }) => id === host.id && initialStore === host.storeId)) {
       await this.#create(DIRECTORY, undefined);
       await this.#create(first, undefined);
-    } else {
-      const record = this.#interruptedRecord();
-      if (record !== undefined) await this.#create(DIRECTORY, record);
     }
     return stopListening;
   }
@@ -60,19 +59,15 @@ export class InitialGroups {
   #hasJoined(): boolean {
     const { host, first } = this.#options;
     if (this.#group(first)?.consensusState.configuration.voters.length === 0) return true;
-    return host.listGroups().some(({ id }) => id === DIRECTORY || isLaterGroup(id));
+    return hasShardedGroups(host);
   }
 
-  /** The bootstrap record of the first group, if it binds this store and a crash came before the directory. */
-  #interruptedRecord(): readonly MemberOption[] | undefined {
-    const { host, members, first } = this.#options;
+  /** Whether the first group is past its bootstrap, and is the only one: as in a store without shards. */
+  #lacksOnlyDirectory(): boolean {
+    const { host, first } = this.#options;
     const state = this.#group(first)?.consensusState;
-    if (state === undefined || this.#hasJoined() || !members.some(({ id }) => id === host.id)) return undefined;
-    const base = state.snapshot;
-    // The record is the first entry. A later configuration shows a store that has run without shards.
-    if (base.configurationIndex !== 0 || state.configurations.current.index > base.index + 1) return undefined;
-    const record = base.configuration.voters.map(({ id, address, store }) => ({ id, address, initialStore: store }));
-    return record.some(({ id, initialStore }) => id === host.id && initialStore === host.storeId) ? record : undefined;
+    if (state === undefined || hasShardedGroups(host)) return false;
+    return state.configurations.current.agreed || state.log.lastIndex > state.snapshot.index;
   }
 
   /** The directory may need the vote of this host before any map can tell the host to create a replica. */
@@ -116,6 +111,19 @@ export class InitialGroups {
     if (host.listGroups().some((group) => group.id === id)) return;
     await createReplica(host, id, { ...groupOptions(id), ...(restore !== undefined && { restore }) }, members);
   }
+}
+
+/** Whether the host has, or has had, a group that only a sharded service has. */
+export function hasShardedGroups(host: Pick<RaftHost, 'listGroups'>): boolean {
+  return host.listGroups().some(({ id }) => id === DIRECTORY || isLaterGroup(id));
+}
+
+/**
+ * The addresses of the members of the first group, if the host has a replica. The hosts that its options name may have
+ * been removed before the service got shards.
+ */
+export function storedAddresses(host: Pick<RaftHost, 'groups'>, first: string): string[] {
+  return host.groups.get(groupId(first))?.consensusState.configuration.voters.map(({ address }) => address) ?? [];
 }
 
 /**

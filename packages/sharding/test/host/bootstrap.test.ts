@@ -1,4 +1,4 @@
-import { BUILD_VERSIONS, nodeId, type RaftGroup, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import { BUILD_VERSIONS, type RaftGroup, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { ShardMap } from '../../src/index.js';
@@ -206,19 +206,6 @@ describe('the explicit bootstrap of a sharded service', function () {
     await hosts.stop('h2');
     await hosts.start(['h2'], { initial: 'new' });
     await hosts.put('a', 'new');
-  });
-
-  it('is not inferred for a store without shards whose members have changed', async () => {
-    await using hosts = new Hosts(['h1']);
-    const members = await hosts.record();
-    const start = hosts.start(['h1'], { initial: 'new', members, prepare: crashBetweenGroups });
-    expect(await start.catch(String)).to.equal('Error: crash');
-    const main = hosts.replica('h1', 'main')!;
-    await until('it leads', () => main.status().role === 'leader' && main.status().appliedIndex > 1);
-    await main.changeMembership([{ type: 'prioritize', id: nodeId('h1'), priority: 1 }]);
-    await hosts.stop('h1');
-    await hosts.start(['h1'], { initial: 'existing' });
-    expect(hosts.replica('h1', 'directory')).to.equal(undefined);
   });
 
   it('is not repeated by an empty host, whether its members have stores or not', async () => {

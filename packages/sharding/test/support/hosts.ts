@@ -24,6 +24,8 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly build?: VersionRange;
   /** Milliseconds for which an empty host listens for an older service. */
   readonly redialTime?: number;
+  /** Runs only the first group, as a service does that has no shards yet. */
+  readonly withoutShards?: boolean;
   /** Called before the duties begin. */
   readonly prepare?: (host: RaftHost) => void;
 }
@@ -54,7 +56,8 @@ export class Hosts implements AsyncDisposable {
     await Promise.all(ids.map((id) => this.#start(id, { ...this.#defaults, ...options })));
   }
 
-  async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...given }: StartOptions): Promise<void> {
+  async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
+    const { withoutShards = false, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
     const duties = new ShardDuties({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
@@ -71,13 +74,14 @@ export class Hosts implements AsyncDisposable {
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
         consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
         storedGroups: duties.storedGroups,
-        services: duties.services,
+        services: withoutShards ? [] : duties.services,
+        ...(withoutShards && { groups: { main: duties.storedGroups('main') } }),
       },
       build,
     );
     this.#running.set(id, { host, duties });
     prepare?.(host);
-    await duties.begin(host, { clients: this.network.client() });
+    if (!withoutShards) await duties.begin(host, { clients: this.network.client() });
   }
 
   #storageOf(id: string): MemoryStorage {
@@ -112,6 +116,10 @@ export class Hosts implements AsyncDisposable {
 
   replica(id: string, group: string): RaftGroup | undefined {
     return this.#running.get(id)?.host.groups.get(groupId(group));
+  }
+
+  hasNote(id: string): boolean {
+    return this.#running.get(id)?.host.note !== undefined;
   }
 
   async put(key: string, value: string): Promise<void> {

@@ -1,0 +1,89 @@
+import { type MemberChange, nodeId } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { Hosts, type StartOptions, until } from '../support/hosts.js';
+
+const THREE = ['h1', 'h2', 'h3'];
+const add = (id: string, role: 'voter' | 'learner' = 'voter'): MemberChange => ({
+  type: 'add',
+  id: nodeId(id),
+  address: `mem:${id}`,
+  role,
+});
+
+/** Starts the hosts without shards. h1 is the only initial member, and makes these changes. */
+async function grow(hosts: Hosts, ids: readonly string[], changes: readonly MemberChange[]): Promise<void> {
+  await hosts.start(ids, { withoutShards: true });
+  const main = hosts.replica('h1', 'main')!;
+  await until('h1 leads', () => main.status().role === 'leader' && main.status().appliedIndex > 0);
+  await main.changeMembership(changes);
+}
+
+async function restart(hosts: Hosts, ids: readonly string[], options: StartOptions = {}): Promise<void> {
+  for (const id of ids) {
+    await hosts.stop(id);
+    await hosts.start([id], options);
+  }
+}
+
+/** Collects what the hosts wait for. */
+function troubles(): { onTrouble: (what: string, error: unknown) => void; has: (text: string) => boolean } {
+  const lines = new Set<string>();
+  return {
+    onTrouble: (_, error) => void lines.add(String(error)),
+    has: (text) => [...lines].some((line) => line.includes(text)),
+  };
+}
+
+describe('the conversion of a service without shards', function () {
+  this.timeout(120_000);
+
+  it('waits for the last voter, and begins the directory and the map from the present voters', async () => {
+    const { onTrouble, has } = troubles();
+    await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble });
+    await grow(hosts, THREE, [add('h2'), add('h3')]);
+    await restart(hosts, ['h1', 'h2']);
+    await until('a host waits for h3', () => has('h3 still runs without shards') || hosts.replica('h1', 'directory'));
+    for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
+    await restart(hosts, ['h3']);
+    const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
+    expect(Object.values(groups).map((group) => group.hosts)).to.deep.equal([THREE, THREE, THREE]);
+  });
+
+  it('needs no initial member, and makes no cut while a learner runs without shards', async () => {
+    const { onTrouble, has } = troubles();
+    await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, endpoints: ['mem:h1'] });
+    const removal = { type: 'remove', id: nodeId('h1') } as const;
+    await grow(hosts, [...THREE, 'h4'], [add('h2'), add('h3'), add('h4', 'learner'), removal]);
+    await hosts.stop('h1');
+    await restart(hosts, ['h2', 'h3']);
+    const isCutting = async (): Promise<boolean> => (await hosts.admin.map()).shards.length > 1;
+    await until('the cut waits for h4', async () => has('h4 still runs without shards') || (await isCutting()));
+    expect(await isCutting()).to.equal(false);
+    await restart(hosts, ['h4']);
+    const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
+    expect(groups['directory']?.hosts).to.deep.equal(['h2', 'h3']);
+  });
+
+  it('does not happen on a host of a sharded service that has only the first group, while the directory is down', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1', 'h2']);
+    await hosts.split('m', ['h1']);
+    await hosts.untilMap('has moved the keys', ({ moves }) => moves.length === 0);
+    await hosts.place('main', ['h2']);
+    await hosts.stop('h1', 'h2');
+    let attempts = 0;
+    const prepare: StartOptions['prepare'] = (host) => {
+      const main = host.group('main');
+      const status = main.status.bind(main);
+      main.status = () => {
+        attempts++;
+        return status();
+      };
+    };
+    await hosts.start(['h2'], { prepare });
+    const directory = (): unknown => hosts.replica('h2', 'directory');
+    await until('h2 has had its chances', () => attempts > 40 || hosts.hasNote('h2') || directory());
+    expect(directory()).to.equal(undefined);
+  });
+});
