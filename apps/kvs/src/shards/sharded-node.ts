@@ -200,7 +200,11 @@ export function composeSharded(
       const caller = credential === undefined ? {} : { credential };
       await duties.begin(host, { clients, ...caller });
       const writes = new OwnWrites((group) => host.groups.get(group), STANDING);
-      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints });
+      const own = new KvsClient({
+        ...caller,
+        transport: writes.transport(clients),
+        endpoints: [...endpoints, host.address],
+      });
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([

@@ -20,8 +20,9 @@ import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
-import { Conductor, type ConductorTimes } from '../moves/conductor.js';
-import { InitialGroups } from './initial-groups.js';
+import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
+import { Conversion } from './conversion.js';
+import { InitialGroups, storedAddresses } from './initial-groups.js';
 import { Steward } from './steward.js';
 
 export interface ShardDutyOptions {
@@ -72,6 +73,7 @@ interface Running {
   readonly groups: GroupClients;
   readonly conductor: Conductor;
   readonly steward: Steward;
+  readonly conversion: Conversion;
   readonly stopListening: () => void;
 }
 
@@ -123,7 +125,14 @@ export class ShardDuties implements AsyncDisposable {
     const initialGroups = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
     const stopListening = await new InitialGroups(initialGroups).create();
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
-    const directory = new DirectoryClient({ ...caller, endpoints });
+    const addresses = [...new Set([...endpoints, ...storedAddresses(host, first)])];
+    const directory = new DirectoryClient({ ...caller, endpoints: addresses });
+    const conversion = new Conversion({
+      ...initialGroups,
+      caller: { ...caller, endpoints },
+      knowsMap: () => directory.known.epoch > 0,
+      interval: times.interval ?? CONDUCTOR_TIMES.interval,
+    });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
     const conductor = new Conductor({
@@ -142,7 +151,8 @@ export class ShardDuties implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    this.#running = { host, directory, groups, conductor, steward, stopListening };
+    this.#running = { host, directory, groups, conductor, steward, conversion, stopListening };
+    conversion.start();
     conductor.start();
     steward.start();
     return directory;
@@ -156,10 +166,10 @@ export class ShardDuties implements AsyncDisposable {
 
   async #close(): Promise<void> {
     if (this.#running === undefined) return;
-    const { directory, groups, conductor, steward, stopListening } = this.#running;
+    const { directory, groups, conductor, steward, conversion, stopListening } = this.#running;
     stopListening();
     // Calls that are under way end with the clients.
-    const ends = [conductor.close(), steward.close()];
+    const ends = [conductor.close(), steward.close(), conversion.close()];
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);
   }

@@ -1,12 +1,12 @@
-import { type Clock, MethodNotFoundError, waitFor } from '@lolraft/raft-core';
+import { type Clock, waitFor } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
-import { askForMap } from '../directory/map-service.js';
-import { hostsOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { placeNew } from '../planner/plan.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { advanceMove } from './advance-move.js';
+import { checkMembersHaveShards } from './check-members.js';
 import { nextCut } from './next-cut.js';
 import { placeGroup } from './place-group.js';
 import { spreadLeaders } from './spread-leaders.js';
@@ -52,8 +52,6 @@ export class Conductor {
   readonly #tasks = new Map<string, Promise<void>>();
   /** When groups were first seen without keys. */
   readonly #emptySince = new Map<string, number>();
-  /** Hosts that are known to obey orders. */
-  readonly #able = new Set<string>();
   /** When leaders were last spread. */
   #spreadAt: number;
   #wake: () => void = () => undefined;
@@ -119,22 +117,7 @@ export class Conductor {
    */
   async #cut(map: ShardMap, range: KeyRange): Promise<void> {
     const group = shardsOf(map, range)[0]?.group ?? '';
-    const members = map.groups[group] === undefined ? [] : hostsOf(map.groups[group]);
-    await this.#options.groups.call(group, map, (client) =>
-      Promise.all(
-        members
-          .filter((id) => !this.#able.has(id))
-          .map(async (id) => {
-            try {
-              await askForMap(client, map.hosts[id]?.address);
-              this.#able.add(id);
-            } catch (error) {
-              // Who does not answer has to start anyway.
-              if (error instanceof MethodNotFoundError) throw error;
-            }
-          }),
-      ),
-    );
+    if (group === map.first) await this.#options.groups.call(group, map, checkMembersHaveShards);
     await this.#options.directory.change({ type: 'move', range, to: placeNew(map) });
   }
 
