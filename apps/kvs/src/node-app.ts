@@ -29,6 +29,7 @@ import type { Lessor } from './api/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
 import { quotaReport } from './quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
+import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './state/stats-query.js';
 
 export interface KvsSettings {
@@ -257,6 +258,7 @@ export const KVS: NodeApp<KvsSettings> = {
         invariant(app !== undefined, 'a group that the settings do not name');
         return { app };
       },
+      checkStored: (stored) => refuseStoredShards(stored, groups),
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
       readYourWrites: true,

@@ -1,4 +1,12 @@
-import type { AccessRole, GroupId, GroupOptions, MaybePromise, MountedService, RaftHost } from '@lolraft/raft-core';
+import type {
+  AccessRole,
+  GroupId,
+  GroupOptions,
+  MaybePromise,
+  MountedService,
+  RaftHost,
+  StoredState,
+} from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
@@ -48,6 +56,11 @@ export interface Composition {
    * app founds the first ones in `attach`, and the node goes on without any.
    */
   placedGroup?(id: GroupId): GroupOptions;
+  /**
+   * Checks that these settings fit the data directory, before any group starts.
+   * @throws {InvalidArgumentError} that names the setting.
+   */
+  checkStored?(stored: StoredState): void;
   /** Size of the largest command in bytes. */
   readonly maxEntryBytes?: number;
   /** Whether the app writes by itself, also on nodes that do not lead. */

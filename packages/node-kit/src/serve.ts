@@ -204,6 +204,7 @@ async function startHost(
   const storage = opened ?? (await storageOf(settings, log));
   let cluster: ClusterOption;
   try {
+    composition.checkStored?.(await storage.load());
     await warnOfIgnoredRestore(settings, storage, log);
     cluster = await clusterOf(settings, storage, tls, log, signal);
   } catch (error) {

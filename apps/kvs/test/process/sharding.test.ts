@@ -69,6 +69,11 @@ describe('a store without shards', function () {
     await gone(client, '/held');
     for (const key of counted) await client.delete(key);
     await hasAll(store, kept);
+
+    await fleet.terminate('n3');
+    fleet.flags = [];
+    expect((await (await fleet.launch('n3')).exited).code).to.equal(2);
+    expect(fleet.log('n3')).to.include('add --shards');
   });
 
   it('becomes one with shards elsewhere by a backup, and keeps the revisions of its keys', async () => {

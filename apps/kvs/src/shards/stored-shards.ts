@@ -1,0 +1,16 @@
+import { InvalidArgumentError, type StoredState } from '@lolraft/raft-core';
+import { DIRECTORY, isLaterGroup } from '@lolraft/sharding';
+
+/**
+ * Refuses to run the data directory of a store with shards as one without.
+ * @param groups that the settings name. A store without shards may use any names.
+ * @throws {InvalidArgumentError}
+ */
+export function refuseStoredShards({ groups: stored, removed = [] }: StoredState, groups: readonly string[]): void {
+  // Older builds create an empty replica of the directory before the conversion has begun.
+  const used = stored.filter(({ lastIndex }) => lastIndex > 0).map(({ group }) => group);
+  if ([...used, ...removed].some((id) => !groups.includes(id) && (id === DIRECTORY || isLaterGroup(id))))
+    throw new InvalidArgumentError(
+      'this data directory belongs to a store with shards: add --shards (or KVS_SHARDS), as on the other nodes',
+    );
+}
