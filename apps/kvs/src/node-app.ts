@@ -70,9 +70,8 @@ async function importEtcd(file: string, hasShards: boolean): Promise<ImportedBac
 
 export const KVS_BACKUP: AppBackup = {
   async read(state) {
-    const { decodeState } = await import('./snapshot/decode-state.js');
-    const { size: keys, revision } = await decodeState(state);
-    return { keys, revision };
+    const { verifyState } = await import('./snapshot/decode-state.js');
+    return verifyState(state);
   },
   async *restored(state) {
     const { restoredState } = await import('./snapshot/restored-state.js');

@@ -33,6 +33,13 @@ export const RESTORE: readonly Mutant[] = [
     '{ state: backup.restored }',
     '{}',
   ),
+  kvs(
+    'a-backup-keeps-a-failed-transfer',
+    'kvs: a backup has every key once',
+    'shards/joined-store',
+    'this.#spool.truncate(position);',
+    'this.#spool.truncate(Math.max(position, this.#spool.position));',
+  ),
   core(
     'a-node-with-a-backup-joins-an-earlier-restore',
     LEFTOVER,

@@ -112,6 +112,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
+    { project: 'apps/kvs', only: /^shards\/joined-store/, sources: /\/(joined-store|record-spool)/ },
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
     {
       project: 'apps/kvs',

@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { type Connection, processTerminal } from '@lolraft/cli-kit';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
 import type { Gathering } from '@lolraft/node-kit';
@@ -6,14 +7,14 @@ import type { Gathering } from '@lolraft/node-kit';
 export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {
   await using probe = new KvsClient(connection);
   if (!(await hasShards(probe))) return undefined;
-  return async function* (options) {
+  return async function* ({ folder = tmpdir(), ...options }) {
     const { saveShards } = await import('./save-shards.js');
     await using client = new KvsClient(connection);
     const onProgress = (done: number, shards: number): void => {
       processTerminal.progress(`${done} of ${shards} shards`);
     };
     try {
-      yield* saveShards(client, { ...options, onProgress });
+      yield* saveShards(client, { ...options, folder, onProgress });
     } finally {
       processTerminal.progress(undefined);
     }

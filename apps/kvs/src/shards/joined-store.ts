@@ -1,69 +1,114 @@
-import { Slices } from '@lolraft/app-kit';
-import { type Bounds, keyBytes, successor, toKey } from '../state/keys.js';
+import { scanState } from '../snapshot/decode-state.js';
+import { encodeState } from '../snapshot/encode-state.js';
 import { History } from '../state/history.js';
+import { type Bounds, keyBytes } from '../state/keys.js';
 import { Store } from '../state/store.js';
-
-/** No key is within them. */
-const NOWHERE: Bounds = { from: '', to: '' };
-/** Records that are taken over at a time. */
-const BATCH = 256;
+import type { Version } from '../state/version.js';
+import { RecordSpool } from './record-spool.js';
 
 /** How long a lease lives, in milliseconds; undefined: there is none, or not any more. */
 type AskForLeases = (ids: readonly number[]) => Promise<readonly ({ readonly ttl: number } | undefined)[]>;
 
-/** Puts the parts of shards together to one store, as if there had never been any. */
-export class JoinedStore {
+/** Keys and their bytes, by the lease that they are attached to; 0 for none. */
+type Totals = Map<number, { keys: number; bytes: number }>;
+
+/**
+ * Puts the parts of shards together to one store, as if there had never been any. A state begins with its totals and
+ * its leases, which are known only after the last shard. So the keys wait in a temporary file, and not in memory.
+ */
+export class JoinedStore implements Disposable {
+  /** Has the leases and the guards. */
   readonly #whole = Store.empty();
-  readonly #slices = new Slices();
+  readonly #spool: RecordSpool;
+  readonly #totals: Totals = new Map();
+  #revision = this.#whole.revision;
   #users = this.#whole.users;
 
-  /** @param shard has the keys within these bounds and, maybe, others that do not count. It must not change. */
-  async add(shard: Store, bounds: Bounds): Promise<void> {
+  /** @param folder for the temporary file. @throws {LocalFileError} */
+  constructor(folder: string) {
+    this.#spool = new RecordSpool(folder);
+  }
+
+  /**
+   * Adds the next shard in the order of keys. If this fails, nothing was added.
+   * @param state has the keys within these bounds and, maybe, others that do not count.
+   */
+  async add(state: AsyncIterable<Uint8Array>, bounds: Bounds): Promise<void> {
+    const totals: Totals = new Map();
+    const shard = await this.#spoolKeys(state, bounds, totals);
     const whole = this.#whole;
+    for (const [lease, { keys, bytes }] of totals) addTo(this.#totals, lease, keys, bytes);
     for (const [id, { ttl }] of shard.leasesWithin(bounds)) whole.grantLease(id, ttl, 0);
     for (const [name, token] of shard.guards.entries())
       if (token > whole.newestToken(name)) whole.setNewestToken(name, token);
     // Only a store that was whole can have got any.
     if (shard.users.revision > this.#users.revision) this.#users = shard.users;
-    const end = bounds.to === undefined ? undefined : keyBytes(bounds.to);
-    const walk = shard.walk(bounds.from);
-    let batch: Uint8Array[] = [];
-    for (let found = walk.next(); found !== undefined; found = walk.next()) {
-      if (end !== undefined && found.compareKey(end) >= 0) break;
-      batch.push(found.bytes.subarray(found.start, found.recordEnd));
-      if (batch.length < BATCH) continue;
-      whole.replace(NOWHERE, batch, shard.revision);
-      batch = [];
-      if (this.#slices.areDue()) await this.#slices.pause();
+    this.#revision = Math.max(this.#revision, shard.revision);
+  }
+
+  async #spoolKeys(state: AsyncIterable<Uint8Array>, { from, to }: Bounds, totals: Totals): Promise<Store> {
+    const start = keyBytes(from);
+    const end = to === undefined ? undefined : keyBytes(to);
+    const { position } = this.#spool;
+    try {
+      return await scanState(state, (record) => {
+        if (record.compareKey(start) < 0 || (end !== undefined && record.compareKey(end) >= 0)) return;
+        this.#spool.append(record);
+        addTo(totals, record.lease, 1, record.size);
+      });
+    } catch (error) {
+      this.#spool.truncate(position);
+      throw error;
     }
-    whole.replace(NOWHERE, batch, shard.revision);
   }
 
   /**
    * Each shard was read at a moment of its own. So keys may be attached to leases that were granted after the shard that decides about them was
    * read, or that had ended before: then the keys were about to vanish.
    * @param ask is asked about these leases, at most `most` at a time.
+   * @returns The bytes of the state, as `encodeState` gives them.
    */
-  async finish(ask: AskForLeases, most: number): Promise<Store> {
+  async finish(ask: AskForLeases, most: number): Promise<Iterable<Uint8Array>> {
     const whole = this.#whole;
-    const unknown = [...whole.leases.used()].filter((id) => !whole.leases.has(id));
+    const unknown = [...this.#totals.keys()].filter((id) => id !== 0 && !whole.leases.has(id));
     for (let at = 0; at < unknown.length; at += most) {
       const ids = unknown.slice(at, at + most);
       const found = await ask(ids);
       for (const [i, id] of ids.entries()) {
         const lease = found[i];
-        if (lease !== undefined) whole.grantLease(id, lease.ttl, 0);
-        else
-          for (const key of [...whole.leases.keysOf(id)].map(toKey))
-            whole.replace({ from: key, to: successor(key) }, [], whole.revision);
+        if (lease === undefined) this.#totals.delete(id);
+        else whole.grantLease(id, lease.ttl, 0);
       }
     }
-    const { live, bytes, revision, retention, guards, leases } = whole;
-    const history = History.of(live);
-    return Store.of({
-      ...{ live, history, bytes, revision, retention, guards, leases },
+    const { live, retention, guards, leases } = whole;
+    const revision = this.#revision;
+    const store = Store.of({
+      ...{ live, history: History.of(live), bytes: 0, revision, retention, guards, leases },
       compactRevision: revision,
       users: this.#users,
     });
+    const totals = [...this.#totals.values()];
+    const records = this.#keptRecords();
+    return encodeState(store, undefined, {
+      size: totals.reduce((sum, { keys }) => sum + keys, 0),
+      bytes: totals.reduce((sum, { bytes }) => sum + bytes, 0),
+      walk: () => ({ next: () => records.next().value }),
+    });
   }
+
+  *#keptRecords(): Generator<Version, undefined, undefined> {
+    for (const record of this.#spool.records()) if (this.#totals.has(record.lease)) yield record;
+    return undefined;
+  }
+
+  [Symbol.dispose](): void {
+    this.#spool[Symbol.dispose]();
+  }
+}
+
+function addTo(totals: Totals, lease: number, keys: number, bytes: number): void {
+  const total = totals.get(lease) ?? { keys: 0, bytes: 0 };
+  total.keys += keys;
+  total.bytes += bytes;
+  totals.set(lease, total);
 }

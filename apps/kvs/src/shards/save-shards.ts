@@ -20,11 +20,9 @@ import {
   type KeyRange,
   NOT_HERE,
   openShardState,
+  shardsOf,
   type Standing,
 } from '@lolraft/sharding';
-import { decodeState } from '../snapshot/decode-state.js';
-import { encodeState } from '../snapshot/encode-state.js';
-import type { Store } from '../state/store.js';
 import { JoinedStore } from './joined-store.js';
 import { boundsOf } from './shard-bounds.js';
 
@@ -32,6 +30,8 @@ export interface SavingOptions {
   /** Milliseconds for each shard. */
   readonly timeout: number;
   readonly signal: AbortSignal;
+  /** For a temporary file of the size of the snapshot. */
+  readonly folder: string;
   /** Told before each shard how many are done, and how many there are by now. */
   readonly onProgress: (done: number, shards: number) => void;
 }
@@ -39,7 +39,6 @@ export interface SavingOptions {
 /** A shard as of one moment. */
 interface SavedShard {
   readonly header: ResourceHeader;
-  readonly store: Store;
   /** The keys that it served then, around the one that was asked for. */
   readonly range: KeyRange;
 }
@@ -53,33 +52,51 @@ interface SavedShard {
  */
 export async function* saveShards(
   client: KvsClient,
-  { onProgress, ...options }: SavingOptions,
+  { onProgress, folder, ...options }: SavingOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   const shards = client.calls.shards();
-  const joined = new JoinedStore();
+  using joined = new JoinedStore(folder);
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
-    const { shards: all } = await shards.map();
-    onProgress(all.filter(({ from }) => from < key).length, all.length);
-    const { header, store, range }: SavedShard = await shards.callAt(
-      key,
-      (group, _, timeout) => saveShard(group, key, { ...options, timeout }),
-      options,
-    );
-    const bounds = boundsOf({ from: key, to: range.to });
-    if (bounds !== undefined) await joined.add(store, bounds);
-    headers.push(header);
-    next = range.to;
+    const map = await shards.map();
+    onProgress(map.shards.filter(({ from }) => from < key).length, map.shards.length);
+    try {
+      // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
+      await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { ...options, timeout }), {
+        signal: options.signal,
+      });
+      const { header, range }: SavedShard = await shards.callAt(
+        key,
+        (group, _, timeout) => saveShard(group, key, joined, { ...options, timeout }),
+        options,
+      );
+      headers.push(header);
+      next = range.to;
+    } catch (error) {
+      throw withShard(error, shardsOf(map, { from: key })[0]?.group ?? '', key);
+    }
   }
-  const store = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
+  const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
   const header = joinedHeader(headers);
   let offset = 0;
   // Sessions are those of single groups: their numbers say nothing in another one.
-  for await (const bytes of encodeResource(header, [], encodeState(store))) {
+  for await (const bytes of encodeResource(header, [], state)) {
     yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
+}
+
+/** Names the shard in an error that says that it is not available. */
+function withShard(error: unknown, group: string, from: Key): unknown {
+  if (!(error instanceof RaftError) || !(error.retryable || error.code === 'DEADLINE_EXCEEDED')) return error;
+  if (error.code === 'ABORTED') return error;
+  return new UnavailableError(
+    `shard ${group}, with the keys from ${JSON.stringify(from)}, cannot be saved: ${error.message}. ` +
+      'A backup needs a leader in every shard: see "raftctl shards ls", and start the nodes of this one',
+    'not_applied',
+    error,
+  );
 }
 
 /** Later than all of them, by each measure. */
@@ -93,23 +110,36 @@ function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
   };
 }
 
+type CallOptions = Pick<SavingOptions, 'timeout' | 'signal'>;
+
+/**
+ * @returns The index at which the leader has confirmed that the group serves the key.
+ * @throws {AppError} `NOT_HERE` if it does not.
+ */
+async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
+  const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
+  rangeAround(decodeAnswer<Standing>(value).value.held, key);
+  return index;
+}
+
 /** @throws {AppError} `NOT_HERE` if the group does not serve the key; {UnavailableError} if it is worth another try. */
-async function saveShard(
-  group: RaftClient,
-  key: Key,
-  options: { readonly timeout: number; readonly signal: AbortSignal },
-): Promise<SavedShard> {
+async function saveShard(group: RaftClient, key: Key, joined: JoinedStore, options: CallOptions): Promise<SavedShard> {
   try {
-    const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
-    rangeAround(decodeAnswer<Standing>(value).value.held, key);
+    const index = await confirmKey(group, key, options);
     const node = await group.upToDateNode(options);
     await group.takeSnapshot(node, options);
-    const { header, state } = await openResource(bytesOf(group.readSnapshot(node, options)));
-    const { shard, app } = await openShardState(state);
-    const store = await decodeState(app);
-    if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
-    // One of the time before there were shards has everything.
-    return { header, store, range: rangeAround(shard?.holdings.held ?? [ALL_KEYS], key) };
+    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, options)));
+    try {
+      if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
+      const { shard, app } = await openShardState(state);
+      // One of the time before there were shards has everything.
+      const range = rangeAround(shard?.holdings.held ?? [ALL_KEYS], key);
+      const bounds = boundsOf({ from: key, to: range.to });
+      if (bounds !== undefined) await joined.add(app, bounds);
+      return { header, range };
+    } finally {
+      await close();
+    }
   } catch (error) {
     // Nothing was changed, whatever has become of the connection.
     if (error instanceof RaftError && error.code === 'UNAVAILABLE')

@@ -2,7 +2,7 @@ import { ItemSplitter, Slices } from '@lolraft/app-kit';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
-import { StateBuilder } from './state-builder.js';
+import { type RecordSink, StateBuilder } from './state-builder.js';
 
 /** Between two looks at the clock: some thousand items. */
 const STEP_BYTES = 64 * 1024;
@@ -12,9 +12,32 @@ const STEP_BYTES = 64 * 1024;
  * @throws {CorruptionError} on damage.
  * @throws {UnknownEntryError} where a newer build wrote them.
  */
-export async function decodeState(source: AsyncIterable<Uint8Array>): Promise<Store> {
+export function decodeState(source: AsyncIterable<Uint8Array>): Promise<Store> {
+  return build(source, new StateBuilder());
+}
+
+/** As `decodeState`, but `sink` gets the records, and the store has no keys and no history. */
+export function scanState(source: AsyncIterable<Uint8Array>, sink: RecordSink): Promise<Store> {
+  return build(source, new StateBuilder(() => sink));
+}
+
+/**
+ * Makes all checks of `decodeState`. It keeps the keys in memory only if there is a history to compare them with. The
+ * backup of a store with shards has none.
+ */
+export async function verifyState(source: AsyncIterable<Uint8Array>): Promise<{ keys: number; revision: number }> {
+  let keys = 0;
+  const builder = new StateBuilder((head) => {
+    keys = head.keys;
+    const hasHistory = head.changes > 0 || head.historyBytes > 0 || head.compactRevision < head.revision;
+    return hasHistory ? undefined : () => undefined;
+  });
+  const { revision } = await build(source, builder);
+  return { keys, revision };
+}
+
+async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): Promise<Store> {
   const slices = new Slices();
-  const builder = new StateBuilder();
   const items = new ItemSplitter((version) => {
     checkVersion(version);
     builder.begin(version);

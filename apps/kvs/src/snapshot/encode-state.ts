@@ -21,17 +21,30 @@ import { LEASE_SECTIONS } from './lease-sections.js';
 import { hasBcryptHash, writeUsers } from './users-items.js';
 import { ItemWriter } from './item-writer.js';
 
+/** The keys of a state, in order. */
+export interface Records {
+  readonly size: number;
+  /** Of the keys and their values. */
+  readonly bytes: number;
+  walk(): Pick<Walk, 'next'>;
+}
+
 /**
  * The bytes of a state (see `format.ts`) in pieces of at most 64 KiB, each made when it is asked for and valid until
  * the next one is. The store must not change meanwhile: give a clone.
  * @param given sums up these bytes alone, from the first one on.
+ * @param records in place of the keys of a store that has no history.
  */
-export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8Array, void, undefined> {
+export function* encodeState(
+  store: Store,
+  given?: GivenBytes,
+  records: Records = store,
+): Generator<Uint8Array, void, undefined> {
   const items = new ItemWriter(given);
   const version = versionOf(store);
   const sections = version >= SECTIONS_STATE_VERSION ? LEASE_SECTIONS : [];
   items.byte(version);
-  writeHead(items, headOf(store));
+  writeHead(items, headOf(store, records));
   if (version >= GUARDED_STATE_VERSION) {
     items.begin();
     items.varint(store.guards.size);
@@ -54,7 +67,7 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
     items.varint(epoch);
     items.end();
   }
-  const walk = store.walk();
+  const walk = records.walk();
   for (let left = writeRecords(items, walk, walk.next()); left !== undefined; left = writeRecords(items, walk, left))
     yield* items.pieces(left.size);
   const { history } = store;
@@ -83,7 +96,7 @@ export function* encodeState(store: Store, given?: GivenBytes): Generator<Uint8A
 // These two loops take nearly all the time. They are plain functions, because a loop in a generator is slower.
 
 /** Writes `first` and those behind it while there is room. @returns the next one that is to be written. */
-function writeRecords(items: ItemWriter, walk: Walk, first: Version | undefined): Version | undefined {
+function writeRecords(items: ItemWriter, walk: Pick<Walk, 'next'>, first: Version | undefined): Version | undefined {
   let found = first;
   for (; found !== undefined && items.hasRoom(found.size); found = walk.next()) {
     items.begin();
@@ -119,7 +132,7 @@ function versionOf({ leases, retention, guards, users, moveRevision }: Store): n
   return guards.size > 0 ? GUARDED_STATE_VERSION : STATE_VERSION;
 }
 
-function headOf({ revision, compactRevision, retention, size, bytes, history }: Store): Head {
+function headOf({ revision, compactRevision, retention, history }: Store, { size, bytes }: Records): Head {
   return {
     revision,
     compactRevision,

@@ -30,6 +30,9 @@ import { LEASE_SECTIONS, type LeaseSection } from './lease-sections.js';
 import { isRecord, PastBuilder } from './past-builder.js';
 import { UsersBuilder } from './users-items.js';
 
+/** Receives a record, which is valid only during the call. */
+export type RecordSink = (record: Version) => void;
+
 /**
  * Puts a store together, item by item. What no sequence of commands leads to is refused, wherever it can be seen: a
  * state that contradicts itself would not go on as those of the other members do.
@@ -54,6 +57,20 @@ export class StateBuilder {
   #sections: { readonly section: LeaseSection; left: number }[] = [];
   #ended = false;
   readonly #reader = new ItemReader();
+  readonly #sinkFor: ((head: Head) => RecordSink | undefined) | undefined;
+  #sink: RecordSink | undefined;
+  #keys = 0;
+  /** The last key that went to the sink. */
+  #lastKey: Uint8Array | undefined;
+  #skippedChanges = 0;
+
+  /**
+   * @param sinkFor If it returns a sink, that gets the records, and the store has no keys and no history. Only the
+   * checksum covers the history then.
+   */
+  constructor(sinkFor?: (head: Head) => RecordSink | undefined) {
+    this.#sinkFor = sinkFor;
+  }
 
   /** Before the first item. */
   begin(version: number): void {
@@ -67,11 +84,11 @@ export class StateBuilder {
     reader.moveTo(bytes, start, end);
     const head = this.#head;
     const counts = this.#counts;
-    if (head === undefined) this.#head = readHead(reader, this.#version);
+    if (head === undefined) this.#addHead(reader);
     else if (counts === undefined) this.#addCounts(reader, head);
     else if (this.#leases.size < counts.leases) this.#addLease(reader);
-    else if (this.#live.size < head.keys) this.#addRecord(reader.version(true), head);
-    else if (this.#history.size < head.changes) this.#pastBehind(head).add(reader);
+    else if (this.#keys < head.keys) this.#addRecord(reader.version(true), head);
+    else if (this.#history.size + this.#skippedChanges < head.changes) this.#addChange(reader, head);
     else if (this.#guards.size < counts.guards) this.#addGuard(reader);
     else if (this.#users?.isWhole === false) this.#users.add(reader);
     else if (!this.#addToSection(reader)) this.#end(reader, checksum());
@@ -81,6 +98,11 @@ export class StateBuilder {
   /** Keys have come and gone, so the history does not lead to all that there is. */
   get #hasMoved(): boolean {
     return this.#moveRevision > 0;
+  }
+
+  #addHead(reader: ItemReader): void {
+    this.#head = readHead(reader, this.#version);
+    this.#sink = this.#sinkFor?.(this.#head);
   }
 
   #addCounts(reader: ItemReader, head: Head): void {
@@ -120,12 +142,34 @@ export class StateBuilder {
     const isLeased = lease === 0 || this.#leases.has(lease) || this.#hasMoved;
     check(isLeased, 'a key is attached to a lease that there is not');
     check(isRecord(record) && modRevision <= head.revision, 'a key does not make sense');
+    this.#keys++;
+    this.#bytes += record.size;
+    if (this.#sink === undefined) this.#keep(record);
+    else this.#forward(record, this.#sink);
+  }
+
+  #keep(record: Version): void {
+    const { lease } = record;
     const last = this.#live.seekEnd();
     check(last === undefined || last.compareWith(record) < 0, 'keys are out of order');
     const key = lease === 0 ? undefined : record.keyBytes;
-    this.#bytes += record.size;
     this.#live.put(record);
     if (key !== undefined) this.#leases.move(key, 0, lease);
+  }
+
+  #forward(record: Version, sink: RecordSink): void {
+    check(this.#lastKey === undefined || record.compareKey(this.#lastKey) > 0, 'keys are out of order');
+    this.#lastKey = record.keyBytes;
+    sink(record);
+  }
+
+  #addChange(reader: ItemReader, head: Head): void {
+    if (this.#sink === undefined) {
+      this.#pastBehind(head).add(reader);
+      return;
+    }
+    reader.skip();
+    this.#skippedChanges++;
   }
 
   #pastBehind(head: Head): PastBuilder {
@@ -155,7 +199,7 @@ export class StateBuilder {
     if (head === undefined || !this.#ended || left > 0)
       throw new CorruptionError('the state in a snapshot is cut short');
     check(this.#bytes === head.bytes, 'it does not have as many bytes as it says');
-    await this.#pastBehind(head).finish(slices);
+    if (this.#sink === undefined) await this.#pastBehind(head).finish(slices);
     const history = this.#history;
     const { revision, compactRevision, retentionRevisions, retentionBytes } = head;
     check(
@@ -165,7 +209,7 @@ export class StateBuilder {
     return Store.of({
       live: this.#live,
       history,
-      bytes: this.#bytes,
+      bytes: this.#sink === undefined ? this.#bytes : 0,
       revision,
       compactRevision,
       retention: { revisions: retentionRevisions, bytes: retentionBytes },

@@ -107,4 +107,19 @@ describe('the backup of a store with shards', function () {
       expect((await target.client.put('z/once', 'later')).revision).to.be.above(info.revision);
     }
   });
+
+  it('fails with the name of a shard that has no leader, and leaves no file', async () => {
+    await using store = await ShardedStore.found(['n1'], 1);
+    const { admin, fleet } = store;
+    await store.cut(1);
+    await fleet.join('n2', ['n1']);
+    await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
+    const { shards } = await admin.split('m', { hosts: ['n2'] });
+    await fleet.kill('n2');
+    const before = readdirSync(fleet.folder);
+    const { code, err } = await kvs(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs'), '--timeout', '3s']);
+    expect(code).not.to.equal(0);
+    expect(err).to.include(`shard ${shards[1]?.group}, with the keys from "m", cannot be saved`);
+    expect(readdirSync(fleet.folder)).to.deep.equal(before);
+  });
 });

@@ -49,4 +49,6 @@ export interface GatheringOptions {
   /** Milliseconds for each group. */
   readonly timeout: number;
   readonly signal: AbortSignal;
+  /** The folder of the backup, for large temporary files. Undefined if the backup goes to a pipe or device. */
+  readonly folder?: string | undefined;
 }

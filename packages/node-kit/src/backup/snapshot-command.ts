@@ -18,7 +18,7 @@ import type { AppBackup, Gathering, ImportedBackup } from './app-backup.js';
 import { importFile } from './import-file.js';
 import { fresh, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
-import { STANDARD_OUTPUT } from './stream-target.js';
+import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
 
 type Program = Pick<NodeApp, 'name' | 'variables'>;
 
@@ -103,9 +103,9 @@ function save(program: Program, backup: AppBackup): Command {
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--force', 'replace the file if it exists')
     .action(async (file: string, options: SaveOptions, command: Command) => {
-      const write = async (partsOf: Gathering, node?: string): Promise<number> => {
+      const write = async (partsOf: Gathering, node?: string, folder?: string): Promise<number> => {
         using interruption = new Interruption();
-        const parts = partsOf({ ...waitOf(command, options), signal: interruption.signal });
+        const parts = partsOf({ ...waitOf(command, options), signal: interruption.signal, folder });
         const saved = await saveFile(file, parts, backup.read, options.force === true, progress);
         const { index, size } = saved;
         // Standard output is the snapshot's if it goes there.
@@ -118,10 +118,10 @@ function save(program: Program, backup: AppBackup): Command {
         // A node that is named may have to do without the others.
         const isWhole = options.node === undefined && connection.group === DEFAULT_GROUP;
         const gathering = isWhole ? await backup.gathering?.(connection) : undefined;
-        if (gathering !== undefined) return write(gathering);
+        if (gathering !== undefined) return write(gathering, undefined, await folderOf(file));
         await using client = new RaftClient({ ...connection, session: false });
         const node = await nodeOf(client, options);
-        return await write((given) => fresh(client, node, given), node);
+        return await write(({ timeout, signal }) => fresh(client, node, { timeout, signal }), node);
       });
     });
 }

@@ -39,6 +39,12 @@ export async function throughLinks(file: string): Promise<string> {
   throw new InvalidArgumentError(`${file} is a link that leads to itself`);
 }
 
+/** The folder in which `file` is written. Undefined for standard output, a pipe or a device. */
+export async function folderOf(file: string): Promise<string | undefined> {
+  if (file === STANDARD_OUTPUT || (await lookAt(file))?.isFile() === false) return undefined;
+  return path.dirname(await throughLinks(file));
+}
+
 /**
  * Undefined if `file` is to be a file like others.
  * @param force what is on a block device is lost.
