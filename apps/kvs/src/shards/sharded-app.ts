@@ -33,13 +33,15 @@ import { boundsOf } from './shard-bounds.js';
  */
 export class ShardedKvsApp extends KvsApp implements PartedApp {
   readonly #onServing: (isOther: boolean) => void;
+  readonly #knowsMap: () => boolean;
   /** In keys of bytes. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
 
-  constructor({ onServing, ...options }: ShardedKvsAppOptions) {
+  constructor({ onServing, knowsMap = () => true, ...options }: ShardedKvsAppOptions) {
     super(options);
     this.#onServing = onServing;
+    this.#knowsMap = knowsMap;
   }
 
   /** What watches of these keys can be told here. */
@@ -81,8 +83,14 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   keysOfQuery(payload: Uint8Array): Keys {
     const { request } = readQuery(payload);
     if (request === undefined) return ALL_KEYS;
-    refuseOnShards(request);
+    if (!this.#isConverting) refuseOnShards(request);
     return keysOf(request);
+  }
+
+  /** Whether the group has all keys, and there may be no map yet. Clients then have to use it as a whole store. */
+  get #isConverting(): boolean {
+    const [held] = this.#serving.held;
+    return !this.isDivided && held?.from === '' && held.to === undefined && !this.#knowsMap();
   }
 
   override validate(payload: Uint8Array, terms: CommandTerms): void {
@@ -131,6 +139,8 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
 export interface ShardedKvsAppOptions extends KvsAppOptions {
   /** Told when the group may serve other keys than before, or knows more of where others are. Must not throw. */
   readonly onServing: (isOther: boolean) => void;
+  /** Whether the node has read a map of shards. Default: yes. */
+  readonly knowsMap?: () => boolean;
 }
 
 /** Without keys: none is empty. */

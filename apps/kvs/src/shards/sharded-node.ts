@@ -127,6 +127,7 @@ export function composeSharded(
     const told = watches.addShard(groupId(group), () => app.store, { sight, probe: STANDING });
     const app: ShardedKvsApp = new ShardedKvsApp({
       ...{ maxValueBytes, quotaBytes },
+      knowsMap: () => (duties.directory?.known.epoch ?? 0) > 0,
       othersBytes: () => memory.othersThan(group),
       // The node warns once for all its shards.
       onWarning: () => undefined,
@@ -146,7 +147,7 @@ export function composeSharded(
     apps.set(group, app);
     return app;
   };
-  const duties = new ShardDuties({
+  const duties: ShardDuties = new ShardDuties({
     ...{ initial, members, app: newApp },
     endpoints,
     cuts: async (host) => {

@@ -10,6 +10,8 @@ export interface StoredShard {
 
 /** The snapshot of the app, behind what the library keeps. */
 export function shardSnapshot(shard: StoredShard, app: SnapshotSource): SnapshotSource {
+  // Until its first move, the first group may have members that run without shards. They read only the app's state.
+  if (shard.holdings.last === 0 && shard.holdings.held.length > 0) return app;
   return {
     read: async function* () {
       yield encodeFrame(shard);
