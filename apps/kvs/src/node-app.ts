@@ -78,6 +78,7 @@ export const KVS_BACKUP: AppBackup = {
     yield* restoredState(state);
   },
   import: (file) => importEtcd(file, false),
+  importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');
     return gatheringOf(connection);

@@ -13,6 +13,7 @@ import {
   type RaftStorage,
   RemovedError,
   type RestoreSource,
+  type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
 import { drainHost, logHost } from '@lolraft/service-kit';
@@ -30,6 +31,7 @@ import type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
 import { NodeMetrics } from './node-metrics.js';
 import { checkNotRemoved } from './removed-mark.js';
 import { ignoredRestore, restoreSource } from './backup/restore-source.js';
+import { clusterOfPlacedRestore, preparePlacedRestore, refuseStartWithoutBackup } from './backup/restore-start.js';
 import type { Settings } from './settings.js';
 import { openSnapshots } from './snapshots.js';
 import { tellInStatus } from './status-note.js';
@@ -68,9 +70,7 @@ async function clusterOf(
   return { id: await clusterToJoin(await storage.load(), { ...asking, members: join, timeout: joinTimeout }) };
 }
 
-async function warnOfIgnoredRestore(settings: Settings, storage: RaftStorage, log: Logger): Promise<void> {
-  if (settings.restore === undefined) return;
-  const { groups } = await storage.load();
+function warnOfIgnoredRestore(settings: Settings, { groups }: StoredState, log: Logger): void {
   const lastIndex = groups.find(({ group }) => group === DEFAULT_GROUP)?.lastIndex ?? 0;
   const warning = ignoredRestore(settings, lastIndex);
   if (warning !== undefined) log.warn(warning);
@@ -204,9 +204,14 @@ async function startHost(
   const storage = opened ?? (await storageOf(settings, log));
   let cluster: ClusterOption;
   try {
-    composition.checkStored?.(await storage.load());
-    await warnOfIgnoredRestore(settings, storage, log);
-    cluster = await clusterOf(settings, storage, tls, log, signal);
+    const stored = await storage.load();
+    composition.checkStored?.(stored);
+    refuseStartWithoutBackup(settings, stored);
+    warnOfIgnoredRestore(settings, stored, log);
+    if (placed !== undefined && restore !== undefined && (await preparePlacedRestore(settings, stored, restore)))
+      groups[DEFAULT_GROUP] = { ...placed(DEFAULT_GROUP), restore };
+    const known = placed === undefined ? undefined : clusterOfPlacedRestore(settings, stored);
+    cluster = known ?? (await clusterOf(settings, storage, tls, log, signal));
   } catch (error) {
     await Promise.all([storage.close(), snapshots?.close()]);
     throw error;

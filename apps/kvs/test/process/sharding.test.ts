@@ -1,4 +1,5 @@
 import type { KvsClient } from '@lolraft/kvs-client';
+import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
@@ -76,13 +77,32 @@ describe('a store without shards', function () {
     expect(fleet.log('n3')).to.include('add --shards');
   });
 
+  it('can be saved before the last node has shards, and can go back after a snapshot', async () => {
+    const ids = ['n1', 'n2'];
+    const fleet = await Fleet.found(ids, 2);
+    await using store = new ShardedStore(fleet, ids);
+    await store.client.put('a', 'kept');
+    await fleet.terminate('n1');
+    fleet.flags = ['--shards', '2'];
+    await fleet.start('n1');
+    await fleet.client(...ids).transferLeadership(nodeId('n1'));
+    await output(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs')]);
+    await fleet.terminate('n1');
+    fleet.flags = [];
+    await fleet.start('n1');
+    expect(await store.keys()).to.deep.equal(['a']);
+  });
+
   it('becomes one with shards elsewhere by a backup, and keeps the revisions of its keys', async () => {
     await using source = new ShardedStore(await Fleet.found(['n1'], 1), ['n1']);
     const kept = await filled(source.client);
     const file = path.join(source.fleet.folder, 'backup.kvs');
     await output(['snapshot', 'save', file]);
     const flags = ['--shards', '4', '--restore', file, '--cluster-token', 'restored'];
-    await using target = new ShardedStore(await Fleet.found(['m1'], 1, flags), ['m1']);
+    const ids = ['m1', 'm2', 'm3'];
+    await using target = new ShardedStore(await Fleet.found(ids, 3, flags), ids);
     await hasAll(target, kept);
+    for (const [group, { hosts }] of Object.entries((await target.admin.map()).groups))
+      expect(hosts, group).to.deep.equal(ids);
   });
 });

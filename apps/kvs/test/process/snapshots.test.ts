@@ -168,11 +168,15 @@ describe('snapshots of three processes', function () {
     try {
       const file = path.join(folder, 'nonsense');
       writeFileSync(file, 'nonsense');
-      expect(await kvs('snapshot', 'info', file)).to.include({ code: 1, err: 'kvs: this is no snapshot of lol\n' });
+      const err =
+        `kvs: ${file} is no backup that can be read: this is no snapshot of lol. Name a file of "snapshot save", or a ` +
+        'file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd. Unpack it first if it is ' +
+        'compressed\n';
+      expect(await kvs('snapshot', 'info', file)).to.include({ code: 1, err });
       expect((await kvs('snapshot', 'info', path.join(folder, 'nothing'))).err).to.include('cannot be read');
       await using node = await SingleNode.create();
       const refused = await node.failToStart({ more: ['--restore', file, '--log-level', 'silent'] });
-      expect(refused).to.deep.equal({ code: 1, stderr: 'kvs: this is no snapshot of lol\n' });
+      expect(refused).to.deep.equal({ code: 1, stderr: err });
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -24,6 +24,8 @@ export interface AppBackup {
    * @returns undefined if the app does not know the format either.
    */
   readonly import?: (file: string) => Promise<ImportedBackup | undefined>;
+  /** The files that `import` reads, for error messages: `a snapshot of etcd`. */
+  readonly importedFiles?: string;
   /**
    * How to take the snapshot of a store that is split over many groups, so that no node can. Undefined: the main group has everything.
    * @throws {RaftError}

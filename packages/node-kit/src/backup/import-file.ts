@@ -24,24 +24,33 @@ const HEADER: ResourceHeader = {
 };
 
 /**
- * @returns undefined unless the file is a backup of another product that the app can import.
+ * @returns undefined if the file is a snapshot of lol, or is no regular file.
+ * @throws {CorruptionError} if it is no backup of another product either that the app can import.
  * @throws {LocalFileError | RaftError}
  */
 export async function importFile(file: string, backup: AppBackup | undefined): Promise<ImportedBackup | undefined> {
-  if (backup?.import === undefined) return undefined;
   // A pipe can be read only once.
   if (!(await onFile(`${file} cannot be read`, stat(file))).isFile()) return undefined;
   // Our own format comes first, because a value in a snapshot may look like the other one.
-  return (await beginsAsSnapshot(file)) ? undefined : backup.import(file);
+  const problem = await problemAsSnapshot(file);
+  if (problem === undefined) return undefined;
+  const imported = await backup?.import?.(file);
+  if (imported !== undefined) return imported;
+  const others = backup?.importedFiles === undefined ? '' : `, or ${backup.importedFiles}`;
+  throw new CorruptionError(
+    `${file} is no backup that can be read: ${problem.message}. Name a file of "snapshot save"${others}. ` +
+      'Unpack it first if it is compressed',
+    problem,
+  );
 }
 
-async function beginsAsSnapshot(file: string): Promise<boolean> {
+/** Why the file does not begin as a snapshot; undefined if it does. */
+async function problemAsSnapshot(file: string): Promise<CorruptionError | undefined> {
   try {
     await (await openResource(readFile(file))).close();
-    return true;
+    return undefined;
   } catch (error) {
-    // If the app does not know the file either, the caller reads it and gets this error again.
-    if (error instanceof CorruptionError) return false;
+    if (error instanceof CorruptionError) return error;
     throw error;
   }
 }

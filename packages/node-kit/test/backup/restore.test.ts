@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
@@ -70,6 +70,54 @@ describe('a cluster that is founded from a file', function () {
     for (const server of servers.splice(0)) await server.close();
     servers = [];
     rmSync(folder, { recursive: true, force: true });
+  });
+
+  /** An app that places its groups, and creates none. */
+  const PLACING: typeof POT = {
+    ...POT,
+    compose: async (settings) => ({ ...(await POT.compose(settings)), placedGroup: () => ({ app: new PotApp() }) }),
+  };
+
+  /** Starts n1 without waiting for a leader, and stops it. @returns its cluster, or why it was refused. */
+  async function clusterOf(app: typeof POT, name: string, given: Readonly<Record<string, unknown>>): Promise<string> {
+    const first = await findFreePorts(3);
+    const members = [1, 2, 3].map((n) => `n${n}=ws://127.0.0.1:${first + n - 1}`).join();
+    const settings = checkSettings(app, {
+      id: 'n1',
+      members,
+      dataDir: path.join(folder, name),
+      drainDelay: '0',
+      ...given,
+    });
+    try {
+      const server = await serve(app, settings, pino({ level: 'silent' }), new AbortController().signal);
+      await server.close();
+      return server.host.clusterId;
+    } catch (error) {
+      return String(error);
+    }
+  }
+
+  it('tells a node what to do that was first started without the file', async () => {
+    await clusterOf(POT, 'n1', {});
+    expect(await clusterOf(POT, 'n1', { restore: file })).to.include('The directory has no data: delete it');
+  });
+
+  it('has an id that depends on the file also with placed groups, and keeps it', async () => {
+    const restored = await clusterOf(PLACING, 'with', { restore: file, restoreIndex: 100 });
+    expect(restored).to.match(/^[0-9a-f]{32}$/);
+    expect(await clusterOf(PLACING, 'without', {})).not.to.equal(restored);
+    expect(await clusterOf(PLACING, 'with', { restore: file, restoreIndex: 100 })).to.equal(restored);
+  });
+
+  it('leaves the directory of a node with placed groups unbound if the file is refused', async () => {
+    const wrong = path.join(folder, 'empty');
+    writeFileSync(wrong, '');
+    const alone = { members: 'n1=ws://127.0.0.1:7001', listen: '127.0.0.1:0' };
+    for (const [name, given] of Object.entries({ alone, three: {} })) {
+      expect(await clusterOf(PLACING, name, { ...given, restore: wrong })).to.include(`${wrong} is no backup`);
+      expect(await clusterOf(PLACING, name, { ...given, clusterToken: 'other' })).to.match(/^[0-9a-f]{32}$/);
+    }
   });
 
   it('begins far behind all that the old cluster may have reached, also when it is started again', async () => {

@@ -30,8 +30,12 @@ export class ShardedStore implements AsyncDisposable {
     let map: ShardMap | undefined;
     await until(
       async () => {
-        map = await this.admin.map();
-        return map.shards.length === shards && map.moves.length === 0;
+        // A store that is converted has no directory at first.
+        map = await this.admin.map().catch((error: unknown) => {
+          if (error instanceof GroupNotFoundError) return undefined;
+          throw error;
+        });
+        return map?.shards.length === shards && map.moves.length === 0;
       },
       () => `${shards} shards, but: ${JSON.stringify(map)}`,
     );

@@ -1,0 +1,65 @@
+import {
+  type ClusterOption,
+  DEFAULT_GROUP,
+  IdentityMismatchError,
+  type RestoreSource,
+  type StoredState,
+} from '@lolraft/raft-core';
+import type { Settings } from '../settings.js';
+
+type RestoreSettings = Pick<
+  Settings,
+  'restore' | 'join' | 'initial' | 'members' | 'dataDir' | 'bootstrap' | 'clusterId'
+>;
+
+/** Whether the node bootstraps from the backup by itself, if its data directory is empty. */
+function restoresAutomatically({ restore, join, initial, bootstrap }: RestoreSettings): boolean {
+  return restore !== undefined && join === undefined && initial === 'new' && bootstrap !== 'manual';
+}
+
+/**
+ * Refuses a data directory that an earlier start without the backup has bound to another cluster id. Such a node would
+ * wait without end, and the other members would wait for it.
+ * @throws {IdentityMismatchError}
+ */
+export function refuseStartWithoutBackup(settings: RestoreSettings, { groups }: StoredState): void {
+  if (!restoresAutomatically(settings) || groups.length === 0) return;
+  // A restored log begins behind its snapshot, and a replica that waits for a leader's state has no members.
+  if (groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length > 0))
+    throw new IdentityMismatchError(
+      `${settings.restore} cannot be restored: the data directory ${settings.dataDir} was made by a start without ` +
+        'it, for another cluster. The directory has no data: delete it, and start the node again',
+    );
+}
+
+/**
+ * Prepares the restore of an app that places its groups, and so creates them only after its host has started.
+ * @returns Whether the host must start with the first group. The cluster id then depends on the backup, as it does
+ * without shards, so members with different backups never form one cluster.
+ * @throws {RaftError | LocalFileError} if the backup cannot be read. The data directory is not bound yet.
+ */
+export async function preparePlacedRestore(
+  settings: RestoreSettings,
+  { groups, removed = [] }: StoredState,
+  restore: RestoreSource,
+): Promise<boolean> {
+  if (!restoresAutomatically(settings) || groups.length + removed.length > 0) return false;
+  if (settings.members.length > 1) return true;
+  // A sole member creates its groups later, so that it can first listen for a service that exists.
+  const pieces = restore()[Symbol.asyncIterator]();
+  while ((await pieces.next()).done !== true);
+  return false;
+}
+
+/**
+ * The cluster of a node with placed groups, if the settings cannot confirm it. The id of a restored cluster depends on
+ * the backup, which is not read again, and only the first group shows that there was one.
+ */
+export function clusterOfPlacedRestore(
+  { restore, join, clusterId }: RestoreSettings,
+  { identity, groups, removed = [] }: StoredState,
+): ClusterOption | undefined {
+  if (join !== undefined || clusterId !== undefined) return undefined;
+  if (identity === undefined || groups.length + removed.length === 0) return undefined;
+  return restore !== undefined || removed.includes(DEFAULT_GROUP) ? { id: identity.cluster } : undefined;
+}
