@@ -2,11 +2,16 @@ import { tmpdir } from 'node:os';
 import { type Connection, processTerminal } from '@lolraft/cli-kit';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
 import type { Gathering } from '@lolraft/node-kit';
+import { DeadlineExceededError } from '@lolraft/raft-core';
+import { nameGroup } from './name-group.js';
 
 /** How the command line saves a store that has shards. Undefined: it has none. */
 export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {
   await using probe = new KvsClient(connection);
-  if (!(await hasShards(probe))) return undefined;
+  const isSharded = await hasShards(probe).catch((error: unknown) => {
+    throw error instanceof DeadlineExceededError ? nameGroup(error, `group ${connection.group}`) : error;
+  });
+  if (!isSharded) return undefined;
   return async function* ({ folder = tmpdir(), ...options }) {
     const { saveShards } = await import('./save-shards.js');
     await using client = new KvsClient(connection);

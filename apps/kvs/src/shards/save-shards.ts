@@ -24,6 +24,7 @@ import {
   type Standing,
 } from '@lolraft/sharding';
 import { JoinedStore } from './joined-store.js';
+import { nameGroup } from './name-group.js';
 import { boundsOf } from './shard-bounds.js';
 
 export interface SavingOptions {
@@ -59,7 +60,9 @@ export async function* saveShards(
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
-    const map = await shards.map();
+    const map = await shards.map().catch((error: unknown) => {
+      throw nameGroup(error, 'without the group directory, the store');
+    });
     onProgress(map.shards.filter(({ from }) => from < key).length, map.shards.length);
     try {
       // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
@@ -74,7 +77,8 @@ export async function* saveShards(
       headers.push(header);
       next = range.to;
     } catch (error) {
-      throw withShard(error, shardsOf(map, { from: key })[0]?.group ?? '', key);
+      const group = shardsOf(map, { from: key })[0]?.group ?? '';
+      throw nameGroup(error, `shard ${group}, with the keys from ${JSON.stringify(key)},`);
     }
   }
   const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
@@ -85,18 +89,6 @@ export async function* saveShards(
     yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
-}
-
-/** Names the shard in an error that says that it is not available. */
-function withShard(error: unknown, group: string, from: Key): unknown {
-  if (!(error instanceof RaftError) || !(error.retryable || error.code === 'DEADLINE_EXCEEDED')) return error;
-  if (error.code === 'ABORTED') return error;
-  return new UnavailableError(
-    `shard ${group}, with the keys from ${JSON.stringify(from)}, cannot be saved: ${error.message}. ` +
-      'A backup needs a leader in every shard: see "raftctl shards ls", and start the nodes of this one',
-    'not_applied',
-    error,
-  );
 }
 
 /** Later than all of them, by each measure. */

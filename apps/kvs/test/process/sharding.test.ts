@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
 import { Counters } from '../../src/local-cluster/counters.js';
-import { output } from '../support/call.js';
+import { kvs, output } from '../support/call.js';
 import { Fleet } from './support/fleet.js';
 import { gone, present } from './support/leased-keys.js';
 import { more, ShardedStore } from './support/sharded-store.js';
@@ -88,6 +88,8 @@ describe('a store without shards', function () {
     await fleet.client(...ids).transferLeadership(nodeId('n1'));
     await output(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs')]);
     await fleet.terminate('n1');
+    const leaderless = await kvs(['snapshot', 'save', path.join(fleet.folder, 'none.kvs'), '--timeout', '1s']);
+    expect(leaderless.err).to.include('group main cannot be saved');
     fleet.flags = [];
     await fleet.start('n1');
     expect(await store.keys()).to.deep.equal(['a']);
