@@ -29,6 +29,7 @@ import type { Lessor } from './api/store-calls.js';
 import { defaultQuotaBytes } from './quota.js';
 import { quotaReport } from './quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
+import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './state/stats-query.js';
 
 export interface KvsSettings {
@@ -76,15 +77,15 @@ async function importEtcd(file: string, hasShards: boolean): Promise<ImportedBac
 
 export const KVS_BACKUP: AppBackup = {
   async read(state) {
-    const { decodeState } = await import('./snapshot/decode-state.js');
-    const { size: keys, revision } = await decodeState(state);
-    return { keys, revision };
+    const { verifyState } = await import('./snapshot/decode-state.js');
+    return verifyState(state);
   },
   async *restored(state) {
     const { restoredState } = await import('./snapshot/restored-state.js');
     yield* restoredState(state);
   },
   import: (file) => importEtcd(file, false),
+  importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {
     const { gatheringOf } = await import('./shards/gathering.js');
     return gatheringOf(connection);
@@ -285,6 +286,7 @@ export const KVS: NodeApp<KvsSettings> = {
         invariant(app !== undefined, 'a group that the settings do not name');
         return { app };
       },
+      checkStored: (stored) => refuseStoredShards(stored, groups),
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
       readYourWrites: true,

@@ -33,6 +33,20 @@ export const RESTORE: readonly Mutant[] = [
     '{ state: backup.restored }',
     '{}',
   ),
+  kvs(
+    'a-backup-keeps-a-failed-transfer',
+    'kvs: a backup has every key once',
+    'shards/joined-store',
+    'this.#spool.truncate(position);',
+    'this.#spool.truncate(Math.max(position, this.#spool.position));',
+  ),
+  kit(
+    'a-sharded-cluster-has-one-id-for-all-backups',
+    'rule 19: members with different backups form no cluster',
+    'backup/restore-start',
+    'if (settings.members.length > 1) return true;',
+    '',
+  ),
   core(
     'a-node-with-a-backup-joins-an-earlier-restore',
     LEFTOVER,

@@ -80,6 +80,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/kvs-client': [{ project: 'packages/kvs-client', only: /^watch\b/ }],
   'packages/lock-client': [{ project: 'packages/lock-client', except: /^chaos\b/ }],
   'packages/sharding': [
+    { project: 'packages/sharding', only: /^host\b/, sources: /\/(conversion|check-members|initial-groups)/ },
     { project: 'packages/sharding', except: /^sim\b/ },
     { project: 'packages/sharding', only: /^sim\b/ },
   ],
@@ -112,6 +113,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
+    { project: 'apps/kvs', only: /^shards\/joined-store/, sources: /\/(joined-store|record-spool)/ },
     { project: 'apps/kvs', only: /^(watch\b|etcd\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
     {
       project: 'apps/kvs',

@@ -20,18 +20,19 @@ import {
   type KeyRange,
   NOT_HERE,
   openShardState,
+  shardsOf,
   type Standing,
 } from '@lolraft/sharding';
-import { decodeState } from '../snapshot/decode-state.js';
-import { encodeState } from '../snapshot/encode-state.js';
-import type { Store } from '../state/store.js';
 import { JoinedStore } from './joined-store.js';
+import { nameGroup } from './name-group.js';
 import { boundsOf } from './shard-bounds.js';
 
 export interface SavingOptions {
   /** Milliseconds for each shard. */
   readonly timeout: number;
   readonly signal: AbortSignal;
+  /** For a temporary file of the size of the snapshot. */
+  readonly folder: string;
   /** Told before each shard how many are done, and how many there are by now. */
   readonly onProgress: (done: number, shards: number) => void;
 }
@@ -39,7 +40,6 @@ export interface SavingOptions {
 /** A shard as of one moment. */
 interface SavedShard {
   readonly header: ResourceHeader;
-  readonly store: Store;
   /** The keys that it served then, around the one that was asked for. */
   readonly range: KeyRange;
 }
@@ -53,30 +53,39 @@ interface SavedShard {
  */
 export async function* saveShards(
   client: KvsClient,
-  { onProgress, ...options }: SavingOptions,
+  { onProgress, folder, ...options }: SavingOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   const shards = client.calls.shards();
-  const joined = new JoinedStore();
+  using joined = new JoinedStore(folder);
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
-    const { shards: all } = await shards.map();
-    onProgress(all.filter(({ from }) => from < key).length, all.length);
-    const { header, store, range }: SavedShard = await shards.callAt(
-      key,
-      (group, _, timeout) => saveShard(group, key, { ...options, timeout }),
-      options,
-    );
-    const bounds = boundsOf({ from: key, to: range.to });
-    if (bounds !== undefined) await joined.add(store, bounds);
-    headers.push(header);
-    next = range.to;
+    const map = await shards.map().catch((error: unknown) => {
+      throw nameGroup(error, 'without the group directory, the store');
+    });
+    onProgress(map.shards.filter(({ from }) => from < key).length, map.shards.length);
+    try {
+      // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
+      await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { ...options, timeout }), {
+        signal: options.signal,
+      });
+      const { header, range }: SavedShard = await shards.callAt(
+        key,
+        (group, _, timeout) => saveShard(group, key, joined, { ...options, timeout }),
+        options,
+      );
+      headers.push(header);
+      next = range.to;
+    } catch (error) {
+      const group = shardsOf(map, { from: key })[0]?.group ?? '';
+      throw nameGroup(error, `shard ${group}, with the keys from ${JSON.stringify(key)},`);
+    }
   }
-  const store = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
+  const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
   const header = joinedHeader(headers);
   let offset = 0;
   // Sessions are those of single groups: their numbers say nothing in another one.
-  for await (const bytes of encodeResource(header, [], encodeState(store))) {
+  for await (const bytes of encodeResource(header, [], state)) {
     yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
@@ -93,23 +102,36 @@ function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
   };
 }
 
+type CallOptions = Pick<SavingOptions, 'timeout' | 'signal'>;
+
+/**
+ * @returns The index at which the leader has confirmed that the group serves the key.
+ * @throws {AppError} `NOT_HERE` if it does not.
+ */
+async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
+  const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
+  rangeAround(decodeAnswer<Standing>(value).value.held, key);
+  return index;
+}
+
 /** @throws {AppError} `NOT_HERE` if the group does not serve the key; {UnavailableError} if it is worth another try. */
-async function saveShard(
-  group: RaftClient,
-  key: Key,
-  options: { readonly timeout: number; readonly signal: AbortSignal },
-): Promise<SavedShard> {
+async function saveShard(group: RaftClient, key: Key, joined: JoinedStore, options: CallOptions): Promise<SavedShard> {
   try {
-    const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
-    rangeAround(decodeAnswer<Standing>(value).value.held, key);
+    const index = await confirmKey(group, key, options);
     const node = await group.upToDateNode(options);
     await group.takeSnapshot(node, options);
-    const { header, state } = await openResource(bytesOf(group.readSnapshot(node, options)));
-    const { shard, app } = await openShardState(state);
-    const store = await decodeState(app);
-    if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
-    // One of the time before there were shards has everything.
-    return { header, store, range: rangeAround(shard?.holdings.held ?? [ALL_KEYS], key) };
+    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, options)));
+    try {
+      if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
+      const { shard, app } = await openShardState(state);
+      // One of the time before there were shards has everything.
+      const range = rangeAround(shard?.holdings.held ?? [ALL_KEYS], key);
+      const bounds = boundsOf({ from: key, to: range.to });
+      if (bounds !== undefined) await joined.add(app, bounds);
+      return { header, range };
+    } finally {
+      await close();
+    }
   } catch (error) {
     // Nothing was changed, whatever has become of the connection.
     if (error instanceof RaftError && error.code === 'UNAVAILABLE')

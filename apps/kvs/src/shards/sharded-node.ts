@@ -134,6 +134,7 @@ export function composeSharded(
     const told = watches.addShard(groupId(group), () => app.store, { sight, probe: STANDING });
     const app: ShardedKvsApp = new ShardedKvsApp({
       ...{ maxValueBytes, quotaBytes },
+      knowsMap: () => (duties.directory?.known.epoch ?? 0) > 0,
       othersBytes: () => memory.othersThan(group),
       // The node warns once for all its shards.
       onWarning: () => undefined,
@@ -158,7 +159,7 @@ export function composeSharded(
     await host.group(DEFAULT_GROUP).read(STANDING);
     return apps.get(DEFAULT_GROUP)?.store;
   };
-  const duties = new ShardDuties({
+  const duties: ShardDuties = new ShardDuties({
     ...{ initial, members, app: newApp },
     endpoints,
     ...(zone !== undefined && { zone }),

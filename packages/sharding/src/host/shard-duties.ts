@@ -24,7 +24,7 @@ import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
-import { Conductor, type ConductorTimes } from '../moves/conductor.js';
+import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { healthOf, type ServiceHealth } from '../reports/health.js';
 import { hostReport } from '../reports/host-report.js';
@@ -33,6 +33,7 @@ import { ServiceView } from '../reports/service-view.js';
 import { ShardSizes } from '../reports/shard-sizes.js';
 import { type SplitBy, splitKey } from '../reports/split-key.js';
 import { survey } from '../reports/survey.js';
+import { Conversion } from './conversion.js';
 import { HostNote } from './host-note.js';
 import { InitialGroups } from './initial-groups.js';
 import { LocalReplicas } from './local-replicas.js';
@@ -99,6 +100,7 @@ interface Running {
   readonly sizes: ShardSizes;
   /** Of this host and of others, as it had them at its start. */
   readonly endpoints: readonly string[];
+  readonly conversion: Conversion;
   readonly stopListening: () => void;
 }
 
@@ -228,6 +230,12 @@ export class ShardDuties implements AsyncDisposable {
     const endpoints = [...new Set([...given, ...note.addresses, host.address])];
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
+    const conversion = new Conversion({
+      ...initialGroups,
+      caller: { ...caller, endpoints: given },
+      knowsMap: () => directory.known.epoch > 0,
+      interval: times.interval ?? CONDUCTOR_TIMES.interval,
+    });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
     const conductor = new Conductor({
@@ -258,7 +266,8 @@ export class ShardDuties implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    this.#running = { host, directory, groups, conductor, steward, clock, sizes, endpoints, stopListening };
+    this.#running = { host, directory, groups, conductor, steward, conversion, clock, sizes, endpoints, stopListening };
+    conversion.start();
     conductor.start();
     steward.start();
     return directory;
@@ -272,10 +281,10 @@ export class ShardDuties implements AsyncDisposable {
 
   async #close(): Promise<void> {
     if (this.#running === undefined) return;
-    const { directory, groups, conductor, steward, stopListening } = this.#running;
+    const { directory, groups, conductor, steward, conversion, stopListening } = this.#running;
     stopListening();
     // Calls that are under way end with the clients.
-    const ends = [conductor.close(), steward.close()];
+    const ends = [conductor.close(), steward.close(), conversion.close()];
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);
   }

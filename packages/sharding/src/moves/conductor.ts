@@ -1,9 +1,8 @@
-import { type Clock, MethodNotFoundError, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { type Clock, UnavailableError, waitFor } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
-import { askForMap } from '../directory/map-service.js';
-import { hostsOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { type Conditions, NOTHING_KNOWN } from '../planner/conditions.js';
 import { placeNewWith } from '../planner/plan.js';
@@ -16,6 +15,7 @@ import type { Reports } from '../reports/reports.js';
 import { ServiceView } from '../reports/service-view.js';
 import { survey } from '../reports/survey.js';
 import { advanceMove, endCancelledMove, hasCopy, standingFor } from './advance-move.js';
+import { checkMembersHaveShards } from './check-members.js';
 import { nextCut } from './next-cut.js';
 
 /** Milliseconds. */
@@ -63,8 +63,6 @@ export class Conductor {
   readonly #groups: GroupReconciler;
   /** When groups were first seen without keys. */
   readonly #emptySince = new Map<string, number>();
-  /** Hosts that are known to obey orders. */
-  readonly #able = new Set<string>();
   /** When each group was last asked for a key to split at. */
   readonly #splitAt = new Map<string, number>();
   #scheduler = new Scheduler();
@@ -195,22 +193,7 @@ export class Conductor {
    */
   async #cut(map: ShardMap, range: KeyRange): Promise<void> {
     const group = shardsOf(map, range)[0]?.group ?? '';
-    const members = map.groups[group] === undefined ? [] : hostsOf(map.groups[group]);
-    await this.#options.groups.call(group, map, (client) =>
-      Promise.all(
-        members
-          .filter((id) => !this.#able.has(id))
-          .map(async (id) => {
-            try {
-              await askForMap(client, map.hosts[id]?.address);
-              this.#able.add(id);
-            } catch (error) {
-              // Who does not answer has to start anyway.
-              if (error instanceof MethodNotFoundError) throw error;
-            }
-          }),
-      ),
-    );
+    if (group === map.first) await this.#options.groups.call(group, map, checkMembersHaveShards);
     const to = placeNewWith(map, this.#conditions ?? NOTHING_KNOWN, 0);
     if (to.length === 0)
       throw new UnavailableError('too few hosts are up and have room for a new shard', 'not_applied');
