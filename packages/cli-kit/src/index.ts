@@ -18,3 +18,5 @@ export { bytesFromJson, bytesToJson, type JsonBytes } from './json-bytes.js';
 export { LocalFileError } from './local-file-error.js';
 export { appendLine, decodeText, fileNamed, parseJson, readPemFile, readTextFile, readTokenFile } from './text-file.js';
 export { tellingWaits, waitingFor, type WaitingClient } from './waits.js';
+/** @internal */
+export { serviceStatus } from './service-status.js';

@@ -55,3 +55,7 @@ export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
 export { KeyedClient } from './keyed/keyed-client.js';
 export { ShardAdmin, type AdminCallOptions } from './admin/shard-admin.js';
 export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js';
+/** @internal */
+export { serviceLines } from './admin/health-text.js';
+/** @internal */
+export { shardsStatus } from './admin/shards-status.js';

@@ -1,6 +1,17 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, isHealthy, plainAnswer, print, statusTable, type Survey, survey } from '@lolraft/cli-kit';
+import {
+  connectionOf,
+  EXIT,
+  plainAnswer,
+  print,
+  processTerminal,
+  serviceStatus,
+  statusTable,
+  type Survey,
+  survey,
+  table,
+} from '@lolraft/cli-kit';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withQuietClient } from './session.js';
@@ -51,13 +62,21 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
 export function statusCommand(): Command {
   return addClientOptions(new Command('status').description('show every node of the cluster'))
     .option('--watch', 'show it again after each change of a role, term, leader or member, until Ctrl-C')
-    .addHelpText('after', '\nExit codes: 0 if there is a leader and every node answers and is well, else 1.\n')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 if there is a leader and every node answers and is well, else 1.\nWith shards, that must hold for all of them.\n',
+    )
     .action(async (options: ClientOptions & { readonly watch?: true }) => {
       await withQuietClient(options, async (client, endpoints) => {
         if (options.watch === true) return watch(client, endpoints, options.json === true);
-        const found = await survey(client, endpoints);
-        show(found, options.json === true);
-        return isHealthy(found.answers) ? EXIT.ok : EXIT.failed;
+        const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, async (responding) =>
+          (await import('@lolraft/sharding')).shardsStatus({ ...connectionOf(options), endpoints: responding }, table),
+        );
+        show(nodes, options.json === true);
+        // Programs read one node from each line of JSON.
+        if (options.json === true) for (const line of shards?.problems ?? []) processTerminal.note(`kvs: ${line}`);
+        else if (shards !== undefined) print(['', ...shards.lines].join('\n'));
+        return isHealthy ? EXIT.ok : EXIT.failed;
       });
     });
 }

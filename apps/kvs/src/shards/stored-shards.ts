@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type StoredState } from '@lolraft/raft-core';
+import { decodeStoreNotes, parseStoredGroupName } from '@lolraft/raft-core/internal';
 import { DIRECTORY, isLaterGroup } from '@lolraft/sharding';
 
 /**
@@ -6,10 +7,16 @@ import { DIRECTORY, isLaterGroup } from '@lolraft/sharding';
  * @param groups that the settings name. A store without shards may use any names.
  * @throws {InvalidArgumentError}
  */
-export function refuseStoredShards({ groups: stored, removed = [] }: StoredState, groups: readonly string[]): void {
+export function refuseStoredShards(
+  { groups: stored, removed = [], notes }: StoredState,
+  groups: readonly string[],
+): void {
   // Older builds create an empty replica of the directory before the conversion has begun.
   const used = stored.filter(({ lastIndex }) => lastIndex > 0).map(({ group }) => group);
-  if ([...used, ...removed].some((id) => !groups.includes(id) && (id === DIRECTORY || isLaterGroup(id))))
+  const ids = [...used, ...removed].map((name) => parseStoredGroupName(name).group);
+  // Only a host that has seen a map of shards has a note.
+  const hasNote = decodeStoreNotes(notes).note !== undefined;
+  if (hasNote || ids.some((id) => !groups.includes(id) && (id === DIRECTORY || isLaterGroup(id))))
     throw new InvalidArgumentError(
       'this data directory belongs to a store with shards: add --shards (or KVS_SHARDS), as on the other nodes',
     );

@@ -5,6 +5,7 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { CHANGE_FORMS, parseChange } from '../membership/change-text.js';
 import { addChangeOptions, type ChangeFlags, makeChangeAsked } from './change.js';
+import type { HostChange } from './hosts.js';
 import { renew, type RenewFlags } from './renew.js';
 
 type ChangeCall<Options = object> = OnlineCall<ChangeFlags & Options>;
@@ -20,14 +21,30 @@ interface ReplaceFlags extends RenewFlags {
   readonly address?: string;
 }
 
+/** With shards, and without `--group`, the change is for all groups of the host. Otherwise `inGroup` makes it. */
+async function forHost(call: ChangeCall, change: HostChange, inGroup: () => Promise<number>): Promise<number> {
+  memberId(change.id);
+  if (call.namedGroup !== undefined) return inGroup();
+  return (await (await import('./hosts.js')).changeHost(call, change)) ?? inGroup();
+}
+
+function renewHost(call: ChangeCall<RenewFlags>, id: string): Promise<number> {
+  return forHost(call, { type: 'renew', id }, () => renew(call, memberId(id)));
+}
+
+function remove(call: ChangeCall, id: string): Promise<number> {
+  return forHost(call, { type: 'remove', id }, () => makeChangeAsked(call, [{ type: 'remove', id: memberId(id) }]));
+}
+
 function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
   const { with: by, address, voter } = call.options;
-  if (by === undefined && address === undefined) return renew(call, memberId(id));
+  if (by === undefined && address === undefined) return renewHost(call, id);
   if (by === undefined || address === undefined)
     throw new InvalidArgumentError('--with and --address go together: the id and the address of the new member');
   if (voter === true)
     throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
-  return makeChangeAsked(call, [{ type: 'replace', id: memberId(id), by: { id: memberId(by), address } }]);
+  const change = { type: 'replace', id: memberId(id), by: { id: memberId(by), address } } as const;
+  return forHost(call, { type: 'replace', id, by }, () => makeChangeAsked(call, [change]));
 }
 
 export function changeCommands(calls: Calls): Command[] {
@@ -51,7 +68,7 @@ export function changeCommands(calls: Calls): Command[] {
       ),
     changing('remove', 'remove a member, for ever: its id is never used again')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'remove', id: memberId(id) }))),
+      .action(calls.online(remove)),
     changing('promote', 'make a learner a voter, once it has caught up')
       .argument('<id>')
       .action(one((_, id = '') => ({ type: 'promote', id: memberId(id) }))),
@@ -67,7 +84,7 @@ export function changeCommands(calls: Calls): Command[] {
     changing('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
       .option('--voter', AS_VOTER)
-      .action(calls.online((call: ChangeCall<RenewFlags>, id: string) => renew(call, memberId(id)))),
+      .action(calls.online(renewHost)),
     changing('move', 'reach a member at another address')
       .argument('<id>')
       .argument('<address>')

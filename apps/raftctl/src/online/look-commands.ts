@@ -1,11 +1,11 @@
-import { EXIT, isHealthy, plainAnswer, statusTable, table } from '@lolraft/cli-kit';
+import { EXIT, plainAnswer, serviceStatus, statusTable, table } from '@lolraft/cli-kit';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
-import { look } from './nodes.js';
+import { look, requireAnswer } from './nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
 
@@ -70,13 +70,20 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
 }
 
 async function status(call: OnlineCall): Promise<number> {
-  const found = await look(call);
-  const { answers } = found;
+  const { client, endpoints, connection, namedGroup } = call;
+  const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, async (responding) => {
+    if (namedGroup !== undefined) return undefined;
+    return (await import('@lolraft/sharding')).shardsStatus({ ...connection, endpoints: responding }, table);
+  });
+  if (shards === undefined) requireAnswer(nodes);
   call.show(
-    () => statusTable(found),
-    () => ({ nodes: answers.map(plainAnswer) }),
+    () => [
+      ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
+      ...(shards === undefined ? [] : ['', ...shards.lines]),
+    ],
+    () => ({ nodes: nodes.answers.map(plainAnswer), shards: shards?.health }),
   );
-  return isHealthy(answers) ? EXIT.ok : EXIT.failed;
+  return isHealthy ? EXIT.ok : EXIT.failed;
 }
 
 async function info(call: OnlineCall): Promise<number> {
@@ -137,7 +144,10 @@ export function lookCommands(calls: Calls): Command[] {
       .action(calls.online(members, { showsNodes: true })),
     new Command('status')
       .description('show what each node says of itself')
-      .addHelpText('after', '\nExit codes: 0 if there is a leader and every node answers, else 1.\n')
+      .addHelpText(
+        'after',
+        '\nExit codes: 0 if there is a leader and every node answers, else 1.\nWith shards, that must hold for all groups, unless --group names one.\n',
+      )
       .action(calls.online(status, { showsNodes: true })),
     new Command('info')
       .description('show the data of the whole cluster, such as its id')

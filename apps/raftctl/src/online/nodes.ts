@@ -15,7 +15,11 @@ import type { OnlineCall } from '../command.js';
  * @throws {UnavailableError} where none says anything otherwise.
  */
 export async function look({ client, endpoints }: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
-  const { answers, best } = await survey(client, endpoints);
+  return requireAnswer(await survey(client, endpoints));
+}
+
+/** @throws as `look` */
+export function requireAnswer({ answers, best }: Survey): Survey & { readonly best: NodeStatus } {
   if (best !== undefined) return { answers, best };
   const stranger = answers.find((answer) => 'error' in answer && answer.error.code === 'UNAUTHENTICATED');
   if (stranger !== undefined && 'error' in stranger)

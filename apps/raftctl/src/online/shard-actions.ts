@@ -4,7 +4,7 @@ export interface ShardFlags {
 
 /** What each command does, with its arguments; those that ask are marked. */
 export const SHARD_ACTIONS = {
-  ls: { text: 'show shards, hosts, and what moves', args: [] },
+  ls: { text: 'show shards, hosts, and what moves; exit with 1 if a range is not served', args: [] },
   split: { text: 'give the keys from one on, up to the end of their shard, a group of their own', args: ['<key>'] },
   merge: { text: 'move the shard that begins at a key to the group of the one before', args: ['<key>'] },
   move: { text: 'move the shard that begins at a key to another group', args: ['<key>', '<group>'], asks: true },
@@ -12,9 +12,15 @@ export const SHARD_ACTIONS = {
   plan: { text: 'show which replicas should be on other hosts', args: [] },
   apply: { text: 'bring replicas to where they should be', args: [], asks: true },
   balance: { text: 'spread leaders over hosts', args: [], asks: true },
-  drain: { text: 'let everything leave a host with the next apply, and nothing come to it', args: ['<host>'] },
+  drain: {
+    text: 'let everything leave a host, by itself or with the next apply, and nothing come to it',
+    args: ['<host>'],
+  },
   undrain: { text: 'let a host take its share again', args: ['<host>'] },
   forget: { text: 'forget a host that is gone and has no groups', args: ['<host>'] },
+  policy: { text: 'show or change what the service does by itself', args: ['[name=value...]'] },
+  pause: { text: 'begin no more repairs, rebalancing, splits and merges', args: [] },
+  resume: { text: 'let the service repair, balance, split and merge by itself', args: [] },
 } as const satisfies Readonly<Record<string, { text: string; args: readonly string[]; asks?: true }>>;
 
 export type ShardAction = keyof typeof SHARD_ACTIONS;

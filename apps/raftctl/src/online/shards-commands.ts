@@ -10,6 +10,7 @@ Examples:
   raftctl shards split melon
   raftctl shards move melon main
   raftctl shards drain n3 && raftctl shards apply
+  raftctl shards policy replaceAfter=10m replicas=5
 `;
 
 /** The commands for services that are split into shards. */
@@ -23,8 +24,8 @@ export function shardsCommand(calls: Calls): Command {
     if ('asks' in about) inner.option('--yes', 'do not ask for confirmation');
     // The other commands do not need what it needs.
     inner.action(
-      calls.online<ShardFlags, string[]>(async (call, ...args) =>
-        (await import('./shards.js')).runShards(name, call, args),
+      calls.online<ShardFlags, (string | string[])[]>(async (call, ...args) =>
+        (await import('./shards.js')).runShards(name, call, args.flat()),
       ),
     );
     command.addCommand(inner);

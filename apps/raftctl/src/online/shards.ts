@@ -1,79 +1,45 @@
 import { EXIT, table, wholeNumber } from '@lolraft/cli-kit';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   describeRange,
   type PlannedChange,
   type PlannedLeader,
+  serviceLines,
   ShardAdmin,
   type ShardMap,
   shardsOf,
   UnfinishedPlanError,
 } from '@lolraft/sharding';
-import { isDeepStrictEqual } from 'node:util';
 import type { OnlineCall } from '../command.js';
 import { boundaryKey } from './boundary-key.js';
 import type { ShardAction, ShardFlags } from './shard-actions.js';
+import { applyPlans, changeLine, isAgreed, timeoutOf } from './shard-plans.js';
+import { policy } from './shard-policy.js';
 
-function mapLines(map: ShardMap): string[] {
-  const { shards, groups, hosts, moves } = map;
-  const placesOf = (id: string): string => {
-    const { hosts: on = [], wanted } = groups[id] ?? {};
-    return `${on.join(', ')}${wanted === undefined ? '' : ` -> ${wanted.join(', ')}`}`;
-  };
-  const rows = shards.map(({ from, group }) => [JSON.stringify(from), group, placesOf(group)]);
-  const countOf = (host: string): string =>
-    String(Object.values(groups).filter(({ hosts: on }) => on.includes(host)).length);
-  return [
-    table([['FROM', 'GROUP', 'HOSTS'], ...rows]),
-    '',
-    table([
-      ['HOST', 'GROUPS', 'ZONE', 'ADDRESS'],
-      ...Object.entries(hosts).map(([id, { address, zone, isLeaving }]) => [
-        ...[id, countOf(id), zone ?? '-', `${address}${isLeaving === true ? ' (drained)' : ''}`],
-      ]),
-    ]),
-    ...moves.map(
-      ({ id, range, source, target, phase }) =>
-        `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})`,
-    ),
-  ];
-}
+const mapLines = (map: ShardMap): string[] => serviceLines(map, undefined, table);
 
 async function ls(admin: ShardAdmin, call: OnlineCall): Promise<number> {
-  const map = await admin.map();
+  // A directory of another name has no hosts that report.
+  const health = call.namedGroup === undefined ? await admin.healthIfSharded() : undefined;
+  const { map = await admin.map(), ...state } = health ?? {};
   call.show(
-    () => (map.epoch === 0 ? ['this service has no shards yet'] : mapLines(map)),
-    () => map,
+    () => (map.epoch === 0 ? ['this service has no shards yet'] : serviceLines(map, health, table)),
+    () => (health === undefined ? map : { ...map, health: state }),
   );
-  return EXIT.ok;
-}
-
-function changeLine({ group, from, to, reason }: PlannedChange): string {
-  const what =
-    from === undefined ? `comes to ${to ?? ''}` : to === undefined ? `leaves ${from}` : `goes from ${from} to ${to}`;
-  return `a replica of ${group} ${what} (${reason})`;
+  return (health?.unserved.length ?? 0) > 0 ? EXIT.failed : EXIT.ok;
 }
 
 const leaderLine = ({ group, from, to }: PlannedLeader): string => `${to} leads ${group} in place of ${from}`;
 
 async function plan(admin: ShardAdmin, call: OnlineCall): Promise<number> {
   await admin.founded(timeoutOf(call));
-  const changes = await admin.plan();
+  const [changes, obstacles] = await Promise.all([admin.plan(), admin.obstacles()]);
+  const lines = [...changes.map(changeLine), ...obstacles];
   call.show(
-    () => (changes.length === 0 ? ['replicas are where they should be'] : changes.map(changeLine)),
+    () => (lines.length === 0 ? ['replicas are where they should be'] : lines),
     () => changes,
   );
   return EXIT.ok;
-}
-
-/** Shows what will happen, and asks where somebody sits there. */
-async function isAgreed(call: OnlineCall<ShardFlags>, lines: readonly string[]): Promise<boolean> {
-  const { terminal, json, options } = call;
-  if (!json) for (const line of lines) terminal.note(line);
-  if (json || options.yes === true || !terminal.canAsk || terminal.isAttended !== true) return true;
-  if (await call.confirm('go on? [y/N] ', '--yes')) return true;
-  terminal.note('raftctl: nothing was changed');
-  return false;
 }
 
 function done(call: OnlineCall, map: ShardMap): number {
@@ -84,27 +50,18 @@ function done(call: OnlineCall, map: ShardMap): number {
   return EXIT.ok;
 }
 
-const timeoutOf = ({ namedTimeout }: OnlineCall) => (namedTimeout === undefined ? {} : { timeout: namedTimeout });
-
 async function apply(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<number> {
   await admin.founded(timeoutOf(call));
-  let changes = await admin.plan();
-  if (changes.length === 0) return plan(admin, call);
-  while (changes.length > 0) {
-    if (!(await isAgreed(call, changes.map(changeLine)))) return EXIT.failed;
-    try {
-      await admin.apply(changes, timeoutOf(call));
-      break;
-    } catch (error) {
-      if (!(error instanceof UnfinishedPlanError)) throw error;
-      const next = await admin.plan();
-      // Others may change the service at any time, but not each time to the same.
-      if (isDeepStrictEqual(next, changes)) throw error;
-      if (next.length > 0 && !call.json) call.terminal.note('raftctl: others have changed the service: planned anew');
-      changes = next;
-    }
-  }
-  return done(call, await admin.map());
+  const answers: boolean[] = [];
+  const mayApply = async (changes: readonly PlannedChange[]): Promise<boolean> => {
+    answers.push(await isAgreed(call, changes.map(changeLine)));
+    return !answers.includes(false);
+  };
+  const obstacles = await applyPlans(admin, call, { mayApply });
+  if (answers.includes(false)) return EXIT.failed;
+  if (obstacles.length > 0)
+    throw new AppError('SHARD_PLAN_UNFINISHED', `replicas are not where they should be: ${obstacles.join('; ')}`);
+  return answers.length === 0 ? plan(admin, call) : done(call, await admin.map());
 }
 
 async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<number> {
@@ -167,8 +124,16 @@ const ACTIONS: Readonly<
   },
   forget: async (admin, call, host = '') => {
     await admin.forget(host);
-    return ls(admin, call);
+    return done(call, await admin.map());
   },
+  policy: (admin, call, ...settings) =>
+    policy(
+      admin,
+      call,
+      settings.filter((text) => text !== ''),
+    ),
+  pause: (admin, call) => policy(admin, call, ['automatic=false']),
+  resume: (admin, call) => policy(admin, call, ['automatic=true']),
 };
 
 /** Does what a command of `raftctl shards` says. */

@@ -1,5 +1,5 @@
 import { MemoryNetwork } from '@lolraft/raft-testkit';
-import { keyedApp, type KeyedApp, ShardHost } from '@lolraft/sharding';
+import { keyedApp, type KeyedApp, ShardHost, type ShardPolicy } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { run } from '../../src/index.js';
 import { testTerminal } from './cluster.js';
@@ -18,26 +18,30 @@ export const stock: KeyedApp<Add, number, number> = {
 export class ShardService implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly hosts = new Map<string, ShardHost>();
+  /** The host that raftctl is given. */
+  endpoint = 'n1';
 
-  async start(): Promise<this> {
-    const ids = ['n1', 'n2', 'n3', 'n4'];
-    const members = ids.slice(0, 3).map((id) => ({ id, address: `mem:${id}` }));
+  async start(policy: Partial<ShardPolicy> = {}): Promise<this> {
     await Promise.all(
-      ids.map(async (id, i) => {
-        const host = await ShardHost.start({
-          ...{ id, members, initial: i < 3 ? 'new' : 'existing', cluster: { name: 'stock', token: '' } },
-          ...{ transport: this.network.transport(`mem:${id}`), storage: new MemoryStorage() },
-          ...{
-            app: () => keyedApp(stock),
-            zone: `zone-${id}`,
-            times: { interval: 20 },
-            clients: this.network.client(),
-          },
-        });
-        this.hosts.set(id, host);
-      }),
+      ['n1', 'n2', 'n3', 'n4'].map((id) => this.startHost(id, id === 'n4' ? 'existing' : 'new', policy)),
     );
     return this;
+  }
+
+  /** With an empty directory. */
+  async startHost(id: string, initial: 'new' | 'existing', policy: Partial<ShardPolicy> = {}): Promise<void> {
+    const members = ['n1', 'n2', 'n3'].map((each) => ({ id: each, address: `mem:${each}` }));
+    const host = await ShardHost.start({
+      ...{ id, members, initial, policy, cluster: { name: 'stock', token: '' } },
+      ...{ transport: this.network.transport(`mem:${id}`), storage: new MemoryStorage() },
+      ...{ app: () => keyedApp(stock), zone: `zone-${id}`, times: { interval: 20 }, clients: this.network.client() },
+      log: () => undefined,
+    });
+    this.hosts.set(id, host);
+  }
+
+  async stop(...ids: readonly string[]): Promise<void> {
+    for (const id of ids) await this.hosts.get(id)?.close();
   }
 
   shards(args: readonly string[], answer?: () => string | Promise<string>, timeout?: number) {
@@ -53,7 +57,7 @@ export class ShardService implements AsyncDisposable {
       return (await answer?.()) ?? '';
     };
     const connect = () => ({
-      ...{ transport: this.network.client(), endpoints: ['mem:n1'], group: 'main', timeout },
+      ...{ transport: this.network.client(), endpoints: [`mem:${this.endpoint}`], group: 'main', timeout },
     });
     const code = await run(args, { terminal: { ...terminal, ask }, connect });
     return { code, out: terminal.out.join('\n'), err: terminal.err.join('\n'), asked };
@@ -62,7 +66,7 @@ export class ShardService implements AsyncDisposable {
   async until(what: RegExp): Promise<string> {
     for (;;) {
       const { code, out, err } = await this.shards(['ls']);
-      if (code !== 0) throw new Error(err);
+      if (err !== '' && code !== 0) throw new Error(err);
       if (what.test(out)) return out;
     }
   }

@@ -19,9 +19,9 @@ import { GroupClients } from '../client/group-clients.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { BUSY, REFUSED, STALE } from '../directory/change-map.js';
 import { sameIds } from '../directory/group-records.js';
-import { askForSurvey } from '../directory/map-service.js';
+import { askForMap, askForSurvey } from '../directory/map-service.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
-import { groupOf, groupOfEpoch, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { EMPTY_MAP, groupOf, groupOfEpoch, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { describeRange, type Key, type KeyRange } from '../keys/key-range.js';
 import type { GroupWeights } from '../planner/placement.js';
 import { conditionsOf } from '../planner/conditions.js';
@@ -95,6 +95,18 @@ export class ShardAdmin implements AsyncDisposable {
     return healthOf(await this.#view());
   }
 
+  /** @internal As `health`. Undefined if the service has no shards, or not yet. */
+  async healthIfSharded(): Promise<ServiceHealth | undefined> {
+    try {
+      const health = await this.health();
+      return health.map.epoch === 0 ? undefined : health;
+    } catch (error) {
+      if (error instanceof MethodNotFoundError) return undefined;
+      throw error;
+    }
+  }
+
+  /** @throws {MethodNotFoundError} if the hosts run without shards. */
   async #view(): Promise<ServiceView> {
     try {
       const { map, reports } = await askForSurvey(this.#anyHost);
@@ -102,8 +114,8 @@ export class ShardAdmin implements AsyncDisposable {
     } catch (error) {
       if (!(error instanceof MethodNotFoundError)) throw error;
     }
-    // That host has an older build.
-    const map = await this.map();
+    // That host has an older build, or no shards.
+    const map = await askForMap(this.#anyHost);
     return new ServiceView(map, await survey(map, this.#groups));
   }
 
@@ -283,6 +295,13 @@ export class ShardAdmin implements AsyncDisposable {
     });
   }
 
+  /** @internal Waits until no group is on its way to other hosts. */
+  async placed(options: AdminCallOptions = {}): Promise<void> {
+    await this.#until('all groups are on the hosts that they are wanted on', options, ({ groups }) =>
+      Object.values(groups).every(({ wanted }) => wanted === undefined),
+    );
+  }
+
   /** Which groups should get another leader, so that hosts lead alike many. */
   async planLeaders(): Promise<PlannedLeader[]> {
     const map = await this.map();
@@ -370,12 +389,24 @@ export class ShardAdmin implements AsyncDisposable {
   ): Promise<ShardMap> {
     const deadline = this.#clock.now() + timeout;
     for (;;) {
-      const map = await this.map();
+      const map = await this.#mapOrNone();
       if (holds(map)) return map;
       if (this.#clock.now() >= deadline)
         throw new DeadlineExceededError(outcome, `not within ${timeout} ms: ${what}; ${hint}`);
       await waitFor(this.#clock, LOOK_EVERY, signal);
       signal?.throwIfAborted();
+    }
+  }
+
+  /** While a service gets its shards, its hosts have no directory yet. */
+  async #mapOrNone(): Promise<ShardMap> {
+    try {
+      return await this.map();
+    } catch (error) {
+      if (!(error instanceof RaftError) || error.code !== 'GROUP_NOT_FOUND' || this.#directory.known.epoch > 0)
+        throw error;
+      if ((await mapOfAnyHost(this.#anyHost))?.epoch !== 0) throw error;
+      return EMPTY_MAP;
     }
   }
 
@@ -386,6 +417,14 @@ export class ShardAdmin implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+/** Undefined if the host runs without shards. */
+function mapOfAnyHost(client: RaftClient): Promise<ShardMap | undefined> {
+  return askForMap(client).catch((error: unknown) => {
+    if (error instanceof MethodNotFoundError) return undefined;
+    throw error;
+  });
 }
 
 function checkKey(key: unknown): void {

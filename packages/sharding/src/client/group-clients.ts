@@ -21,7 +21,6 @@ interface Entry {
   epoch: number;
   /** Calls that are under way. */
   calls: number;
-  isRetired: boolean;
 }
 
 /** Nobody at the addresses that the client knows runs the group. */
@@ -33,6 +32,8 @@ export class GroupClients {
   readonly #endpoints: readonly string[];
   readonly #onLeaderless: (() => void) | undefined;
   readonly #entries = new Map<string, Entry>();
+  /** They still have calls. */
+  readonly #retired = new Set<Entry>();
   readonly #ends = new Set<Promise<void>>();
   #isClosed = false;
 
@@ -95,27 +96,27 @@ export class GroupClients {
     if (endpoints.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
     const client = new RaftClient({ ...this.#options, endpoints, group });
     client.onLeaderless = this.#onLeaderless;
-    const entry = { client, epoch: map.epoch, calls: 0, isRetired: false };
+    const entry = { client, epoch: map.epoch, calls: 0 };
     this.#entries.set(group, entry);
     return entry;
   }
 
   #retire(group: string, entry: Entry): void {
     if (this.#entries.get(group) === entry) this.#entries.delete(group);
-    entry.isRetired = true;
+    this.#retired.add(entry);
     this.#endIfIdle(entry);
   }
 
-  #endIfIdle({ client, calls, isRetired }: Entry): void {
-    if (calls > 0 || !isRetired) return;
-    const end = client.close().finally(() => this.#ends.delete(end));
+  #endIfIdle(entry: Entry): void {
+    if (entry.calls > 0 || !this.#retired.delete(entry)) return;
+    const end = entry.client.close().finally(() => this.#ends.delete(end));
     this.#ends.add(end);
   }
 
   /** Settles all calls. Idempotent. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const clients = [...this.#entries.values()].map(({ client }) => client.close());
+    const clients = [...this.#entries.values(), ...this.#retired].map(({ client }) => client.close());
     this.#entries.clear();
     await Promise.all([...clients, ...this.#ends]);
   }

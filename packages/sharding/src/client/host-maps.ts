@@ -70,6 +70,7 @@ export async function mapAt(client: Pick<RaftClient, 'call'>, address: string): 
 
 /** The address of a former host may belong to another service by now. */
 function hasSameHost(known: ShardMap, other: ShardMap, address: string): boolean {
+  if (known.id !== undefined) return other.id === known.id;
   return Object.entries(known.hosts).some(
     ([id, host]) =>
       host.address === address &&

@@ -3,7 +3,7 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { describeRange, isEmptyRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
 import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js';
 import { sameIds, withMembers, withWanted } from './group-records.js';
-import { MAX_BOUNDARY, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
+import { MAX_BOUNDARY, MAX_FORGOTTEN, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
 import {
   groupOfEpoch,
   hostsOf,
@@ -59,10 +59,7 @@ function make(map: ShardMap, change: MapChange): ShardMap {
     case 'drain':
       return drain(map, change);
     case 'forget':
-      if (!Object.hasOwn(map.hosts, change.id)) return map;
-      for (const [id, group] of Object.entries(map.groups))
-        if (hostsOf(group).includes(change.id)) refuse(`group ${id} is on host ${change.id}: drain the host first`);
-      return { ...map, hosts: without(map.hosts, change.id) };
+      return forget(map, change.id);
     case 'move':
       return beginMove(map, change.range, change.to);
     case 'place':
@@ -146,6 +143,15 @@ function withStore(map: ShardMap, [id, store]: readonly [string, string]): Shard
   if (host === undefined) return refuse(`there is no host ${id}`);
   checked(() => storeId(store));
   return host.store === store ? map : { ...map, hosts: { ...map.hosts, [id]: { ...host, store } } };
+}
+
+function forget(map: ShardMap, host: string): ShardMap {
+  if (!Object.hasOwn(map.hosts, host)) return map;
+  for (const [id, group] of Object.entries(map.groups))
+    if (hostsOf(group).includes(host)) refuse(`group ${id} is on host ${host}: drain the host first`);
+  const next = { ...map, hosts: without(map.hosts, host) };
+  const store = map.id === undefined ? undefined : map.hosts[host]?.store;
+  return store === undefined ? next : { ...next, forgotten: [...(map.forgotten ?? []), store].slice(-MAX_FORGOTTEN) };
 }
 
 function drain(map: ShardMap, { id, isLeaving }: Extract<MapChange, { type: 'drain' }>): ShardMap {

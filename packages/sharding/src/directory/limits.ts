@@ -7,3 +7,5 @@ export const MAX_SHARDS = 4_096;
 export const MAX_BOUNDARY = 256;
 /** Characters of the name of a zone. */
 export const MAX_ZONE = 63;
+/** Stores of forgotten hosts that the map remembers. */
+export const MAX_FORGOTTEN = 64;

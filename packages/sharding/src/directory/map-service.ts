@@ -28,7 +28,7 @@ export interface Survey {
 
 export interface MapServiceSite {
   /** The newest map that the host has seen. */
-  known(): ShardMap;
+  known(): Promise<ShardMap>;
   /** Leaders of a directory with an older build ask for it. */
   leads(): Leads;
   report(): Promise<HostReport>;

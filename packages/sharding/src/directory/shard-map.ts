@@ -67,6 +67,8 @@ export interface ShardMap {
   readonly id?: string | undefined;
   /** What the service does by itself, as far as that differs from the defaults. Absent: nothing. */
   readonly policy?: Partial<ShardPolicy> | undefined;
+  /** The stores of the last hosts that were forgotten. A host with one of them does not join again. */
+  readonly forgotten?: readonly string[] | undefined;
   /** Keys at which the service has split shards by itself. It merges shards only there. */
   readonly automaticSplits?: readonly Key[] | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;

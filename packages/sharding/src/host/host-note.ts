@@ -29,6 +29,10 @@ export class HostNote {
     return this.#stored.isNewService === true;
   }
 
+  get hasSeenMap(): boolean {
+    return (this.#stored.addresses ?? []).length > 0;
+  }
+
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
   get addresses(): string[] {
     const members = [...this.#host.groups.values()].flatMap(

@@ -119,10 +119,6 @@ export function hasShardedGroups(host: Pick<RaftHost, 'listGroups'>): boolean {
 }
 
 /**
- * The addresses of the members of the first group, if the host has a replica. The hosts that its options name may have
- * been removed before the service got shards.
- */
-/**
  * Creates the replica of a group, unless the host has it or has removed it.
  * @param members The initial members, if the host is to bootstrap the group. Undefined for a blank replica.
  * @param replica The number of a blank replica.

@@ -16,10 +16,10 @@ import {
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
-import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
+import { DIRECTORY, directoryApp, directoryCodec } from '../directory/directory-app.js';
 import { type Leads, mapService, type Survey } from '../directory/map-service.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
-import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
+import { EMPTY_MAP, isLaterGroup, type ShardMap } from '../directory/shard-map.js';
 import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
@@ -132,7 +132,7 @@ export class ShardDuties implements AsyncDisposable {
     };
     this.services = [
       mapService({
-        known: () => this.#running?.directory.known ?? EMPTY_MAP,
+        known: () => this.#knownMap(),
         leads: () => leadsOf(this.#running?.host),
         report: () => this.#report(),
         survey: () => this.#sharedSurvey(),
@@ -176,14 +176,26 @@ export class ShardDuties implements AsyncDisposable {
 
   /** It works without the directory too: then it is needed most. */
   async #askHosts(): Promise<Survey> {
-    const { directory, groups, clock } = this.#begun;
+    const { host, directory, groups, clock } = this.#begun;
     const wait = new AbortController();
     const read = directory.read().catch(() => undefined);
-    const map = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
+    const current = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
     wait.abort();
-    if (map === undefined && directory.known.epoch === 0)
-      throw new UnavailableError('the directory has no leader, and this host has not seen its map', 'not_applied');
-    return { map: directory.known, reports: await survey(directory.known, groups) };
+    const map = current ?? (await this.#knownMap());
+    if (current === undefined && map.epoch === 0 && new HostNote(host).hasSeenMap)
+      throw new UnavailableError('the directory is unavailable, and no host that responds has its map', 'not_applied');
+    return { map, reports: await survey(map, groups) };
+  }
+
+  /** A host that has restarted while the directory is down has the map of its own replica, or that of another host. */
+  async #knownMap(): Promise<ShardMap> {
+    const { host, directory } = this.#running ?? {};
+    if (directory === undefined) return EMPTY_MAP;
+    const own = host?.groups.get(groupId(DIRECTORY));
+    if (directory.known.epoch > 0 || own === undefined || own.failure !== undefined) return directory.recent;
+    const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
+    const stored = directoryCodec.answer.decode(value) ?? EMPTY_MAP;
+    return stored.epoch > directory.recent.epoch ? stored : directory.recent;
   }
 
   #splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {

@@ -75,7 +75,7 @@ export class Steward {
   }
 
   async #look(map: ShardMap): Promise<void> {
-    const { note, replicas } = this.#options;
+    const { host, note, replicas } = this.#options;
     this.#problem = note.conflictWith(map);
     if (this.#problem !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#problem);
     await note.record(map);
@@ -84,8 +84,12 @@ export class Steward {
       await this.#createMap();
       return;
     }
-    await this.#register(map);
     replicas.follow(map);
+    if (map.forgotten?.includes(host.storeId) === true) {
+      this.#problem = `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`;
+      throw new RaftError('REMOVED', this.#problem);
+    }
+    await this.#register(map);
     await this.#completeMap(map);
   }
 

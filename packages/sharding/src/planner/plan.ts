@@ -37,6 +37,8 @@ export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: Grou
   const wanted = Math.min(map.replicas, placement.hosts.filter(({ isUsable }) => isUsable).length);
   return placement.groups.flatMap((group) => {
     const { id, hosts, failed } = group;
+    // A group without keys is new, or about to be removed.
+    if (!group.isAvailable && id !== map.directory && map.shards.every((shard) => shard.group !== id)) return [];
     if (!group.isAvailable) return [`${id} has no leader or no majority, so its members cannot change`];
     const stuck = hosts.filter((host) => placement.host(host)?.isUsable !== true);
     if (stuck.length > 0) return [`${id} cannot leave ${stuck.join(' and ')}: ${whyNoHost(placement, group)}`];
@@ -59,7 +61,7 @@ function whyNoHost(placement: Placement, group: Group): string {
     if (group.left.has(id)) return `it can return to ${id} only with cluster version 5 of the directory`;
     return `${id} has no room for ${group.bytes} bytes within its quota or on its disk`;
   });
-  return reasons.length === 0 ? 'there is no other host: add one' : reasons.join(', ');
+  return reasons.length === 0 ? 'there is no other host: add one, or lower the number of replicas' : reasons.join(', ');
 }
 
 function carryOut(placement: Placement, replicas: number): PlannedChange[] {

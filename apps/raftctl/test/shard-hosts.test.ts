@@ -1,0 +1,70 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { ShardService } from './support/shard-service.js';
+
+describe('raftctl with the hosts of a sharded service', function () {
+  this.timeout(120_000);
+
+  /** Two shards on n1 to n3, and n4 without replicas. */
+  async function started(): Promise<ShardService> {
+    const service = await new ShardService().start({ automatic: false });
+    await service.until(/n4 .*mem:n4[^]*shards resume/);
+    await service.hosts.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n3'] });
+    await service.until(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
+    return service;
+  }
+
+  async function succeeds(service: ShardService, ...args: string[]): Promise<string> {
+    const { code, out, err } = await service.raftctl(args, undefined, 60_000);
+    expect(code, `${args.join(' ')}: ${out}${err}`).to.equal(0);
+    return out;
+  }
+
+  it('shows all groups through any host, and exits with 1 if a host is down or a range is not served', async () => {
+    await using service = await started();
+    service.endpoint = 'n4';
+    expect(await succeeds(service, 'status')).to.match(/\nn1 +mem:n1 +voter[^]*"m" +shard-\d+ +n1, n2, n3 +n\d +3\/3/);
+    await service.stop('n3');
+    const degraded = await service.raftctl(['status']);
+    expect(degraded.code).to.equal(1);
+    expect(degraded.out).to.match(/2\/3 .* under-replicated[^]*\nn3 is down/);
+    expect(await succeeds(service, 'shards', 'plan')).to.include('main has a replica on n3, which is down');
+    await service.stop('n2');
+    const { code, out } = await service.shards(['ls']);
+    expect(code).to.equal(1);
+    expect(out).to.include('the keys from "m" to the end are not served').and.include('the directory is unavailable');
+  });
+
+  it('renews and replaces a host in all its groups', async () => {
+    await using service = await started();
+    await service.stop('n3');
+    await service.startHost('n3', 'existing');
+    expect((await service.raftctl(['status'])).out).to.include('on n3: its host has another data directory');
+    expect(await succeeds(service, 'renew', 'n3')).to.include('done');
+    await succeeds(service, 'status');
+    await service.stop('n2');
+    await succeeds(service, 'replace', 'n2', '--with', 'n4', '--address', 'mem:n4');
+    expect((await succeeds(service, 'status')).match(/n1, n3, n4 +n\d +3\/3/g)).to.have.length(3);
+  });
+
+  it('removes a host that runs, which does not join again, and says why it cannot remove another', async () => {
+    await using service = await started();
+    await succeeds(service, 'remove', 'n3');
+    const refused = await service.raftctl(['remove', 'n2']);
+    expect(refused.code).to.equal(1);
+    expect(refused.err).to.include('main cannot leave n2: there is no other host');
+    await succeeds(service, 'shards', 'policy', 'replicas=2', 'replaceAfter=10m');
+    await succeeds(service, 'remove', 'n2');
+    const { hosts, policy } = JSON.parse(await succeeds(service, 'shards', 'ls', '--json')) as Record<string, object>;
+    expect(hosts).to.have.all.keys('n1', 'n4');
+    expect(policy).to.deep.equal({ automatic: false, replaceAfter: 600_000 });
+  });
+
+  it('pauses and resumes, and refuses settings that do not exist', async () => {
+    await using service = await started();
+    expect(await succeeds(service, 'shards', 'resume')).to.match(/automatic +true/);
+    expect(await succeeds(service, 'shards', 'pause')).to.match(/automatic +false/);
+    for (const setting of ['colour=1', 'maxChanges=0', 'replaceAfter', 'automatic=yes'])
+      expect((await service.shards(['policy', setting])).code, setting).to.equal(2);
+  });
+});

@@ -1,0 +1,43 @@
+import { isHealthy } from './status-table.js';
+import { type NodeAnswer, type StatusClient, survey, type Survey } from './survey.js';
+
+/** What a sharded service adds to the status of one group. */
+export interface ShardsStatus {
+  /** The addresses of the hosts of the group that was asked. Empty if it is gone. */
+  readonly addresses: readonly string[];
+  readonly lines: readonly string[];
+  readonly problems: readonly string[];
+  /** For programs. */
+  readonly health: object;
+}
+
+export interface ServiceStatus {
+  readonly nodes: Survey;
+  /** Undefined if the service has no shards. */
+  readonly shards: ShardsStatus | undefined;
+  readonly isHealthy: boolean;
+}
+
+function isElsewhere(answer: NodeAnswer): boolean {
+  return 'error' in answer && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(answer.error.code);
+}
+
+/**
+ * @internal The status of all nodes of a group and, if the service has shards, of all its other groups.
+ * @param askShards Gets the endpoints that have responded.
+ */
+export async function serviceStatus(
+  client: StatusClient,
+  endpoints: readonly string[],
+  askShards: (endpoints: readonly string[]) => Promise<ShardsStatus | undefined>,
+): Promise<ServiceStatus> {
+  const first = await survey(client, endpoints);
+  const responding = first.answers.filter((answer) => 'status' in answer || isElsewhere(answer));
+  const shards = responding.length === 0 ? undefined : await askShards(responding.map(({ endpoint }) => endpoint));
+  if (shards === undefined) return { nodes: first, shards, isHealthy: isHealthy(first.answers) };
+  // The endpoints may be hosts without a replica of this group.
+  const { answers, best } = first.best === undefined ? await survey(client, shards.addresses) : first;
+  const nodes = { answers: answers.filter((answer) => !isElsewhere(answer)), best };
+  const isWell = shards.addresses.length === 0 || isHealthy(nodes.answers);
+  return { nodes, shards, isHealthy: isWell && shards.problems.length === 0 };
+}

@@ -1,0 +1,98 @@
+import type { ShardMap } from '../directory/shard-map.js';
+import { describeRange } from '../keys/key-range.js';
+import { policyOf } from '../reconcile/scheduler.js';
+import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../reports/health.js';
+
+/** Groups with the same problem that a line names. */
+const NAMED = 3;
+
+/** Lays rows out as columns. */
+type Table = (rows: string[][]) => string;
+
+function sizeText(bytes: number): string {
+  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return power === 0 ? `${Math.round(bytes)} B` : `${(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1] ?? ''}iB`;
+}
+
+/** @internal The shards, the hosts and the moves of a service, for people. Without `health`, only what the map has. */
+export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, table: Table): string[] {
+  const groups = new Map(health?.groups.map((group) => [group.id, group]));
+  const hosts = new Map(health?.hosts.map((host) => [host.id, host]));
+  const unserved = new Set(health?.unserved.map(({ from }) => from));
+  const more = (...cells: string[]): string[] => (health === undefined ? [] : cells);
+  const groupRow = (from: string, id: string, isServed: boolean): string[] => {
+    const { hosts: on = [], wanted } = map.groups[id] ?? {};
+    const places = `${on.join(', ')}${wanted === undefined ? '' : ` -> ${wanted.join(', ')}`}`;
+    return [from, id, places, ...groupCells(groups.get(id), isServed)];
+  };
+  const shardRows = map.shards.map(({ from, group }) => groupRow(JSON.stringify(from), group, !unserved.has(from)));
+  if (health !== undefined && map.directory !== undefined) shardRows.push(groupRow('-', map.directory, true));
+  const hostRows = Object.entries(map.hosts).map(([id, { address, zone, isLeaving }]) => [
+    id,
+    String(Object.values(map.groups).filter((group) => group.hosts.includes(id)).length),
+    zone ?? '-',
+    `${address}${isLeaving === true ? ' (drained)' : ''}`,
+    ...hostCells(hosts.get(id)),
+  ]);
+  const moves: readonly Partial<MoveProgress>[] = health?.moves ?? map.moves;
+  return [
+    table([['FROM', 'GROUP', 'HOSTS', ...more('LEADER', 'LIVE', 'SIZE', 'STATE')], ...shardRows]),
+    '',
+    table([['HOST', 'GROUPS', 'ZONE', 'ADDRESS', ...more('LEADS', 'QUOTA', 'STATE')], ...hostRows]),
+    ...map.moves.map(
+      ({ id, range, source, target, phase }, i) =>
+        `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})${progressText(moves[i])}`,
+    ),
+    ...(health === undefined ? [] : [...policyLines(map), ...problemsOf(health)]),
+  ];
+}
+
+function groupCells(group: GroupHealth | undefined, isServed: boolean): string[] {
+  if (group === undefined) return [];
+  const { leader = '-', live, wanted, bytes, state } = group;
+  return [leader, `${live.length}/${wanted}`, sizeText(bytes), isServed ? state : 'unavailable'];
+}
+
+function hostCells(host: HostHealth | undefined): string[] {
+  if (host === undefined) return [];
+  const { leaders, quota, problem, isDiskFull } = host;
+  const use = quota === undefined ? '-' : `${sizeText(quota.used)} of ${sizeText(quota.limit)}`;
+  return [String(leaders), use, problem === undefined ? (isDiskFull ? 'disk full' : 'up') : 'down'];
+}
+
+function progressText({ round, next, targetBytes = 0 }: Partial<MoveProgress> = {}): string {
+  if (round === undefined) return '';
+  const at = next === undefined ? '' : `, at key ${JSON.stringify(next.slice(0, 40))}`;
+  return `: round ${round + 1}${at}, the target has ${sizeText(targetBytes)}`;
+}
+
+function policyLines(map: ShardMap): string[] {
+  if (policyOf(map).automatic) return [];
+  const how = map.id === undefined ? 'see docs/upgrade.md' : '"raftctl shards resume" switches it on';
+  return [`the service does not repair or balance itself: ${how}`];
+}
+
+/** @internal What an operator has to know or do, for people. Empty if all hosts and all replicas of shards work. */
+export function problemsOf({ map, hosts, groups, unserved }: ServiceHealth): string[] {
+  // A group without keys is new, or about to be removed.
+  const used = groups.filter(({ id }) => id === map.directory || map.shards.some(({ group }) => group === id));
+  const down = hosts.filter(({ problem }) => problem !== undefined);
+  const missing = new Map<string, string[]>();
+  for (const { id, missing: replicas } of used)
+    for (const { host, problem } of replicas) {
+      if (down.some((each) => each.id === host)) continue;
+      const line = `on ${host}: ${problem}`;
+      missing.set(line, [...(missing.get(line) ?? []), id]);
+    }
+  const isDirectoryDown = used.some(({ id, state }) => id === map.directory && state === 'unavailable');
+  return [
+    ...unserved.map((shard) => `the keys from ${describeRange(shard)} are not served: ${shard.group} is unavailable`),
+    ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
+    ...down.map(({ id, problem = '' }) => `${id} is down (${problem}): start it, or "raftctl remove ${id}"`),
+    ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
+  ];
+}
+
+function namesText(ids: readonly string[]): string {
+  return ids.length > NAMED ? `${ids.slice(0, NAMED).join(', ')} and ${ids.length - NAMED} more` : ids.join(', ');
+}
