@@ -9,22 +9,22 @@ export const SHARDING: readonly Mutant[] = [
   sharding(
     'a-shard-is-bootstrapped-after-its-move',
     'rule 21',
-    'host/steward',
+    'host/local-replicas',
     'map.moves.find((each) => groupOfEpoch(each.id) === id)',
     'map.moves.find((each) => groupOfEpoch(each.id) === id || each.target === id)',
   ),
   sharding(
     'a-shard-with-a-leader-is-bootstrapped-again',
     'rule 21',
-    'host/steward',
+    'host/local-replicas',
     '.last < move.id ? founders',
     '.last <= move.id ? founders',
   ),
   sharding(
     'a-host-forgets-that-the-directory-has-left',
     'rule 21',
-    'host/steward',
-    'return [first, directory].filter((id) => this.#isGone(id, map));',
+    'host/local-replicas',
+    'return [first, directory].filter(hasLeft);',
     'return [first, directory].slice(2);',
   ),
   sharding(
@@ -108,16 +108,16 @@ export const SHARDING: readonly Mutant[] = [
   sharding(
     'stores-enter-the-map-of-older-builds',
     'rule 20',
-    'directory/directory-app',
-    'requireClusterVersion(STORES_SINCE, clusterVersion,',
-    'requireClusterVersion(1, clusterVersion,',
+    'directory/check-change',
+    'withStores: [STORES_SINCE,',
+    'withStores: [1,',
   ),
   sharding(
     'an-upgraded-directory-raises-its-version',
     'an upgrade can be taken back',
     'host/steward',
-    '#isNewService = false;',
-    '#isNewService = true;',
+    'else if (note.isNewService) await',
+    'else await',
   ),
   sharding(
     'whoever-writes-may-move-keys',
@@ -242,9 +242,9 @@ export const SHARDING: readonly Mutant[] = [
   sharding(
     'a-host-deletes-groups-that-its-map-does-not-know-yet',
     'a host deletes only what the map says is gone',
-    'host/steward',
-    'return group === undefined ? isRetired(map, id) :',
-    'return group === undefined ? map.epoch >= 0 :',
+    'host/local-replicas',
+    'if (group === undefined) return isRetired(map, id);',
+    'if (group === undefined) return map.epoch >= 0;',
   ),
   client(
     'the-last-refusal-speaks-for-all-attempts',

@@ -33,6 +33,7 @@ import { SERVICES } from './list-services.js';
 import { SESSIONS } from './list-sessions.js';
 import { START } from './list-start.js';
 import { SNAPSHOTS } from './list-snapshots.js';
+import { RECONCILER } from './list-reconciler.js';
 import { SHARDING } from './list-sharding.js';
 import { SIZE } from './list-size.js';
 import { COMPARISON } from './list-comparison.js';
@@ -51,6 +52,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...DRIVER,
   ...GROUPS,
   ...SHARDING,
+  ...RECONCILER,
   ...REST,
   ...FORWARDING,
   ...MEMBERSHIP,

@@ -81,6 +81,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lock-client': [{ project: 'packages/lock-client', except: /^chaos\b/ }],
   'packages/sharding': [
     { project: 'packages/sharding', only: /^host\b/, sources: /\/(conversion|check-members|initial-groups)/ },
+    {
+      project: 'packages/sharding',
+      only: /^(reconcile\/(group-step|scheduler)|host\/local-replicas|directory)\b/,
+      sources: /\/(reconcile|planner|directory)\/|\/(host-note|local-replicas)/,
+    },
     { project: 'packages/sharding', except: /^sim\b/ },
     { project: 'packages/sharding', only: /^sim\b/ },
   ],

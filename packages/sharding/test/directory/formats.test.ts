@@ -5,8 +5,8 @@ import { describe, it } from 'mocha';
 import { changeMap, directoryApp, directoryCodec, EMPTY_MAP, type MapChange, type ShardMap } from '../../src/index.js';
 
 /**
- * The commands of a cluster version, and the map after them. Commit 9881a79 computed that of version 1. Version 4 goes
- * on from it. Never change these files.
+ * The commands of a cluster version, and the map after them. Commit 9881a79 computed that of version 1. Each later
+ * version goes on from the one before. Never change these files.
  */
 function fixture(version: number): { readonly changes: readonly MapChange[]; readonly map: ShardMap } {
   const file = new URL(`../../../test/directory/fixtures/version-${version}.json`, import.meta.url);
@@ -26,7 +26,7 @@ function refusal(change: unknown, clusterVersion: number): string | undefined {
 describe('the formats of the map of shards', () => {
   it('give the recorded maps, byte for byte', () => {
     let map = EMPTY_MAP;
-    for (const version of [1, 4]) {
+    for (const version of [1, 4, 5]) {
       const recorded = fixture(version);
       for (const change of recorded.changes) {
         expect(refusal(change, version)).to.equal(undefined);
@@ -39,6 +39,28 @@ describe('the formats of the map of shards', () => {
 
   it('have no stores before cluster version 4', () => {
     expect(refusal(fixture(4).changes[0], 3)).to.equal('CLUSTER_VERSION');
+  });
+
+  it('have no id, policy, members or automatic splits before cluster version 5', () => {
+    const added = fixture(5).changes.filter(({ type }) => ['identify', 'configure', 'members', 'split'].includes(type));
+    expect(new Set(added.map((change) => refusal(change, 4)))).to.deep.equal(new Set(['CLUSTER_VERSION']));
+  });
+
+  it('have no command with a wrong or missing field, and a replica goes on after one that is in its log', async () => {
+    const wrong = [undefined, null, 1.5, {}, [[]]];
+    for (const change of [1, 4, 5].flatMap((version) => fixture(version).changes))
+      for (const name of Object.keys(change))
+        for (const value of wrong) {
+          const damaged = { ...change, [name]: value };
+          const payload = directoryCodec.command.encode(damaged);
+          const apply = () => directoryApp(fixture(5).map).apply([{ payload, index: 1, time: 0 }] as never);
+          const code = refusal(damaged, 5);
+          expect(code, JSON.stringify(damaged)).to.be.oneOf([undefined, 'INVALID_ARGUMENT']);
+          if (value === null && name !== 'store') expect(code, JSON.stringify(damaged)).to.equal('INVALID_ARGUMENT');
+          // An unknown type may be of a newer build, and has to stop the replica.
+          if (name !== 'type' && name !== 'change') expect(await apply()).to.have.length(1);
+        }
+    expect(refusal({ type: 'move', range: {}, to: ['h1'] }, 5)).to.equal('INVALID_ARGUMENT');
   });
 
   it('have no command with stores that a replica could not read', () => {

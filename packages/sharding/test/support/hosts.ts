@@ -9,6 +9,7 @@ import {
 import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import {
+  type DirectoryClient,
   type ServiceHealth,
   ShardAdmin,
   ShardClient,
@@ -42,6 +43,7 @@ export class Hosts implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly warnings: string[] = [];
   readonly admin: ShardAdmin;
+  readonly #troubles: string[] = [];
   readonly #client: ShardClient;
   readonly #members: readonly MemberOption[];
   readonly #endpoints = ['h1', 'h2', 'h3', 'h4', 'h5'].map((id) => `mem:${id}`);
@@ -69,6 +71,7 @@ export class Hosts implements AsyncDisposable {
     const duties = new ShardDuties({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
       ...(initial === 'existing' && { endpoints: this.#endpoints }),
+      onTrouble: (what, error) => this.#troubles.push(`${id}: ${what}: ${String(error)}`),
       log: (line) => this.warnings.push(line),
       ...given,
     });
@@ -155,12 +158,23 @@ export class Hosts implements AsyncDisposable {
 
   /** Waits until nothing moves, and each group has this many working voters. */
   untilHealthy(replicas = 3, holds: (health: ServiceHealth) => boolean = () => true): Promise<ServiceHealth> {
-    return until('the service is healthy', async () => {
-      const health = await this.admin.health().catch(() => undefined);
+    let last: unknown;
+    const healthy = until('the service is healthy', async () => {
+      const health = await this.admin.health().catch((error: unknown) => void (last = String(error)));
+      last = health ?? last;
       const isAtRest = health?.moves.length === 0 && Object.values(health.map.groups).every(({ wanted }) => !wanted);
       const isWhole = health?.groups.every(({ state, live }) => state === 'healthy' && live.length === replicas);
       return isAtRest && isWhole === true && health.map.policy !== undefined && holds(health) && health;
     });
+    return healthy.catch((error: unknown) => {
+      throw new Error(`${String(error)}: ${JSON.stringify(last)}; ${this.#troubles.slice(-6).join('; ')}`);
+    });
+  }
+
+  directory(id: string): DirectoryClient {
+    const directory = this.#running.get(id)?.duties.directory;
+    if (directory === undefined) throw new Error(`${id} is down`);
+    return directory;
   }
 
   host(id: string): RaftHost | undefined {
