@@ -108,6 +108,13 @@ function steps(scale) {
       tells: /everything held|FAILED/,
     },
     {
+      name: 'shard-repairs',
+      what: 'an automatic sharded service through random restarts, deaths, lost disks and drains, under writes',
+      command: npm('packages/sharding', '--grep', 'under writes and random events'),
+      env: { LOL_RECONCILE_SEEDS: count(100) },
+      tells: /passing|failing/,
+    },
+    {
       name: 'upgrade',
       what: 'rolling upgrades of kvs and lock from the released 9881a79, under load',
       command: [

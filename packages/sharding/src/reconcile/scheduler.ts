@@ -32,8 +32,8 @@ export function policyOf({ policy }: ShardMap): ShardPolicy {
 }
 
 /**
- * Decides what a service changes by itself. It remembers only for how long things have been as they are. A new leader of
- * the directory begins without that, so it acts later, never earlier.
+ * Decides what a service changes by itself. It remembers only for how long things have been as they are. A new leader
+ * of the directory begins without that, so it acts later, never earlier.
  */
 export class Scheduler {
   readonly #durations = new Durations();
