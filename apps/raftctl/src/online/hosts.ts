@@ -51,7 +51,7 @@ async function renew(admin: ShardAdmin, call: HostCall, id: string): Promise<num
 }
 
 async function untilUp(admin: ShardAdmin, { namedTimeout = NEW_HOST_TIMEOUT }: HostCall, id: string): Promise<void> {
-  for (const deadline = performance.now() + namedTimeout; ; await sleep(INTERVAL)) {
+  for (const deadline = performance.now() + namedTimeout; ; ) {
     const { hosts } = await admin.health();
     if (hosts.some((host) => host.id === id && host.problem === undefined)) return;
     if (performance.now() >= deadline)
@@ -59,6 +59,7 @@ async function untilUp(admin: ShardAdmin, { namedTimeout = NEW_HOST_TIMEOUT }: H
         'not_applied',
         `${id} has not joined the service: start it with --join and --shards, then run this again`,
       );
+    await sleep(INTERVAL);
   }
 }
 

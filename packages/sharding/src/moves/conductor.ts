@@ -23,8 +23,8 @@ export interface ConductorTimes {
   /** Between two looks at the map, if nothing is under way: 500. */
   readonly interval: number;
   /**
-   * How long a group stays after its last key has gone: 60,000. Until then it can tell clients whether it has applied what they sent to it
-   * before; later they learn that nobody knows.
+   * How long a group stays after its last key has gone: 60,000. Until then it can tell clients whether it has applied
+   * what they sent to it before; later they learn that nobody knows.
    */
   readonly removeAfter: number;
   /** Between two looks at how many groups each host leads: 10,000. `Infinity`: nobody looks. */
@@ -35,8 +35,10 @@ export const CONDUCTOR_TIMES: ConductorTimes = { interval: 500, removeAfter: 60_
 
 /** Milliseconds between two looks at the map, whatever happens. */
 const LEAST_PAUSE = 5;
-/** Milliseconds between two surveys of the hosts, at least. */
-const MIN_SURVEY_INTERVAL = 100;
+/**
+ * Milliseconds between two surveys of the hosts. It grows with the groups, so that a survey's share of time does not.
+ */
+const SURVEY_INTERVAL = { least: 100, perGroup: 5 };
 /** Intervals after which a shard that could not be split is tried again. */
 const SPLIT_RETRY = 120;
 
@@ -132,7 +134,8 @@ export class Conductor {
       this.#tasks.run('shards to begin with', () => this.#cut(map, range));
     this.#removeEmpty(map);
     const now = clock.now();
-    if (now - this.#surveyAt >= Math.max(MIN_SURVEY_INTERVAL, this.#times.interval))
+    const scaled = SURVEY_INTERVAL.perGroup * Object.keys(map.groups).length;
+    if (now - this.#surveyAt >= Math.max(SURVEY_INTERVAL.least, scaled, this.#times.interval))
       this.#tasks.run('the reports of the hosts', (signal) => this.#survey(map, signal));
   }
 
@@ -188,8 +191,8 @@ export class Conductor {
   }
 
   /**
-   * Begins to move a range out of a shard that is to be cut. The group may have been there before the service had shards. A member that still
-   * runs as it did then would stop at the first order, so this waits until none does.
+   * Begins to move a range out of a shard that is to be cut. The group may have been there before the service had
+   * shards. A member that still runs as it did then would stop at the first order, so this waits until none does.
    */
   async #cut(map: ShardMap, range: KeyRange): Promise<void> {
     const group = shardsOf(map, range)[0]?.group ?? '';
@@ -221,7 +224,10 @@ export class Conductor {
     return this.#end.signal.aborted;
   }
 
-  /** Ends before the next step, and waits for the present one. End `groups` and `directory` as well, or that may take long. */
+  /**
+   * Ends before the next step, and waits for the present one. End `groups` and `directory` as well, or that may take
+   * long.
+   */
   async close(): Promise<void> {
     this.#end.abort();
     this.#tasks.abortAll();

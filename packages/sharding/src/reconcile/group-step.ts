@@ -12,6 +12,8 @@ export type GroupStep =
   | { readonly type: 'members'; readonly changes: readonly MemberChange[] }
   | { readonly type: 'version'; readonly version: number };
 
+const RAISE: GroupStep = { type: 'version', version: REPLICA_IDS_SINCE };
+
 /**
  * The next step for a group; undefined if there is none, or the group is in the middle of a change.
  *
@@ -40,7 +42,15 @@ export function nextGroupStep(
   if (obsolete.length > 0) return removing(obsolete);
   const repairs = repairsOf(view, id, group, members, mayRepair);
   if (repairs.length > 0) return { type: 'members', changes: repairs };
-  return group.wanted === undefined ? undefined : placementStep(view, id, group, state);
+  if (group.wanted !== undefined) return placementStep(view, id, group, state);
+  // The group may have to return to a host when members are dead, and then its version could not be raised.
+  const mayReturn = map.id !== undefined && group.left.length > 0 && state.clusterVersion < REPLICA_IDS_SINCE;
+  return mayReturn && members.every((member) => !isAbsent(view, state, member)) ? RAISE : undefined;
+}
+
+/** Only by evidence: a host that is missing in the reports may not have been asked yet. */
+function isAbsent(view: ServiceView, { disconnected }: GroupState, { id, store }: MemberStatus): boolean {
+  return disconnected.includes(id) || (view.host(hostOfReplica(id))?.store ?? store) !== store;
 }
 
 function hasTombstone(group: ShardGroup, { id }: MemberStatus): boolean {
@@ -85,8 +95,8 @@ function placementStep(view: ServiceView, id: string, group: ShardGroup, state: 
     return { type: 'map', change: { type: 'placed', group: id, hosts: wanted } };
   if (state.clusterVersion < REPLICA_IDS_SINCE && arriving.some((host) => replicaNumberOf(group, host) > 0)) {
     // The version goes up only while all members are connected. Without a dead voter, a group is no less available.
-    const dead = leaving.filter((member) => view.replicaProblem(id, hostOfReplica(member.id)) !== undefined);
-    return dead.length > 0 ? removing(dead) : { type: 'version', version: REPLICA_IDS_SINCE };
+    const dead = leaving.filter((member) => isAbsent(view, state, member));
+    return dead.length > 0 ? removing(dead) : RAISE;
   }
   const additions = arriving.map((host): MemberChange => {
     const member = replicaId(nodeId(host), replicaNumberOf(group, host));

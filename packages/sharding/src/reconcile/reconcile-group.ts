@@ -5,7 +5,7 @@ import type { GroupClients } from '../client/group-clients.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import { encodeQuestion } from '../group/orders.js';
-import type { GroupState } from '../reports/reports.js';
+import { type GroupState, groupState } from '../reports/reports.js';
 import type { ServiceView } from '../reports/service-view.js';
 import { nextGroupStep } from './group-step.js';
 
@@ -30,9 +30,9 @@ export async function readGroupState(
     group === directory ? directoryCodec.query.encode({ unless: epoch }) : encodeQuestion({ type: 'standing' });
   // A deposed leader still responds to `status`, but it lacks what a linearizable read has seen.
   const { index } = await client.read(query);
-  const { membership, clusterVersion, commitIndex } = await client.status();
-  if (commitIndex < index) throw new LeadershipLostError(`group ${group} has changed its leader`);
-  return { membership, clusterVersion };
+  const status = await client.status();
+  if (status.commitIndex < index) throw new LeadershipLostError(`group ${group} has changed its leader`);
+  return groupState(status);
 }
 
 /**

@@ -60,7 +60,7 @@ async function run(seed: number, log: string[]): Promise<void> {
       await hosts.admin.drain(id, false);
     },
     async 'cancelled placement'(id) {
-      const [group = '', { hosts: on = [] } = {}] = random.pick(Object.entries((await hosts.admin.map()).groups));
+      const [group, { hosts: on }] = random.pick(Object.entries((await hosts.admin.map()).groups));
       const directory = hosts.directory(id);
       await directory.change({ type: 'place', group, hosts: [...new Set([id, ...on])].slice(0, 3) }).catch(ifRefused);
       await directory.change({ type: 'place', group, hosts: on }).catch(ifRefused);

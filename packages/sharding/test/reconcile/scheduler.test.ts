@@ -8,7 +8,7 @@ import { GIVE_UP_AFTER, Scheduler } from '../../src/reconcile/scheduler.js';
 import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 
 const { replaceAfter, balanceAfter, mergeAfter, splitBytes } = DEFAULT_POLICY;
-const CUTS = [...'bcdefghij'];
+const CUTS = 'b c d e f g h i j'.split(' ');
 
 /** What is scheduled after the service has been like this for so many milliseconds. */
 function after(time: number, map: ShardMap, facts: Facts = {}) {
