@@ -17,6 +17,13 @@ export const WIRE: readonly Mutant[] = [
     'if (frame.length > 2 * this.limits.maxFrameBytes) {',
   ),
   wire(
+    'a-client-gets-the-id-of-a-later-replica-with-a-dot',
+    'protocol: older clients can decode every response',
+    'service/member-id',
+    'storedMemberName(memberId(id))',
+    'storedMemberName(memberId(id)).replace("_-_", ".")',
+  ),
+  wire(
     'the-size-of-a-message-is-not-checked',
     'rule 18',
     'framing/frame-reader',

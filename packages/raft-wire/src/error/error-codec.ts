@@ -4,9 +4,11 @@ import {
   type LeaderHint,
   MAX_APP_DETAILS,
   MAX_WINDOW,
+  type NodeId,
   type Outcome,
   ProtocolError,
 } from '@lolraft/raft-core';
+import { parseStoredMemberName, storedMemberName } from '@lolraft/raft-core/internal';
 import { bounded, inRange, present } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
@@ -76,13 +78,16 @@ function appFromProto(m: proto.AppError.$Properties): NonNullable<WireError['app
 }
 
 function hintToProto({ id, address }: LeaderHint): proto.LeaderHint.$Properties {
-  return { id: cutText(id, MAX_HINT_BYTES), address: cutText(address, MAX_HINT_BYTES) };
+  // A hint names a member as a status does. Its id may be any text, which must arrive unchanged.
+  const name = storedMemberName(id as NodeId);
+  const sent = parseStoredMemberName(name) === id ? name : id;
+  return { id: cutText(sent, MAX_HINT_BYTES), address: cutText(address, MAX_HINT_BYTES) };
 }
 
 function hintFromProto(m: proto.LeaderHint.$Properties): LeaderHint {
   const { id, address } = scalars(m);
   return {
-    id: bounded('the id of a leader', id, MAX_HINT_BYTES),
+    id: parseStoredMemberName(bounded('the id of a leader', id, MAX_HINT_BYTES) as NodeId),
     address: bounded('the address of a leader', address, MAX_HINT_BYTES),
   };
 }

@@ -5561,7 +5561,7 @@ export namespace lol {
 
         /**
          * Ids are 1 to 63 letters, digits, "-" or "_", the first a letter or digit; addresses have 1 to 512 characters.
-         * The id of a later replica has its number behind a dot: "n1.17".
+         * The id of a later replica has its number behind "_-_": "n1_-_17".
          */
         class MemberChange {
 

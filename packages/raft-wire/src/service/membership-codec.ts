@@ -12,12 +12,12 @@ import {
   type MemberStatus,
   type NodeId,
 } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
 import { bounded, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { cutText } from '../protobuf/text.js';
 import { MAX_ADDRESS_BYTES, MAX_CHANGES, MAX_MEMBERS } from './limits.js';
+import { memberIdFromWire, memberIdToWire } from './member-id.js';
 
 type AddedRole = Extract<MemberChange, { type: 'add' }>['role'];
 
@@ -61,7 +61,7 @@ export function changesToProto(changes: readonly MemberChange[]): proto.MemberCh
 }
 
 function changeToProto(change: MemberChange): proto.MemberChange.$Properties {
-  const id = memberId(change.id);
+  const id = memberIdToWire(change.id);
   switch (change.type) {
     case 'add':
       return { add: { id, address: checkAddress(change.address), role: ADDED_ROLES.valueOf(change.role) } };
@@ -72,13 +72,13 @@ function changeToProto(change: MemberChange): proto.MemberChange.$Properties {
     case 'demote':
       return { demote: { id } };
     case 'replace':
-      return { replace: { id, byId: memberId(change.by.id), byAddress: checkAddress(change.by.address) } };
+      return { replace: { id, byId: memberIdToWire(change.by.id), byAddress: checkAddress(change.by.address) } };
     case 'renew':
       return { renew: { id } };
     case 'move':
       return { move: { id, address: checkAddress(change.address) } };
     case 'prioritize':
-      return { prioritize: { id, priority: checkedPriority(id, change.priority) } };
+      return { prioritize: { id, priority: checkedPriority(change.id, change.priority) } };
   }
 }
 
@@ -92,14 +92,18 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
   if (m.add) {
     const { id, address, role } = scalars(m.add);
     const known = present('the role of a new member', ADDED_ROLES.nameOf(role));
-    return { type: 'add', id: memberId(id), address: checkAddress(address), role: known };
+    return { type: 'add', id: memberIdFromWire(id), address: checkAddress(address), role: known };
   }
   if (m.remove) return { type: 'remove', id: idOf(m.remove) };
   if (m.promote) return { type: 'promote', id: idOf(m.promote) };
   if (m.demote) return { type: 'demote', id: idOf(m.demote) };
   if (m.replace) {
     const { id, byId, byAddress } = scalars(m.replace);
-    return { type: 'replace', id: memberId(id), by: { id: memberId(byId), address: checkAddress(byAddress) } };
+    return {
+      type: 'replace',
+      id: memberIdFromWire(id),
+      by: { id: memberIdFromWire(byId), address: checkAddress(byAddress) },
+    };
   }
   if (m.renew) return { type: 'renew', id: idOf(m.renew) };
   if (m.move) return { type: 'move', id: idOf(m.move), address: checkAddress(scalars(m.move).address) };
@@ -112,7 +116,7 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
 }
 
 function idOf(m: { id?: string | null | undefined }): NodeId {
-  return memberId(scalars(m).id);
+  return memberIdFromWire(scalars(m).id);
 }
 
 export function membershipToProto(status: MembershipStatus): proto.MembershipStatus.$Properties | null {
@@ -123,13 +127,24 @@ export function membershipToProto(status: MembershipStatus): proto.MembershipSta
     committed,
     joint,
     members: members.map(memberToProto),
-    catchingUp: catchingUp.map(({ id, matchIndex, target, round }) => ({ id, matchIndex, target, round })),
+    catchingUp: catchingUp.map(({ id, matchIndex, target, round }) => ({
+      id: memberIdToWire(id),
+      matchIndex,
+      target,
+      round,
+    })),
   };
 }
 
 function memberToProto({ id, address, role, store, priority }: MemberStatus): proto.MemberStatus.$Properties {
   const cut = cutText(address, MAX_ADDRESS_BYTES);
-  return { id, address: cut, role: ROLES.valueOf(role), store: store ?? null, priority: checkedPriority(id, priority) };
+  return {
+    id: memberIdToWire(id),
+    address: cut,
+    role: ROLES.valueOf(role),
+    store: store ?? null,
+    priority: checkedPriority(id, priority),
+  };
 }
 
 /** Throws `InvalidArgumentError` on an id that is not valid, otherwise `ProtocolError`. */

@@ -12,11 +12,11 @@ import {
   type SessionOperation,
   type StreamRequest,
 } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { printable, wholeNumber } from '../arguments.js';
+import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { changesFromProto, changesToProto } from './membership-codec.js';
 import { wantedFromProto, wantedToProto } from './settings-codec.js';
 
@@ -81,7 +81,7 @@ export function requestToProto(request: Request): RequestFields {
     }
     case 'transferLeadership': {
       const { target } = request;
-      return { transferLeadership: { group, target: target === undefined ? null : memberId(target) } };
+      return { transferLeadership: { group, target: target === undefined ? null : memberIdToWire(target) } };
     }
     case 'tune': {
       const { settings, expected } = request;
@@ -136,7 +136,11 @@ export function requestFromProto(m: RequestFields): Request {
   if (m.transferLeadership) {
     const { target } = m.transferLeadership;
     const group = groupId(scalars(m.transferLeadership).group);
-    return { type: 'transferLeadership', group, target: typeof target === 'string' ? memberId(target) : undefined };
+    return {
+      type: 'transferLeadership',
+      group,
+      target: typeof target === 'string' ? memberIdFromWire(target) : undefined,
+    };
   }
   if (m.tune) {
     const { group } = scalars(m.tune);

@@ -1,9 +1,9 @@
 import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
 import { MAX_WINDOW, ProtocolError, type ServiceResponse, type StreamItem } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
 import { wholeNumber } from '../arguments.js';
 import { inRange } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';
+import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { settingsFromProto, settingsToProto } from './settings-codec.js';
 import { statusFromProto, statusToProto } from './status-codec.js';
 
@@ -26,7 +26,7 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
     case 'changeMembership':
       return { changeMembership: { index: response.index } };
     case 'transferLeadership':
-      return { transferLeadership: { leader: memberId(response.leader), term: response.term } };
+      return { transferLeadership: { leader: memberIdToWire(response.leader), term: response.term } };
     case 'tune':
       return { tune: { settings: settingsToProto(response.settings) } };
     case 'session': {
@@ -58,7 +58,7 @@ export function responseFromProto(m: ResponseFields): ServiceResponse {
   if (m.changeMembership) return { type: 'changeMembership', index: scalars(m.changeMembership).index };
   if (m.transferLeadership) {
     const { leader, term } = scalars(m.transferLeadership);
-    return { type: 'transferLeadership', leader: memberId(leader), term };
+    return { type: 'transferLeadership', leader: memberIdFromWire(leader), term };
   }
   if (m.tune) return { type: 'tune', settings: settingsFromProto(m.tune.settings ?? []) };
   if (m.session) {

@@ -10,12 +10,12 @@ import {
   type SnapshotStatus,
   storeId,
 } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
 import { bounded, measured, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { cutText } from '../protobuf/text.js';
 import { MAX_ADDRESS_BYTES, MAX_FAILURE_BYTES, MAX_PEERS } from './limits.js';
+import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { membershipFromProto, membershipToProto } from './membership-codec.js';
 import { rangeFromProto, rangeToProto, reportFromProto, reportToProto } from './report-codec.js';
 
@@ -51,12 +51,12 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
   const { leader, leaderAddress, phi, failure, divergence } = status;
   return {
     group: status.group,
-    id: status.id,
+    id: memberIdToWire(status.id),
     clusterId: status.clusterId,
     storeId: status.storeId,
     role: ROLES.valueOf(status.role),
     term: status.term,
-    leader: leader ?? null,
+    leader: leader === undefined ? null : memberIdToWire(leader),
     leaderAddress: leaderAddress === undefined ? null : cutText(leaderAddress, MAX_ADDRESS_BYTES),
     commitIndex: status.commitIndex,
     appliedIndex: status.appliedIndex,
@@ -102,7 +102,7 @@ function peerToProto({
 }: PeerStatus): proto.PeerStatus.$Properties {
   const cut = cutText(address, MAX_ADDRESS_BYTES);
   const known = { versions: rangeToProto(versions), oldCopy };
-  const peer = { id, address: cut, role: PEER_ROLES.valueOf(role), connected, ...known };
+  const peer = { id: memberIdToWire(id), address: cut, role: PEER_ROLES.valueOf(role), connected, ...known };
   if (replication === undefined) return peer;
   const { state, matchIndex, nextIndex, inflightMessages, inflightBytes, lastContact } = replication;
   const numbers = { matchIndex, nextIndex, inflightMessages, inflightBytes, lastContact };
@@ -119,12 +119,12 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     throw new ProtocolError(`a status has ${peers.length} peers, over the limit of ${MAX_PEERS}`);
   return {
     group: groupId(s.group),
-    id: memberId(s.id),
+    id: memberIdFromWire(s.id),
     clusterId: clusterId(s.clusterId),
     storeId: storeId(s.storeId),
     role: present('the role', ROLES.nameOf(s.role)),
     term: s.term,
-    leader: typeof m.leader === 'string' ? memberId(m.leader) : undefined,
+    leader: typeof m.leader === 'string' ? memberIdFromWire(m.leader) : undefined,
     leaderAddress:
       typeof m.leaderAddress === 'string' ? bounded('an address', m.leaderAddress, MAX_ADDRESS_BYTES) : undefined,
     commitIndex: s.commitIndex,
@@ -153,7 +153,7 @@ function divergenceFromProto(m: proto.DivergenceStatus.$Properties): DivergenceS
 function peerFromProto(m: proto.PeerStatus.$Properties): PeerStatus {
   const { id, address, role, connected, oldCopy } = scalars(m);
   return {
-    id: memberId(id),
+    id: memberIdFromWire(id),
     address: bounded('an address', address, MAX_ADDRESS_BYTES),
     role: present('the role of a peer', PEER_ROLES.nameOf(role)),
     connected,

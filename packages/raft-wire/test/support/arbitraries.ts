@@ -49,7 +49,8 @@ const positiveInt32 = fc.oneof(fc.constantFrom(1, 2 ** 31 - 1), fc.integer({ min
 const name = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/);
 const hex128 = fc.stringMatching(/^[0-9a-f]{32}$/);
 export const group = name as fc.Arbitrary<GroupId>;
-const node = name as fc.Arbitrary<NodeId>;
+/** No host has an id of the form that stands for a later replica. */
+const node = name.filter((id) => !/_-_[1-9]\d*$/.test(id)) as fc.Arbitrary<NodeId>;
 const cluster = hex128 as fc.Arbitrary<ClusterId>;
 const store = hex128 as fc.Arbitrary<StoreId>;
 const text = fc.string({ unit: 'grapheme', maxLength: 40 });
