@@ -16,4 +16,5 @@ export { askHealth, type AskHealth, type AskTls } from './health/ask.js';
 export type { Barrier } from './health/catch-up.js';
 export { checkReport, isPassed, type Check, type CheckResult } from './health/check.js';
 export { Health, type HealthOptions } from './health/health.js';
+export type { Placement } from './health/placement.js';
 export { healthRoutes } from './health/routes.js';

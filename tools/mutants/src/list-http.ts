@@ -1,14 +1,24 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const kit = mutantsOf('packages/health-kit/src/http');
+const health = mutantsOf('packages/health-kit/src/health');
 const kvs = mutantsOf('apps/kvs/src/http');
 const client = mutantsOf('packages/lock-client/src/client');
 const OWN_WRITES = 'HTTP: a node shows the writes that it has acknowledged';
+const READY = 'readiness: a rolling update waits for a node that cannot serve its shards';
 const ROLES = 'HTTP: a caller does what its role allows, as on the Raft port';
 
 /** Faults of what apps serve over HTTP, and of locks that are held for at least some time. */
 export const HTTP: readonly Mutant[] = [
   kvs('a-reader-writes-by-a-transaction', ROLES, 'routes', "  await needs('write');\n", ''),
+  health('a-node-without-its-replica-is-ready', READY, 'placement', "'the node lacks its replica'", 'undefined'),
+  health(
+    'a-node-that-is-cut-off-is-ready',
+    READY,
+    'placement',
+    'required.has(id) && isPassed([...own, ...shared])',
+    'required.has(id) || isPassed([...own, ...shared])',
+  ),
   kvs(
     'a-page-of-keys-is-of-its-own-moment',
     'HTTP: all pages of a range are of one revision',

@@ -100,7 +100,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
-  'packages/health-kit': [{ project: 'packages/health-kit', only: /^http\b/ }],
+  'packages/health-kit': [{ project: 'packages/health-kit', only: /^(http|health)\b/ }],
   'packages/node-kit': [
     { project: 'packages/node-kit', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },

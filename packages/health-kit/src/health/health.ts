@@ -2,6 +2,7 @@ import { ClosedError, type GroupId, type RaftGroup, type RaftHost, StorageFailed
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import type { Check, CheckResult } from './check.js';
+import { type CheckedGroup, type Placement, placedResults } from './placement.js';
 
 export interface HealthOptions {
   /** Of the app, beside those of the host. A failed one of `live` says that a restart helps. */
@@ -31,6 +32,7 @@ export class Health implements Disposable {
   readonly #options: HealthOptions;
   readonly #watched = new Map<GroupId, Watched>();
   #host: RaftHost | undefined;
+  #placement: Placement | undefined;
   #unwatch: (() => void) | undefined;
   #isDraining = false;
 
@@ -38,9 +40,10 @@ export class Health implements Disposable {
     this.#options = options;
   }
 
-  /** Watches a host, once, from its start on. */
-  attach(host: RaftHost, barrier: Barrier): void {
+  /** Watches a host, once, from its start on. Without a `placement`, the host is ready only if all its groups are. */
+  attach(host: RaftHost, barrier: Barrier, placement?: Placement): void {
     this.#host = host;
+    this.#placement = placement;
     const limit = this.#options.maxApplyLag ?? DEFAULT_MAX_APPLY_LAG;
     const watch = (id: GroupId, group: RaftGroup): void => {
       this.#watched.set(id, { group, catchUp: new CatchUp(group, barrier), lag: new ApplyLag(limit) });
@@ -85,9 +88,13 @@ export class Health implements Disposable {
       { name: 'shutdown', problem: this.#isDraining ? 'the server is about to end' : undefined },
       { name: 'started', problem: this.#startProblem() },
     ];
-    for (const [id, watched] of this.#watched) checks.push(...groupResults(id, watched));
+    const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
+    const ofGroups =
+      this.#placement === undefined
+        ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
+        : placedResults(this.#placement, groups);
     const notes = results(this.#options.notes).map((note) => ({ ...note, isNote: true }));
-    return [...checks, ...results(this.#options.ready), ...notes];
+    return [...checks, ...ofGroups, ...results(this.#options.ready), ...notes];
   }
 
   #startProblem(): string | undefined {
@@ -106,8 +113,9 @@ function results(checks: readonly Check[] = []): CheckResult[] {
   return checks.map((check) => ({ name: check.name, problem: check.problem() }));
 }
 
-function groupResults(id: GroupId, { group, catchUp, lag }: Watched): CheckResult[] {
-  const { leader, appliedIndex, commitIndex, membership, failure, divergence } = group.status();
+function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup {
+  const status = group.status();
+  const { leader, appliedIndex, commitIndex, membership, failure, divergence } = status;
   const of = (what: string, problem: string | undefined): CheckResult => ({ name: `group/${id}/${what}`, problem });
   const lead =
     leader !== undefined
@@ -117,8 +125,8 @@ function groupResults(id: GroupId, { group, catchUp, lag }: Watched): CheckResul
         : 'no leader is known';
   const late = lag.problem(performance.now(), appliedIndex, commitIndex);
   const behind = catchUp.isDone ? late : 'the node is not known to have what the leader had committed';
-  const checks = [of('running', failure), of('leader', lead), of('applied', behind)];
+  const own = [of('running', failure)];
   // A replica that goes on serving stays ready: all nodes may report the same dispute.
-  if (divergence !== undefined) checks.push({ ...of('replica', divergence.message), isNote: !divergence.repairing });
-  return checks;
+  if (divergence !== undefined) own.push({ ...of('replica', divergence.message), isNote: !divergence.repairing });
+  return { status, own, shared: [of('leader', lead), of('applied', behind)] };
 }
