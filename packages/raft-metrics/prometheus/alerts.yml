@@ -128,3 +128,44 @@ groups:
         annotations:
           summary: The key-value store on {{ $labels.instance }} is full
           description: It refuses puts. Reads and deletes go on. Delete keys, or raise --quota-bytes on all nodes.
+      # Each host reports on the whole sharded service. One that is cut off sees all others as down, so all must agree.
+      - alert: LolRaftShardsUnavailable
+        expr: min by (job) (lol_shards_unavailable) > 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: Some shards are not served
+          description: Their keys cannot be read or written. `raftctl shards ls` names them. Start the hosts that have their replicas.
+      - alert: LolRaftShardsUnderReplicated
+        expr: min by (job) (lol_shards_under_replicated) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Some shards have too few working replicas
+          description: One more failure may stop them. Start or replace the hosts that are down, or add hosts. See docs/sharding.md.
+      - alert: LolRaftShardDirectoryUnavailable
+        expr: max by (job) (lol_shards_directory_available) == 0 or max by (job) (lol_shards_known) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The directory of the shards does not respond
+          description: Nothing is repaired or moved until a majority of its replicas runs. Healthy shards serve clients that have a map.
+      - alert: LolRaftShardHostsDown
+        expr: min by (job) (lol_shards_hosts_down) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Some hosts of the sharded service are down
+          description: Start them again. A host that is gone for good counts until `raftctl shards forget` removes it from the map.
+      - alert: LolRaftShardChangesStuck
+        expr: min by (job) (lol_shards_moves + lol_shards_placements) > 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: Ranges or groups have been moving for an hour
+          description: That is normal only while much data moves. `raftctl shards ls` shows the changes, and the log of the directory's leader why one fails.

@@ -63,7 +63,7 @@ describe('the dashboard', () => {
 
   it('has rows for what operators look at, and panels that lie beside each other', () => {
     expect(dashboard.panels.filter(({ type }) => type === 'row').map(({ title }) => title)).to.deep.equal([
-      ...['Overview', 'Elections', 'Writes', 'Reads', 'Disk and app', 'Replication', 'Snapshots'],
+      ...['Overview', 'Elections', 'Writes', 'Reads', 'Disk and app', 'Replication', 'Snapshots', 'Shards'],
     ]);
     expect(new Set(dashboard.panels.map(({ id }) => id)).size).to.equal(dashboard.panels.length);
     const taken = new Set<string>();

@@ -41,9 +41,9 @@ for (const metric of ALL_METRICS) {
   }
 }
 
-// The gauges of kvs. Its own tests compare this page with what a node serves.
+// The gauges of kvs and of shards. Their own tests compare this page with what a node serves.
 const PAGE = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
-for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_kvs_\w+/gm))
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:kvs|shards)_\w+/gm))
   SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
 
 export interface Examined {

@@ -1,0 +1,86 @@
+import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { ShardMap } from '../directory/shard-map.js';
+import type { ServiceHealth } from '../reports/health.js';
+import { type ShardMetrics, shardMetrics } from './shard-metrics.js';
+
+/** What a host shows of its service. No method waits for another host. */
+export interface ShardMonitor {
+  /** A `MetricSource` of `@lolraft/raft-metrics`. */
+  readonly metrics: ShardMetrics;
+  /** A `Placement` of `@lolraft/health-kit`. */
+  readonly placement: {
+    groups(): readonly string[] | undefined;
+    hasLostMajority(group: string): boolean;
+  };
+}
+
+export interface MonitorDeps {
+  readonly health: () => Promise<ServiceHealth>;
+  /** The groups in which this host should have a working voter. Undefined while it has no map. */
+  readonly ownGroups: () => readonly string[] | undefined;
+  readonly clock: Clock;
+  /** Milliseconds between two surveys, for each host of the service. So a larger service costs a host no more. */
+  readonly intervalPerHost: number;
+  readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
+}
+
+/** Surveys the hosts in the background, and shows the last result. */
+export class SurveyMonitor implements ShardMonitor {
+  readonly metrics = shardMetrics(() => this.#latest);
+  readonly placement: ShardMonitor['placement'];
+  readonly #deps: MonitorDeps;
+  readonly #end = new AbortController();
+  #latest: ServiceHealth | undefined;
+  #running: Promise<void> | undefined;
+
+  constructor(deps: MonitorDeps) {
+    this.#deps = deps;
+    this.placement = {
+      groups: deps.ownGroups,
+      hasLostMajority: (id) => {
+        const group = this.#latest?.groups.find((each) => each.id === id);
+        return group?.state === 'unavailable' && group.live.length <= group.missing.length;
+      },
+    };
+  }
+
+  /** Idempotent. It has no effect after `close`. */
+  start(): void {
+    this.#running ??= this.#run();
+  }
+
+  async #run(): Promise<void> {
+    const { health, clock, intervalPerHost, onTrouble } = this.#deps;
+    while (!this.#isOver()) {
+      try {
+        const found = await health();
+        this.#latest = found.map.epoch === 0 ? undefined : found;
+      } catch (error) {
+        // Old figures would hide that this host knows nothing.
+        this.#latest = undefined;
+        if (!this.#isOver()) onTrouble?.('the health of the shards', error);
+      }
+      await waitFor(clock, intervalPerHost * (this.#latest?.hosts.length ?? 1), this.#end.signal);
+    }
+    this.#latest = undefined;
+  }
+
+  #isOver(): boolean {
+    return this.#end.signal.aborted;
+  }
+
+  /** Waits for the survey that is under way. */
+  async close(): Promise<void> {
+    this.#end.abort();
+    await this.#running;
+  }
+}
+
+/** The directory and the groups with keys that the map has on a host, without those that arrive or leave. */
+export function settledGroups({ epoch, groups, shards, directory }: ShardMap, host: string): string[] | undefined {
+  if (epoch === 0) return undefined;
+  const serving = new Set([directory, ...shards.map(({ group }) => group)]);
+  return Object.entries(groups)
+    .filter(([id, { hosts, wanted = hosts }]) => serving.has(id) && hosts.includes(host) && wanted.includes(host))
+    .map(([id]) => id);
+}
