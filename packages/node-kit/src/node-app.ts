@@ -2,7 +2,7 @@ import type { AccessRole, GroupId, GroupOptions, MaybePromise, MountedService, R
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
-import type { Barrier, Check, HttpAnswer, HttpRequest, Route } from '@lolraft/service-kit';
+import type { Barrier, Check, HttpAnswer, HttpRequest, Placement, Route } from '@lolraft/service-kit';
 import type { AppBackup } from './backup/app-backup.js';
 import type { Given } from './given.js';
 import type { HttpCaller } from './http-access.js';
@@ -67,6 +67,8 @@ export interface Composition {
   metrics?(): readonly MetricSource[];
   /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
   readonly notes?: readonly Check[];
+  /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
+  placement?(): Placement;
   /**
    * Called once the node has started.
    * @param http undefined if the node serves nothing over HTTP.

@@ -69,9 +69,10 @@ export class Operations {
     return operations;
   }
 
-  attach(host: RaftHost, { barrier, notes = [] }: Composition, metrics: readonly MetricSource[]): void {
+  attach(host: RaftHost, composition: Composition, metrics: readonly MetricSource[]): void {
+    const { barrier, notes = [] } = composition;
     this.#notes.push(...notes);
-    this.#health.attach(host, barrier);
+    this.#health.attach(host, barrier, composition.placement?.());
     for (const source of metrics) this.#metrics.attach(source);
   }
 

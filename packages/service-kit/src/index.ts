@@ -31,6 +31,7 @@ export {
   Health,
   type HealthOptions,
   healthRoutes,
+  type Placement,
 } from '@lolraft/health-kit';
 export { MetricsPage } from './metrics/metrics-page.js';
 export { createLog, LOG_LEVELS, type LogLevel, type LogOptions } from './log/logger.js';

@@ -28,6 +28,8 @@ export type * from './directory/changes.js';
 export { DEFAULT_POLICY, type ShardPolicy } from './directory/policy.js';
 export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './reports/health.js';
 export type { HostQuota } from './reports/reports.js';
+export type { ShardMetrics } from './monitor/shard-metrics.js';
+export type { ShardMonitor } from './monitor/shard-monitor.js';
 export { BUSY, changeMap, REFUSED, STALE } from './directory/change-map.js';
 export { DIRECTORY, directoryApp, directoryCodec, type MapQuery } from './directory/directory-app.js';
 export { CrossShardError } from './client/errors.js';

@@ -178,10 +178,11 @@ export function composeSharded(
     log: warn,
     onTrouble: (what, error) => troubles.add(what, error),
   });
-  const { notes = [], ...report } = quotaReport(quotaUse);
+  const quota = quotaReport(quotaUse);
   return {
-    ...report,
-    notes: [...notes, { name: 'shards', problem: () => duties.problem }],
+    metrics: () => [...(quota.metrics?.() ?? []), duties.monitor().metrics],
+    placement: () => duties.monitor().placement,
+    notes: [...(quota.notes ?? []), { name: 'shards', problem: () => duties.problem }],
     group: (id) => duties.storedGroups(id),
     placedGroup: (id) => duties.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,

@@ -24,7 +24,8 @@ import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
-import { Conductor, type ConductorTimes } from '../moves/conductor.js';
+import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
+import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { healthOf, type ServiceHealth } from '../reports/health.js';
 import { hostReport } from '../reports/host-report.js';
@@ -115,6 +116,7 @@ export class ShardDuties implements AsyncDisposable {
   #running: Running | undefined;
   /** All callers at a time share one. */
   #survey: Promise<Survey> | undefined;
+  #monitor: SurveyMonitor | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(options: ShardDutyOptions) {
@@ -156,6 +158,23 @@ export class ShardDuties implements AsyncDisposable {
     return healthOf(new ServiceView(map, reports));
   }
 
+  /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
+  monitor(): ShardMonitor {
+    const { clock = systemClock(), times, onTrouble } = this.#options;
+    const intervalPerHost = 2 * (times?.interval ?? CONDUCTOR_TIMES.interval);
+    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups() };
+    this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
+    if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
+    return this.#monitor;
+  }
+
+  #ownGroups(): readonly string[] | undefined {
+    if (this.#running === undefined) return undefined;
+    const { host, directory, steward } = this.#running;
+    // A host that does not follow the map goes on with the groups that it has.
+    return steward.problem === undefined ? settledGroups(directory.recent, host.id) : [...host.groups.keys()];
+  }
+
   get #begun(): Running {
     if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
     return this.#running;
@@ -179,9 +198,9 @@ export class ShardDuties implements AsyncDisposable {
     const read = directory.read().catch(() => undefined);
     const map = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
     wait.abort();
-    if (map === undefined && directory.known.epoch === 0)
+    if (map === undefined && directory.recent.epoch === 0)
       throw new UnavailableError('the directory has no leader, and this host has not seen its map', 'not_applied');
-    return { map: directory.known, reports: await survey(directory.known, groups) };
+    return { map: directory.recent, reports: await survey(directory.recent, groups) };
   }
 
   #splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {
@@ -261,6 +280,7 @@ export class ShardDuties implements AsyncDisposable {
     this.#running = { host, directory, groups, conductor, steward, clock, sizes, endpoints, stopListening };
     conductor.start();
     steward.start();
+    this.#monitor?.start();
     return directory;
   }
 
@@ -276,6 +296,7 @@ export class ShardDuties implements AsyncDisposable {
     stopListening();
     // Calls that are under way end with the clients.
     const ends = [conductor.close(), steward.close()];
+    if (this.#monitor !== undefined) ends.push(this.#monitor.close());
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);
   }

@@ -1,5 +1,6 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
+import type { ShardMonitor } from '../monitor/shard-monitor.js';
 import { type HostCallOptions, ShardDuties, type ShardDutyOptions } from './shard-duties.js';
 
 /** As of `RaftHost`, which the groups are left out of: the map of shards says what runs here. */
@@ -51,6 +52,11 @@ export class ShardHost implements AsyncDisposable {
 
   get id(): string {
     return this.host.id;
+  }
+
+  /** As `ShardDuties.monitor`. */
+  monitor(): ShardMonitor {
+    return this.#duties.monitor();
   }
 
   /** Hands over what the host leads, and ends everything that it began. Idempotent. */

@@ -159,6 +159,10 @@ export class Hosts implements AsyncDisposable {
     return this.#running.get(id)?.host;
   }
 
+  duties(id: string): ShardDuties | undefined {
+    return this.#running.get(id)?.duties;
+  }
+
   untilMap(what: string, holds: (map: ShardMap) => boolean): Promise<ShardMap> {
     return until(`the map ${what}`, async () => {
       const map = await this.admin.map();
