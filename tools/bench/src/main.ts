@@ -10,6 +10,7 @@ import { handover } from './modes/handover.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
 import { print, say } from './modes/say.js';
+import { shards } from './modes/shards.js';
 import { soak } from './modes/soak.js';
 import { start } from './modes/start.js';
 import { state } from './modes/state.js';
@@ -41,6 +42,7 @@ async function main(): Promise<void> {
     else if (options.handover !== undefined) await handover(options, options.handover);
     else if (options.failover !== undefined) await failover(options, options.failover);
     else if (options.watchers !== undefined) await watchers(options, options.watchers);
+    else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
     else if (options.overview) await overview(available(options), options);
     else if (options.profile !== undefined) await profile(options.profile, options);

@@ -50,6 +50,10 @@ export interface BenchOptions {
   readonly watchers: number | undefined;
   /** Groups of a cluster that is measured beside one with a single group; undefined: a benchmark instead. */
   readonly groups: number | undefined;
+  /** Shards of five nodes, of which one dies; undefined: a benchmark instead. */
+  readonly repair: number | undefined;
+  /** Megabytes of a shard that is split under writes; undefined: a benchmark instead. */
+  readonly split: number | undefined;
   /** Measure kvs and etcd with etcd's own client for Go. */
   readonly goClient: boolean;
   /** Measure everything once, loads, outages, memory and commands, and show one table. */
@@ -86,6 +90,8 @@ export const USAGE = `npm run bench -- [options]
   --state KEYS               the state of kvs alone, in this process: memory and processor time of so many keys
   --watchers N               what so many watchers of kvs cost, beside none: processor time, and how soon they are told
   --groups N                 raft-core with N groups on three nodes: start, memory, idle load, writes, a killed node
+  --repair SHARDS            five nodes of kvs with so many shards: time from a node's death to full replication
+  --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while so much is split
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --help
@@ -118,6 +124,8 @@ const OPTIONS = {
   state: { type: 'string' },
   watchers: { type: 'string' },
   groups: { type: 'string' },
+  repair: { type: 'string' },
+  split: { type: 'string' },
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
   help: { type: 'boolean' },
@@ -196,6 +204,12 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.groups === undefined
         ? undefined
         : numberIn('--groups', values.groups, { min: 2, max: 1_000_000, whole: true }),
+    repair:
+      values.repair === undefined
+        ? undefined
+        : numberIn('--repair', values.repair, { min: 2, max: 1_000, whole: true }),
+    split:
+      values.split === undefined ? undefined : numberIn('--split', values.split, { min: 1, max: 1_000, whole: true }),
     goClient: values['go-client'] === true,
     overview: values.overview === true,
     storage: values.memory === true ? 'memory' : storageOf(values.storage ?? 'wal'),

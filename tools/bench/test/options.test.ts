@@ -40,6 +40,11 @@ describe('options', () => {
     expect(parse('--failover', '20', '--long-turns', '100')).to.include({ failover: 20, longTurns: 100 });
   });
 
+  it('say how many shards are repaired, and how much is split', () => {
+    expect(parse()).to.include({ repair: undefined, split: undefined });
+    expect(parse('--repair', '64', '--split', '200')).to.include({ repair: 64, split: 200 });
+  });
+
   it('say how often commands are started', () => {
     expect(parse().start).to.equal(undefined);
     expect(parse('--start', '20').start).to.equal(20);

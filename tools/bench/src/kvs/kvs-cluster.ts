@@ -12,7 +12,7 @@ import { profilingFlags } from '../profile/flags.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 /** The command, as npm links it. */
-const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
+export const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 const LONG_TURNS = new URL('../outage/long-turns.js', import.meta.url).href;
 
 export interface KvsClusterOptions {
