@@ -24,6 +24,7 @@ import type { PartedApp } from '../group/parted-app.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
+import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
 import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { healthOf, type ServiceHealth } from '../reports/health.js';
@@ -117,6 +118,7 @@ export class ShardDuties implements AsyncDisposable {
   #running: Running | undefined;
   /** All callers at a time share one. */
   #survey: Promise<Survey> | undefined;
+  #monitor: SurveyMonitor | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(options: ShardDutyOptions) {
@@ -156,6 +158,23 @@ export class ShardDuties implements AsyncDisposable {
   async health(): Promise<ServiceHealth> {
     const { map, reports } = await this.#sharedSurvey();
     return healthOf(new ServiceView(map, reports));
+  }
+
+  /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
+  monitor(): ShardMonitor {
+    const { clock = systemClock(), times, onTrouble } = this.#options;
+    const intervalPerHost = 2 * (times?.interval ?? CONDUCTOR_TIMES.interval);
+    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups() };
+    this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
+    if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
+    return this.#monitor;
+  }
+
+  #ownGroups(): readonly string[] | undefined {
+    if (this.#running === undefined) return undefined;
+    const { host, directory, steward } = this.#running;
+    // A host that does not follow the map goes on with the groups that it has.
+    return steward.problem === undefined ? settledGroups(directory.recent, host.id) : [...host.groups.keys()];
   }
 
   get #begun(): Running {
@@ -282,6 +301,7 @@ export class ShardDuties implements AsyncDisposable {
     conversion.start();
     conductor.start();
     steward.start();
+    this.#monitor?.start();
     return directory;
   }
 
@@ -297,6 +317,7 @@ export class ShardDuties implements AsyncDisposable {
     stopListening();
     // Calls that are under way end with the clients.
     const ends = [conductor.close(), steward.close(), conversion.close()];
+    if (this.#monitor !== undefined) ends.push(this.#monitor.close());
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);
   }
