@@ -26,8 +26,8 @@ export {
 } from './directory/shard-map.js';
 export type * from './directory/changes.js';
 export { DEFAULT_POLICY, type ShardPolicy } from './directory/policy.js';
-export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './reports/health.js';
-export type { HostQuota } from './reports/reports.js';
+export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './survey/health.js';
+export type { HostQuota } from './survey/reports.js';
 export type { ShardMetrics } from './monitor/shard-metrics.js';
 export type { ShardMonitor } from './monitor/shard-monitor.js';
 export { BUSY, changeMap, REFUSED, STALE } from './directory/change-map.js';

@@ -1,7 +1,7 @@
 import type { ShardMap } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
-import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../reports/health.js';
+import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
 
 /** Groups with the same problem that a line names. */
 const NAMED = 3;

@@ -2,7 +2,7 @@ import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, wai
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 /** Milliseconds between two surveys. */
 const INTERVAL = 250;

@@ -34,9 +34,9 @@ import {
   planWith,
 } from '../planner/plan.js';
 import { transferLeader } from '../reconcile/spread-leaders.js';
-import { healthOf, type ServiceHealth } from '../reports/health.js';
-import { ServiceView } from '../reports/service-view.js';
-import { survey } from '../reports/survey.js';
+import { healthOf, type ServiceHealth } from '../survey/health.js';
+import { ServiceView } from '../survey/service-view.js';
+import { survey } from '../survey/survey.js';
 import { renewHost } from './renew-host.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
 

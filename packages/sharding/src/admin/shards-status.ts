@@ -1,6 +1,6 @@
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { addressesOf } from '../client/host-maps.js';
-import type { ServiceHealth } from '../reports/health.js';
+import type { ServiceHealth } from '../survey/health.js';
 import { problemsOf, serviceLines } from './health-text.js';
 import { ShardAdmin } from './shard-admin.js';
 

@@ -1,8 +1,8 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { type MountedService, ProtocolError, type UnaryMethod } from '@lolraft/raft-core';
 import type { Key } from '../keys/key-range.js';
-import type { HostReport, Reports } from '../reports/reports.js';
-import type { SplitBy } from '../reports/split-key.js';
+import type { HostReport, Reports } from '../survey/reports.js';
+import type { SplitBy } from '../survey/split-key.js';
 import type { ShardMap } from './shard-map.js';
 
 /** The service by which every host says what it knows of the map: also one that has no replica of the directory. */

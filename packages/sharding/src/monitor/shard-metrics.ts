@@ -1,4 +1,4 @@
-import type { ServiceHealth } from '../reports/health.js';
+import type { ServiceHealth } from '../survey/health.js';
 
 interface Gauge {
   readonly type: 'gauge';

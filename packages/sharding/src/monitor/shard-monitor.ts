@@ -1,6 +1,6 @@
 import { type Clock, waitFor } from '@lolraft/raft-core';
 import type { ShardMap } from '../directory/shard-map.js';
-import type { ServiceHealth } from '../reports/health.js';
+import type { ServiceHealth } from '../survey/health.js';
 import { type ShardMetrics, shardMetrics } from './shard-metrics.js';
 
 /** What a host shows of its service. No method waits for another host. */

@@ -1,5 +1,5 @@
 import { hostsOf } from '../directory/shard-map.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 /** The part of its quota up to which a host gets replicas. The rest is for the writes to those that it has. */
 const FILL = 0.9;

@@ -1,4 +1,4 @@
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 interface Reading {
   readonly leader: string;

@@ -7,7 +7,7 @@ import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { Conditions } from '../planner/conditions.js';
 import { placeNewWith } from '../planner/plan.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 import type { ReconcilerClients } from './reconcile-group.js';
 import { policyOf, type WantedSplit } from './scheduler.js';
 

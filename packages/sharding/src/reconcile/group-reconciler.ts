@@ -1,7 +1,7 @@
 import { AppError, RaftError } from '@lolraft/raft-core';
 import { STALE } from '../directory/change-map.js';
 import type { ShardGroup } from '../directory/shard-map.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
 import { reconcileGroup, type ReconcilerClients } from './reconcile-group.js';
 import { policyOf } from './scheduler.js';

@@ -3,8 +3,8 @@ import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '@l
 import type { MapChange } from '../directory/changes.js';
 import { sameIds, withMembers } from '../directory/group-records.js';
 import { groupOf, hostsOf, replicaNumberOf, type ShardGroup } from '../directory/shard-map.js';
-import type { GroupState } from '../reports/reports.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { GroupState } from '../survey/reports.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 /** One step that brings a group and its record in the map closer together. */
 export type GroupStep =

@@ -5,8 +5,8 @@ import type { GroupClients } from '../client/group-clients.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import { encodeQuestion } from '../group/orders.js';
-import { type GroupState, groupState } from '../reports/reports.js';
-import type { ServiceView } from '../reports/service-view.js';
+import { type GroupState, groupState } from '../survey/reports.js';
+import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
 
 /** Milliseconds that a change of members may take before the map is read again. The next attempt goes on from there. */

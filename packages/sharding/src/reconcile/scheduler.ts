@@ -4,8 +4,8 @@ import { groupOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS } from '../keys/key-range.js';
 import { type Conditions, conditionsOf } from '../planner/conditions.js';
 import { planWith, type PlannedChange } from '../planner/plan.js';
-import type { ServiceView } from '../reports/service-view.js';
-import type { SplitBy } from '../reports/split-key.js';
+import type { ServiceView } from '../survey/service-view.js';
+import type { SplitBy } from '../survey/split-key.js';
 import { CallRates } from './call-rates.js';
 import { Durations } from './durations.js';
 

@@ -2,7 +2,7 @@ import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { GroupClients } from '../client/group-clients.js';
 import { groupOf, replicaNumberOf, type ShardMap } from '../directory/shard-map.js';
 import { planLeaders, type PlannedLeader } from '../planner/plan.js';
-import type { ServiceView } from '../reports/service-view.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 /**
  * The transfers after which hosts lead alike many groups. A group stays if its members have priorities, or change: a

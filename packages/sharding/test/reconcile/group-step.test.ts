@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import type { ShardMap } from '../../src/index.js';
 import { nextGroupStep } from '../../src/reconcile/group-step.js';
 import { readGroupState } from '../../src/reconcile/reconcile-group.js';
-import { ServiceView } from '../../src/reports/service-view.js';
+import { ServiceView } from '../../src/survey/service-view.js';
 import { changed, type Facts, finished, mapOf, stateOf, viewOf } from '../support/reports.js';
 
 const THREE = ['h1', 'h2', 'h3'];

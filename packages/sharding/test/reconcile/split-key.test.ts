@@ -2,7 +2,7 @@ import { systemClock } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardApp } from '../../src/index.js';
-import { splitKey } from '../../src/reports/split-key.js';
+import { splitKey } from '../../src/survey/split-key.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
 describe('the key at which a shard is split', () => {

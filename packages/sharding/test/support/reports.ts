@@ -2,8 +2,8 @@ import type { MemberStatus } from '@lolraft/raft-core';
 import { replicaId } from '@lolraft/raft-core/internal';
 import { replicaNumberOf } from '../../src/directory/shard-map.js';
 import { changeMap, EMPTY_MAP, type MapChange, type ShardMap, type ShardPolicy } from '../../src/index.js';
-import type { GroupState, HostReport, ReplicaReport } from '../../src/reports/reports.js';
-import { ServiceView } from '../../src/reports/service-view.js';
+import type { GroupState, HostReport, ReplicaReport } from '../../src/survey/reports.js';
+import { ServiceView } from '../../src/survey/service-view.js';
 
 export function changed(map: ShardMap, ...changes: readonly MapChange[]): ShardMap {
   return changes.reduce((before, change) => changeMap(before, change).map, map);

@@ -1,0 +1,98 @@
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { type Move, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import { ALL_KEYS, type Key } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
+import type { HostQuota } from './reports.js';
+import type { ServiceView } from './service-view.js';
+
+export interface HostHealth {
+  readonly id: string;
+  /** Why it is down, for people. Undefined if it is up. */
+  readonly problem?: string | undefined;
+  readonly isDiskFull: boolean;
+  readonly quota?: HostQuota | undefined;
+  /** How many working voters it has, and how many of them lead. */
+  readonly replicas: number;
+  readonly leaders: number;
+}
+
+export interface GroupHealth {
+  readonly id: string;
+  /** `under-replicated`: it serves, with fewer working voters than it has or should have. */
+  readonly state: 'healthy' | 'under-replicated' | 'unavailable';
+  /** The host of its leader. */
+  readonly leader?: string | undefined;
+  /** Hosts with a working voter. */
+  readonly live: readonly string[];
+  /** Its other hosts, each with the reason for people. */
+  readonly missing: readonly { readonly host: string; readonly problem: string }[];
+  /** How many working voters it should have. */
+  readonly wanted: number;
+  readonly bytes: number;
+}
+
+export interface MoveProgress extends Move {
+  /** The round of copying, from 0, and the key at which it goes on. Undefined if the target copies nothing. */
+  readonly round?: number | undefined;
+  readonly next?: Key | undefined;
+  /** What the target has, with its other keys. */
+  readonly targetBytes: number;
+}
+
+/** The state of a sharded service, by what its hosts report. */
+export interface ServiceHealth {
+  /** It may be old if the directory is unavailable. */
+  readonly map: ShardMap;
+  readonly hosts: readonly HostHealth[];
+  readonly groups: readonly GroupHealth[];
+  readonly moves: readonly MoveProgress[];
+  /** Shards whose keys cannot be read or written now. */
+  readonly unserved: readonly ShardRange[];
+}
+
+export function healthOf(view: ServiceView): ServiceHealth {
+  const { map } = view;
+  const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
+  const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, Math.min(map.replicas, usable)));
+  const hosts = Object.keys(map.hosts).map((id) => ({
+    ...{ id, problem: view.hostProblem(id) },
+    ...{ isDiskFull: view.host(id)?.isDiskFull ?? false, quota: view.host(id)?.quota },
+    replicas: groups.filter(({ live }) => live.includes(id)).length,
+    leaders: groups.filter(({ leader }) => leader === id).length,
+  }));
+  const moves = map.moves.map((move) => {
+    const { round, next } = view.leader(move.target)?.standing?.coming ?? {};
+    return { ...move, round, next, targetBytes: view.bytes(move.target) };
+  });
+  const shards = map.epoch === 0 ? [] : shardsOf(map, ALL_KEYS);
+  return { map, hosts, groups, moves, unserved: shards.filter((shard) => !isServed(view, shard)) };
+}
+
+function groupHealth(view: ServiceView, id: string, replicas: number): GroupHealth {
+  const hosts = [...new Set([...view.voters(id), ...(view.map.groups[id]?.hosts ?? [])])];
+  const missing = hosts.flatMap((host) => {
+    const problem = view.replicaProblem(id, host);
+    // The map follows a change of members a moment later.
+    return problem === undefined ||
+      (view.map.groups[id]?.wanted?.includes(host) === false && !view.voters(id).includes(host))
+      ? []
+      : [{ host, problem }];
+  });
+  const live = view.liveVoters(id);
+  const wanted = Math.max(replicas, live.length + missing.length);
+  const leader = view.leader(id)?.id;
+  const state = view.isAvailable(id) ? (live.length < wanted ? 'under-replicated' : 'healthy') : 'unavailable';
+  return { id, state, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
+}
+
+/** The log of a group decides what it serves. The map and the reports are of different moments, so keys may move. */
+function isServed(view: ServiceView, shard: ShardRange): boolean {
+  if (!view.isAvailable(shard.group)) return false;
+  const standing = view.leader(shard.group)?.standing;
+  if (standing === undefined) return true;
+  const moves = view.map.moves.filter(({ source, target }) => source === shard.group || target === shard.group);
+  const moving = moves.filter(({ source, target }) => view.isAvailable(source) && view.isAvailable(target));
+  const served = new KeySet(standing.held);
+  for (const { range } of moving) served.add(range);
+  return served.covers(shard);
+}

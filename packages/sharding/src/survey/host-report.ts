@@ -1,0 +1,30 @@
+import { type Clock, type RaftHost, waitFor } from '@lolraft/raft-core';
+import type { ShardApp } from '../group/shard-app.js';
+import { type HostQuota, type HostReport, type ReplicaReport, replicaReport } from './reports.js';
+import type { ShardSizes } from './shard-sizes.js';
+
+/** Replicas that are reported in one turn of the event loop. */
+const SLICE = 256;
+
+export interface ReportSources {
+  readonly host: RaftHost;
+  readonly clock: Clock;
+  /** Undefined for the directory. */
+  readonly appOf: (group: string) => ShardApp | undefined;
+  readonly sizes: ShardSizes;
+  readonly quota: HostQuota | undefined;
+  readonly problem: string | undefined;
+}
+
+/** It reads only local state, so it wakes no group that is at rest. */
+export async function hostReport({ host, clock, appOf, sizes, quota, problem }: ReportSources): Promise<HostReport> {
+  const replicas: ReplicaReport[] = [];
+  for (const group of [...host.groups.values()]) {
+    const report = replicaReport(group.status());
+    const app = appOf(group.id);
+    const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
+    replicas.push({ ...report, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
+    if (replicas.length % SLICE === 0) await waitFor(clock, 0);
+  }
+  return { id: host.id, store: host.storeId, problem, isDiskFull: host.diskFull, quota, replicas };
+}

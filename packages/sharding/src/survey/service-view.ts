@@ -1,0 +1,83 @@
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { groupOf, type ShardMap } from '../directory/shard-map.js';
+import type { HostReport, ReplicaReport, Reports } from './reports.js';
+
+/** The map beside the reports of the hosts: what should be, and what is. */
+export class ServiceView {
+  readonly map: ShardMap;
+  readonly reports: Reports;
+  /** By group, and then by host. */
+  readonly #replicas = new Map<string, Map<string, ReplicaReport>>();
+
+  constructor(map: ShardMap, reports: Reports) {
+    this.map = map;
+    this.reports = reports;
+    for (const id of Object.keys(map.hosts))
+      for (const replica of this.host(id)?.replicas ?? []) {
+        const ofGroup = this.#replicas.get(replica.group) ?? new Map<string, ReplicaReport>();
+        this.#replicas.set(replica.group, ofGroup.set(id, replica));
+      }
+  }
+
+  /** Undefined if the host is down. */
+  host(id: string): HostReport | undefined {
+    const report = Object.hasOwn(this.reports, id) ? this.reports[id] : undefined;
+    return report === undefined || 'failure' in report || report.problem !== undefined ? undefined : report;
+  }
+
+  /** Why the host counts as down; undefined if it does not. */
+  hostProblem(id: string): string | undefined {
+    const report = Object.hasOwn(this.reports, id) ? this.reports[id] : undefined;
+    if (report === undefined) return 'it has not been asked yet';
+    return 'failure' in report ? report.failure : report.problem;
+  }
+
+  replica(group: string, host: string): ReplicaReport | undefined {
+    return this.#replicas.get(group)?.get(host);
+  }
+
+  /** The leader with the highest term: another one may not know yet that it was deposed. */
+  leader(group: string): ReplicaReport | undefined {
+    const replicas = [...(this.#replicas.get(group)?.values() ?? [])];
+    return replicas.filter(({ leadership }) => leadership !== undefined).sort((a, b) => b.term - a.term)[0];
+  }
+
+  /** By its leader, or else by its largest replica. */
+  bytes(group: string): number {
+    const replicas = [...(this.#replicas.get(group)?.values() ?? [])];
+    return this.leader(group)?.bytes ?? Math.max(0, ...replicas.map(({ bytes = 0 }) => bytes));
+  }
+
+  /** The hosts of its voters, by its leader. Without a leader, those of the map. */
+  voters(group: string): string[] {
+    const members = this.leader(group)?.leadership?.membership.members;
+    if (members === undefined) return [...(groupOf(this.map, group)?.hosts ?? [])];
+    const voters = members.filter(({ role }) => role === 'voter' || role === 'outgoing');
+    return voters.map(({ id }) => hostOfReplica(id) as string).sort();
+  }
+
+  /** Why the host has no working voter of the group; undefined if it has one. */
+  replicaProblem(group: string, host: string): string | undefined {
+    const report = this.host(host);
+    if (report === undefined) return 'its host is down';
+    const members = this.leader(group)?.leadership?.membership.members;
+    const member = members?.find(({ id }) => hostOfReplica(id) === host);
+    if (member?.store !== undefined && member.store !== (report.store ?? member.store))
+      return 'its host has another data directory';
+    const replica = this.replica(group, host);
+    if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return 'it is missing';
+    if (replica.failure !== undefined) return `it has stopped: ${replica.failure}`;
+    if (members !== undefined && member === undefined) return 'it is no member';
+    return replica.lastIndex === 0 || member?.role === 'learner' ? 'it has no vote yet' : undefined;
+  }
+
+  /** The hosts with a working voter. */
+  liveVoters(group: string): string[] {
+    return this.voters(group).filter((host) => this.replicaProblem(group, host) === undefined);
+  }
+
+  /** A leader at rest may not have noticed that its majority is gone, so the voters are counted too. */
+  isAvailable(group: string): boolean {
+    return this.leader(group) !== undefined && 2 * this.liveVoters(group).length > this.voters(group).length;
+  }
+}

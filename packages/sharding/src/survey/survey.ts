@@ -1,0 +1,48 @@
+import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
+import type { GroupClients } from '../client/group-clients.js';
+import { askForReport } from '../directory/map-service.js';
+import { hostsOf, type ShardMap } from '../directory/shard-map.js';
+import { GROUP_ELSEWHERE } from '../group/not-here.js';
+import { type HostReport, replicaReport, type Reports } from './reports.js';
+
+/** Milliseconds in which a host must respond. */
+const TIMEOUT = 3_000;
+
+/** Asks all hosts of the map at once. @throws {RaftError} only if the caller is closed, or has no right to ask. */
+export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<Reports> {
+  const ask = async (id: string): Promise<[string, Reports[string]]> => {
+    try {
+      const report = await reportOf(id, map, groups);
+      return [id, report.id === id ? report : { failure: `${report.id} responds at its address` }];
+    } catch (error) {
+      if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+      return [id, { failure: error.message }];
+    }
+  };
+  return Object.fromEntries(await Promise.all(Object.keys(map.hosts).map(ask)));
+}
+
+async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<HostReport> {
+  const address = map.hosts[id]?.address ?? '';
+  const [anyGroup = ''] = map.directory === undefined ? Object.keys(map.groups) : [map.directory];
+  try {
+    return await groups.call(anyGroup, map, (client) => askForReport(client, address, TIMEOUT));
+  } catch (error) {
+    if (!(error instanceof MethodNotFoundError)) throw error;
+  }
+  // The host has an older build, which tells of one group at a time.
+  const placed = Object.entries(map.groups).filter(([, group]) => hostsOf(group).includes(id));
+  const found = await Promise.all(
+    placed.map(async ([group]) => {
+      try {
+        return [await groups.call(group, map, (client) => client.status(address, { timeout: TIMEOUT }))];
+      } catch (error) {
+        if (error instanceof RaftError && GROUP_ELSEWHERE.has(error.code)) return [];
+        throw error;
+      }
+    }),
+  );
+  const statuses = found.flat();
+  const isDiskFull = statuses.some(({ disk }) => disk?.state === 'full');
+  return { id, store: statuses[0]?.storeId, isDiskFull, replicas: statuses.map(replicaReport) };
+}
