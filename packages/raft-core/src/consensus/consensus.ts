@@ -51,7 +51,7 @@ import type { ConsensusOptions } from './options.js';
 import { armElection, electionDeadline, noteVoteTime } from './patience.js';
 import { isVoter } from './quorum.js';
 import { askAgain, failAskedReads, onRead, onReadIndexReply, onReadIndexRequest, releaseReads } from './reads.js';
-import { considerRemoval, dismissRemoved, onMemberRemoved } from './removal.js';
+import { considerRemoval, dismissLost, dismissRemoved, onMemberRemoved } from './removal.js';
 import { onAppendReply, onHeartbeatReply, onLogRead, onPeerDown, onPeerUp, sentToAll } from './replication.js';
 import { isImpostor, seatOf, takeSeat } from './seats.js';
 import { lookForLeader } from './restart.js';
@@ -447,6 +447,7 @@ export class Consensus {
       return;
     }
     if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;
+    if (s.leadership === undefined && dismissLost(s, from, m)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
       // A deposed leader may lack what its successors have committed.
       if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);

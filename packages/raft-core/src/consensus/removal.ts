@@ -1,5 +1,7 @@
 import { RemovedError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
+import type { ConsensusMessage } from '../model/messages.js';
+import { RESTORE_TERM_GAP } from './first-entries.js';
 import type { ConsensusState, Leadership } from './state.js';
 
 /**
@@ -19,6 +21,18 @@ export function dismissRemoved(s: ConsensusState, l: Leadership, from: NodeId): 
   // One that is served yet hears of it by the log.
   if (l.peers.has(from) || !isRemoved(s, from)) return false;
   l.told.add(from);
+  s.send(from, { type: 'memberRemoved', term: s.term });
+  return true;
+}
+
+/**
+ * The members that a recovery has removed may be a majority of their old configuration, and may not know the leader.
+ * So every member tells them, and takes nothing from them. Returns whether the sender is one of them.
+ */
+export function dismissLost(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
+  // A candidate may have learnt the new term, but its log ends before the gap. Lost members may have had later terms.
+  const term = m.type === 'preVoteRequest' || m.type === 'voteRequest' ? m.lastTerm : m.term;
+  if (s.term - term < RESTORE_TERM_GAP / 2 || !isRemoved(s, from)) return false;
   s.send(from, { type: 'memberRemoved', term: s.term });
   return true;
 }

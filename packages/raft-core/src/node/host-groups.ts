@@ -20,6 +20,7 @@ import type { StoredGroup, StoredState } from '../ports/storage.js';
 import type { PeerIdentity } from '../ports/transport.js';
 import { StoredChecks } from './comparison/check-entry.js';
 import type { DiskWriter } from './disk-writer.js';
+import { type ForcedRecovery, recoveryWrite } from './forced-recovery.js';
 import { foundingConfiguration, isRecord } from './founding.js';
 import { RaftGroup } from './group.js';
 import { GroupDriver } from './group-driver.js';
@@ -294,6 +295,23 @@ export class HostGroups {
       const driver = this.drivers.get(id);
       if (driver !== undefined) await this.#leave(driver);
       else if (!this.#stopped.has(id)) throw new GroupNotFoundError(id);
+    });
+  }
+
+  /** @param newOptions Called once the group has stopped. */
+  recover(name: string, address: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
+    const id = groupId(name);
+    return this.#inTurn(id, async () => {
+      const { options, storage, disk } = this.#site;
+      const driver = this.drivers.get(id);
+      if (driver === undefined) throw new GroupNotFoundError(id);
+      const write = recoveryWrite(id, address, driver.consensus.state, recovery);
+      await this.#retire(driver);
+      try {
+        await disk.exclusively(() => storage.write([write]));
+      } finally {
+        await this.#run(id, options.checkGroup(id, newOptions()), {});
+      }
     });
   }
 

@@ -21,6 +21,7 @@ import { Forwarder } from './forwarder.js';
 import { FoundMembers } from './found-members.js';
 import type { RaftGroup } from './group.js';
 import { checkAddresses } from './group-founding.js';
+import type { ForcedRecovery } from './forced-recovery.js';
 import { HostGroups, type GroupCallOptions, type HostedGroup } from './host-groups.js';
 import {
   checkedOptions,
@@ -491,6 +492,16 @@ export class RaftHost {
    */
   stopGroup(id: GroupId | string): Promise<void> {
     return this.#groups.stop(id);
+  }
+
+  /**
+   * @internal Unsafe: makes this replica the only member of a group that has lost its majority for good. Its whole log
+   * becomes committed. One write does it, so a crash leaves the replica as it was, or recovered.
+   * @param newOptions Gives the options with which the group starts again.
+   * @throws {GroupNotFoundError | UnavailableError}
+   */
+  recoverGroup(id: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
+    return this.#groups.recover(id, this.address, recovery, newOptions);
   }
 
   /**
