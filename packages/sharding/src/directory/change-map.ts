@@ -40,6 +40,11 @@ export interface ChangedMap {
 export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   if ('expected' in change && change.expected !== undefined && change.expected !== map.epoch)
     throw new AppError(STALE, `the map is of epoch ${map.epoch}, not of ${change.expected}: look again`);
+  if (change.type === 'recover') {
+    const epoch = Math.max(map.epoch + 1, change.map.epoch);
+    // The log of a recovered directory may have a policy that no host has seen.
+    return { map: { ...change.map, policy: change.map.policy ?? map.policy, epoch }, result: { epoch } };
+  }
   const { type } = change.type === 'withStores' ? change.change : change;
   if (map.epoch === 0 && type !== 'found') throw new AppError(BUSY, 'the map of shards is not founded yet');
   const made = make(map, change);
@@ -48,7 +53,7 @@ export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   return { map: next, result: { epoch: next.epoch, ...(move === undefined ? undefined : { move: move.id }) } };
 }
 
-function make(map: ShardMap, change: MapChange): ShardMap {
+function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' }>): ShardMap {
   switch (change.type) {
     case 'found':
       return found(map, change);

@@ -1,6 +1,6 @@
 import type { Key, KeyRange } from '../keys/key-range.js';
 import type { ShardPolicy } from './policy.js';
-import type { MovePhase } from './shard-map.js';
+import type { MovePhase, ShardMap } from './shard-map.js';
 
 /** A wish about the map. One that is fulfilled already changes nothing, so a wish can be told again. */
 export type MapChange =
@@ -40,6 +40,8 @@ export type ReconcilerChange =
       readonly members: readonly SeenMember[];
       readonly expected: number;
     }
+  /** Replaces the map after a recovery. Its epoch may jump. */
+  | ({ readonly type: 'recover'; readonly map: ShardMap } & Expecting)
   /** As `move` to a new group, but the service may undo it by itself. */
   | { readonly type: 'split'; readonly range: KeyRange; readonly to: readonly string[]; readonly expected: number };
 

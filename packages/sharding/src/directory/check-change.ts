@@ -35,6 +35,16 @@ const FOUND: Fields = {
   ...{ group: isText, directory: optional(isText), hosts: listOf(objectOf(HOST)) },
   ...{ replicas: isWhole, cuts: optional(isTexts) },
 };
+const recordOf =
+  (check: Check): Check =>
+  (value) =>
+    isObject(value) && Object.values(value).every(check);
+const isMap = objectOf({
+  ...{ epoch: isWhole, first: isText, replicas: isWhole, hosts: recordOf(objectOf({ address: isText })) },
+  groups: recordOf(objectOf({ founders: listOf(objectOf(HOST)), hosts: isTexts, left: isTexts })),
+  shards: listOf(objectOf({ from: isText, group: isText })),
+  moves: listOf(objectOf({ id: isWhole, range: isRange, source: isText, target: isText, phase: isText })),
+});
 const expected = optional(isWhole);
 
 const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
@@ -56,6 +66,7 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   identify: { id: isText },
   configure: { policy: isObject, replicas: optional(isWhole), unlessSet: optional(isFlag) },
   members: { group: isText, members: listOf(objectOf({ ...HOST, isVoter: isFlag })), expected: isWhole },
+  recover: { map: isMap, expected },
   split: { range: isRange, to: isTexts, expected: isWhole },
 };
 
@@ -64,6 +75,7 @@ const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: numbe
   identify: [MAP_ID_SINCE, 'the id of the map'],
   configure: [MAP_ID_SINCE, 'a policy'],
   members: [MAP_ID_SINCE, 'a record of the members of a group'],
+  recover: [MAP_ID_SINCE, 'a recovery'],
   split: [MAP_ID_SINCE, 'an automatic split'],
 };
 

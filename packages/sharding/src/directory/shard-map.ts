@@ -69,6 +69,8 @@ export interface ShardMap {
   readonly policy?: Partial<ShardPolicy> | undefined;
   /** Keys at which the service has split shards by itself. It merges shards only there. */
   readonly automaticSplits?: readonly Key[] | undefined;
+  /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
+  readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */

@@ -1,5 +1,14 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { commonRange, isEmptyRange, type Key, type KeyRange, type Keys, rangeOf, rangesOf } from '../keys/key-range.js';
+import {
+  ALL_KEYS,
+  commonRange,
+  isEmptyRange,
+  type Key,
+  type KeyRange,
+  type Keys,
+  rangeOf,
+  rangesOf,
+} from '../keys/key-range.js';
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
 import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
 import type { ImportContext, Parts } from './parted-app.js';
@@ -37,6 +46,7 @@ export interface StoredHoldings {
   readonly unswept?: KeyRange | undefined;
   /** See `Serving`. Absent: none. */
   readonly stays?: readonly Stay[] | undefined;
+  readonly isHalted?: true | undefined;
 }
 
 /** Where an order stands in the log. */
@@ -56,8 +66,10 @@ export class Holdings {
   #coming: Coming | undefined;
   #unswept: KeyRange | undefined;
   #stays: readonly Stay[];
+  #isHalted: boolean;
 
-  constructor({ held, last, leaving, coming, unswept, stays = [] }: StoredHoldings) {
+  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted }: StoredHoldings) {
+    this.#isHalted = isHalted === true;
     this.#held = new KeySet(held);
     this.#last = last;
     this.#leaving = leaving;
@@ -75,6 +87,7 @@ export class Holdings {
       coming: this.#coming,
       unswept: this.#unswept,
       ...(this.#stays.length === 0 ? undefined : { stays: this.#stays }),
+      ...(this.#isHalted && { isHalted: true }),
     };
   }
 
@@ -98,6 +111,7 @@ export class Holdings {
       coming: coming === undefined ? undefined : { round: coming.round, next: coming.next },
       isUnswept: this.#unswept !== undefined,
       held: this.#held.ranges,
+      ...(this.#isHalted && { halted: { range: (leaving ?? coming)?.range } }),
     };
   }
 
@@ -150,7 +164,29 @@ export class Holdings {
         this.#last = order.move;
         this.#sweep(parts, context);
         return;
+      case 'halt':
+        this.#isHalted = true;
+        for (const range of order.drop) this.#held.delete(range);
+        return;
+      case 'settle':
+        this.#settle(order, parts, context);
+        return;
     }
+  }
+
+  #settle({ move, held }: Extract<Order, { type: 'settle' }>, parts: Parts, context: OrderContext): void {
+    const others = new KeySet([ALL_KEYS]);
+    for (const range of held) {
+      others.delete(range);
+      if (!this.#held.covers(range)) this.#take(range, move, parts);
+    }
+    for (const range of others.ranges) {
+      this.#held.delete(range);
+      parts.importKeys(range, undefined, { ...context, exportTime: context.time });
+    }
+    this.#last = move;
+    this.#isHalted = false;
+    [this.#leaving, this.#coming, this.#unswept] = [undefined, undefined, undefined];
   }
 
   /**
@@ -158,6 +194,8 @@ export class Holdings {
    * under way to begin it has no effect any more.
    */
   #isDue({ type, move }: Order): boolean {
+    if (type === 'halt') return move > this.#last;
+    if (this.#isHalted || type === 'settle') return this.#isHalted && type === 'settle' && move > this.#last;
     if (move === this.#last) return type !== 'leave' && type !== 'come';
     const isAtRest = this.#leaving === undefined && this.#coming === undefined && this.#unswept === undefined;
     return (

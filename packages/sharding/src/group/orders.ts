@@ -55,7 +55,20 @@ export type Order =
   /** To the target: `round` was the last one, and from this entry on it serves the range. */
   | { readonly type: 'take'; readonly move: number; readonly round: number }
   /** To the source after the move, or to the target of one that is given up: a piece of the copy that is left goes. */
-  | { readonly type: 'sweep'; readonly move: number };
+  | { readonly type: 'sweep'; readonly move: number }
+  /**
+   * A recovery begins, unless the group has heard of `move`: only `settle` has an effect from now on. The group stops
+   * to serve `drop`, and deletes nothing.
+   */
+  | { readonly type: 'halt'; readonly move: number; readonly drop: readonly KeyRange[] }
+  /**
+   * A recovery ends: the group serves `held`, deletes all other keys, and takes part in no move. The bytes, if any, are
+   * the app's `commandAfterRestore`.
+   */
+  | { readonly type: 'settle'; readonly move: number; readonly held: readonly KeyRange[] };
+
+/** The cluster version since which there are the orders `halt` and `settle`. */
+export const RECOVERY_SINCE = 5;
 
 /** Questions to a group, beside those of the app. */
 export type Question =
@@ -79,6 +92,8 @@ export interface Standing {
   readonly isUnswept: boolean;
   /** What it serves. */
   readonly held: readonly KeyRange[];
+  /** Only between `halt` and `settle`: the range of the move that it has stopped in, if any. */
+  readonly halted?: { readonly range?: KeyRange | undefined } | undefined;
 }
 
 export interface LeavingStanding {
@@ -95,7 +110,7 @@ export interface ComingStanding {
 }
 
 const ORDERS: ReadonlySet<unknown> = new Set<Order['type']>([
-  ...(['leave', 'round', 'keep', 'come', 'put', 'fragment', 'take', 'sweep'] as const),
+  ...(['leave', 'round', 'keep', 'come', 'put', 'fragment', 'take', 'sweep', 'halt', 'settle'] as const),
 ]);
 
 const QUESTIONS: ReadonlySet<unknown> = new Set<Question['type']>(['standing', 'copy']);

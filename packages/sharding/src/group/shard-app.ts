@@ -19,7 +19,7 @@ import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.
 import { CallSample } from './call-sample.js';
 import { FRAGMENTS_SINCE } from './fragments.js';
 import { Holdings, type StoredHoldings } from './holdings.js';
-import { decodeOrder, decodeQuestion, type Question } from './orders.js';
+import { decodeOrder, decodeQuestion, type Question, RECOVERY_SINCE } from './orders.js';
 import type { PartedApp, Parts } from './parted-app.js';
 import { shardComparison } from './shard-comparison.js';
 import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
@@ -118,6 +118,7 @@ export class ShardApp implements RaftApp {
   validate(payload: Uint8Array, terms: CommandTerms): void {
     const type = decodeOrder(payload)?.order.type;
     if (type === 'fragment') requireClusterVersion(FRAGMENTS_SINCE, terms.clusterVersion, 'to move so large a key');
+    if (type === 'halt' || type === 'settle') requireClusterVersion(RECOVERY_SINCE, terms.clusterVersion, 'a recovery');
     if (type !== undefined) return;
     this.#app.keysOfCommand(payload);
     this.#app.validate?.(payload, terms);
@@ -163,6 +164,8 @@ export class ShardApp implements RaftApp {
       }
       if (run.length > 0) place(yield run, places, answers);
       [run, places] = [[], []];
+      // The app skips the numbers that a lost group may have given out for the keys that it takes over.
+      if (ordered.order.type === 'settle' && ordered.bytes.length > 0) yield [{ ...command, payload: ordered.bytes }];
       this.#holdings.obey(ordered.order, ordered.bytes, this.#app, { index, time });
       if (ordered.order.type !== 'put') this.#app.onServing?.(this.#holdings.serving());
       answers.push(encodeFrame(this.#holdings.standing()));

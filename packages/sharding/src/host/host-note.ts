@@ -25,6 +25,11 @@ export class HostNote {
     this.#stored = JSON.parse(host.note ?? '{}') as Stored;
   }
 
+  /** The id of the map that the host follows. */
+  get mapId(): string | undefined {
+    return this.#stored.map;
+  }
+
   get isNewService(): boolean {
     return this.#stored.isNewService === true;
   }

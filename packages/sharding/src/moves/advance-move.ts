@@ -86,7 +86,11 @@ export async function standingFor(
   signal: AbortSignal,
 ): Promise<Standing> {
   let standing = await orders.standing(group);
-  while (standing.last < move && standing.leaving === undefined && hasCopy(standing) && !signal.aborted)
+  while (standing.last < move && standing.leaving === undefined && hasCopy(standing) && !signal.aborted) {
+    if (standing.halted !== undefined) break;
     standing = await orders.give(group, { type: 'sweep', move: standing.last });
+  }
+  if (standing.halted !== undefined)
+    throw new UnavailableError(`group ${group} waits for the end of "raftctl recover": run it again`, 'not_applied');
   return standing;
 }

@@ -43,6 +43,7 @@ export function nextStep(
 ): MoveStep {
   const { leaving } = source;
   const { coming } = target;
+  if (source.halted !== undefined || target.halted !== undefined) return { type: 'look' };
   // They are in a later move already, or have not told yet of what the phase shows to be done.
   if (source.last > id || target.last > id) return { type: 'look' };
   if ((phase === 'switch' || phase === 'clean') && (source.last < id || target.last < id)) return { type: 'look' };
