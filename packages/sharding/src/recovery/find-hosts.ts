@@ -1,0 +1,38 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import { MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { refuse } from './losses.js';
+import { askHost, type HostState } from './recovery-service.js';
+
+/** Milliseconds in which a host must respond. */
+const TIMEOUT = 3_000;
+
+/** Asks the endpoints, and every address that one of the hosts knows. It needs no map. */
+export async function findHosts(client: Pick<RaftClient, 'call'>, endpoints: readonly string[]): Promise<HostState[]> {
+  const asked = new Set<string>();
+  const found = new Map<string, HostState>();
+  const ask = async (address: string): Promise<void> => {
+    if (asked.has(address)) return;
+    asked.add(address);
+    const host = await stateAt(client, address);
+    if (host === undefined) return;
+    if ((found.get(host.id)?.store ?? host.store) !== host.store) refuse(`two processes run as ${host.id}: stop one`);
+    found.set(host.id, host);
+    const ofMaps = host.maps.flatMap(({ hosts }) => Object.values(hosts).map((each) => each.address));
+    await Promise.all([...host.addresses, ...ofMaps].map(ask));
+  };
+  await Promise.all(endpoints.map(ask));
+  if (found.size === 0)
+    throw new UnavailableError(`no host of a sharded service responds at ${endpoints.join(', ')}`, 'not_applied');
+  return [...found.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+async function stateAt(client: Pick<RaftClient, 'call'>, address: string): Promise<HostState | undefined> {
+  try {
+    return await askHost(client, address, 'Inspect', null, TIMEOUT);
+  } catch (error) {
+    if (error instanceof MethodNotFoundError)
+      refuse(`the node at ${address} has no shards, or an older build: upgrade it, or recover from a data directory`);
+    if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+    return undefined;
+  }
+}

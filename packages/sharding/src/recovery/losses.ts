@@ -1,0 +1,106 @@
+import { AppError, type Member, membersOf, type NodeId, nodeId } from '@lolraft/raft-core';
+import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
+import { REFUSED } from '../directory/change-map.js';
+import { DIRECTORY } from '../directory/directory-app.js';
+import { EMPTY_MAP, groupOf, hostsOf, isRetired, replicaNumberOf, type ShardMap } from '../directory/shard-map.js';
+import type { HostState, ReplicaState } from './recovery-service.js';
+
+export function refuse(why: string): never {
+  throw new AppError(REFUSED, why);
+}
+
+export interface Survivor extends ReplicaState {
+  readonly host: HostState;
+}
+
+export interface GroupLoss {
+  readonly id: string;
+  readonly hasMajority: boolean;
+  /** The replica with the newest log. Undefined if none has survived. */
+  readonly newest: Survivor | undefined;
+  /** All member ids that it is known to have, or to have had. */
+  readonly members: readonly NodeId[];
+}
+
+/** What is left of a service. */
+export interface Losses {
+  /** Those that respond. */
+  readonly hosts: readonly HostState[];
+  /** The hosts that are declared lost. One that has lost only its disk may respond. */
+  readonly lost: readonly string[];
+  /** The newest that any host has of this service. It may be stale, or empty. */
+  readonly map: ShardMap;
+  readonly groups: readonly GroupLoss[];
+}
+
+/** @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for. */
+export function assessLosses(hosts: readonly HostState[], lost: readonly string[]): Losses {
+  const map = newestMap(hosts, lost);
+  const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).map(({ group }) => group));
+  const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.filter((id) => !isRetired(map, id))]);
+  const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
+  const responds = (id: string): boolean => hosts.some((host) => host.id === id);
+  const used = groups.flatMap(({ id, newest }) =>
+    newest === undefined
+      ? (groupOf(map, id)?.hosts ?? [])
+      : membersOf(newest.configuration).map((member) => hostOfReplica(member.id) as string),
+  );
+  const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
+  if (silent.length > 0)
+    refuse(`no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`);
+  for (const id of lost) {
+    const witness = responds(id) ? undefined : hosts.find(({ peers }) => peers.includes(id));
+    if (witness !== undefined) refuse(`${id} is not lost: it is connected to ${witness.id}`);
+  }
+  return { hosts, lost, map, groups };
+}
+
+function hasData({ lastIndex, failure }: ReplicaState): boolean {
+  return lastIndex > 0 && failure !== 'REMOVED';
+}
+
+function newestMap(hosts: readonly HostState[], lost: readonly string[]): ShardMap {
+  const survivors = hosts.filter((host) => !lost.includes(host.id));
+  if (survivors.length === 0) refuse(`only ${hosts.map(({ id }) => id).join(', ')} respond, and are declared lost`);
+  const id = survivors.find(({ mapId }) => mapId !== undefined)?.mapId;
+  const others = hosts.filter(({ mapId = id }) => mapId !== id).map((host) => host.id);
+  if (others.length > 0)
+    refuse(
+      `${others.join(', ')} follow another map of shards than the other hosts. Stop the hosts that have lost their ` +
+        'disks and begun a second map, and declare them lost. Later, let them join with empty directories',
+    );
+  const maps = hosts.flatMap((host) => host.maps).filter((map) => map.id === id);
+  return maps.reduce((a, b) => (b.epoch > a.epoch ? b : a), { ...EMPTY_MAP, id });
+}
+
+function assessGroup(id: string, hosts: readonly HostState[], lost: readonly string[], map: ShardMap): GroupLoss {
+  const all = hosts.flatMap((host) =>
+    host.replicas.filter((replica) => replica.group === id && hasData(replica)).map((each) => ({ ...each, host })),
+  );
+  const working = all.filter(({ failure }) => failure === undefined);
+  const [newest] = working.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  const { voters = [], outgoing = [] } = newest?.configuration ?? {};
+  const isAlive = ({ id: member, store }: Member): boolean =>
+    working.some((each) => each.id === member && (store ?? each.host.store) === each.host.store);
+  const isMajority = (half: readonly Member[]): boolean => 2 * half.filter(isAlive).length > half.length;
+  const hasMajority = isMajority(voters) && (outgoing.length === 0 || isMajority(outgoing));
+  if (!hasMajority) {
+    const declared = all.find(({ host }) => lost.includes(host.id));
+    if (declared !== undefined) refuse(`${declared.host.id} is not lost: it responds, and has data of group ${id}`);
+    const stopped = all.find(({ failure }) => failure !== undefined);
+    if (stopped !== undefined && (newest === undefined || isNewer(stopped, newest)))
+      refuse(
+        `the newest replica of group ${id} has stopped on ${stopped.host.id} (${stopped.failure ?? ''}): ` +
+          'repair that host and restart it, or stop it and declare it lost too',
+      );
+  }
+  const record = groupOf(map, id);
+  const recorded =
+    record === undefined ? [] : hostsOf(record).map((host) => replicaId(nodeId(host), replicaNumberOf(record, host)));
+  const members = [...recorded, ...all.map((each) => each.id), ...(record === undefined ? lost.map(nodeId) : [])];
+  return { id, hasMajority, newest, members };
+}
+
+function isNewer(a: ReplicaState, b: ReplicaState): boolean {
+  return (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
+}

@@ -1,0 +1,302 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { AppError, InvalidArgumentError, type NodeId, nodeId, systemClock } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, replicaId } from '@lolraft/raft-core/internal';
+import type { DirectoryClientOptions } from '../client/directory-client.js';
+import { GroupClients } from '../client/group-clients.js';
+import { GroupOrders } from '../client/group-orders.js';
+import { STALE } from '../directory/change-map.js';
+import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
+import { isLaterGroup, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import { encodeOrder, RECOVERY_SINCE, type Standing } from '../group/orders.js';
+import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
+import { type Assignment, assignRanges } from './assign-ranges.js';
+import { findHosts } from './find-hosts.js';
+import { assessLosses, type GroupLoss, type Losses, refuse } from './losses.js';
+import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
+import { askHost, type HostState } from './recovery-service.js';
+
+/** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
+const EPOCH_GAP = 1_000_000;
+/** Times that the map may change under a recovery. */
+const MAX_ATTEMPTS = 20;
+const TIMEOUT = 60_000;
+
+export interface RecoveryOptions {
+  /** The hosts whose data directories are lost for good. They may run again with empty ones. */
+  readonly hosts: readonly string[];
+  /** Only this group. By default each one that has lost its majority. */
+  readonly group?: string | undefined;
+  /** Keys of which no replica has survived are served again, without their data. */
+  readonly allowEmpty?: boolean | undefined;
+  /** Milliseconds for each step: 60,000. */
+  readonly timeout?: number | undefined;
+}
+
+export interface RecoveredGroup {
+  readonly group: string;
+  /** The host of its only replica. */
+  readonly host: string;
+  /** The last entry that was kept. Later writes are lost. 0: no replica had survived. */
+  readonly lastIndex: number;
+}
+
+export interface RecoveryResult {
+  readonly recovered: readonly RecoveredGroup[];
+  /** Groups that still have no majority, and whether a replica of them has survived. */
+  readonly unavailable: readonly { readonly group: string; readonly hasSurvivor: boolean }[];
+  /** Ranges of which no group had a complete copy. They are served only with `allowEmpty`. */
+  readonly missing: readonly ShardRange[];
+  /** The map from now on. Undefined if the directory still has no majority. */
+  readonly map: ShardMap | undefined;
+}
+
+/** See `ShardAdmin.recover`. */
+export async function recover(connection: DirectoryClientOptions, options: RecoveryOptions): Promise<RecoveryResult> {
+  const { transport, endpoints, credential, clock = systemClock() } = connection;
+  const { hosts, timeout = TIMEOUT } = options;
+  if (hosts.length === 0) throw new InvalidArgumentError('name the hosts that are lost');
+  for (const id of hosts) nodeId(id);
+  const caller = { transport, clock, timeout, ...(credential !== undefined && { credential }) };
+  const client = new RaftClient({ ...caller, endpoints });
+  const groups = new GroupClients(caller);
+  try {
+    return await new Recovery({ client, groups, endpoints, timeout }, options).run();
+  } finally {
+    await Promise.all([client.close(), groups.close()]);
+  }
+}
+
+interface Site {
+  readonly client: RaftClient;
+  readonly groups: GroupClients;
+  readonly endpoints: readonly string[];
+  readonly timeout: number;
+}
+
+/**
+ * It keeps no state of its own, so it can be repeated after a crash at any step:
+ *
+ * 1. Groups in a move are halted, so that no source deletes what a recovered target lacks.
+ * 2. Each lost shard goes on from its newest replica. It is halted by the same write.
+ * 3. The map is made from the logs of the groups. A lost directory goes on with it, again by one write.
+ * 4. Each halted group is told what it serves.
+ */
+class Recovery {
+  readonly #site: Site;
+  readonly #options: RecoveryOptions;
+  readonly #recovered: RecoveredGroup[] = [];
+
+  constructor(site: Site, options: RecoveryOptions) {
+    this.#site = site;
+    this.#options = options;
+  }
+
+  async run(): Promise<RecoveryResult> {
+    const losses = await this.#assess();
+    const standings = await this.#standings(losses);
+    const due = losses.groups.filter((loss) => this.#isDue(loss));
+    this.#checkNeed(losses, due, standings);
+    const shards = due.filter(({ id }) => id !== DIRECTORY);
+    if (shards.length > 0) await this.#haltMoves(losses, standings, shards);
+    for (const loss of shards) {
+      const served = [...standings.values()].flatMap(({ held }) => held);
+      const drop = loss.newest === undefined ? [ALL_KEYS] : served;
+      await this.#force(losses, loss, () => encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop }));
+    }
+    for (let attempt = 1; ; attempt++)
+      try {
+        return await this.#finish();
+      } catch (error) {
+        if (!(error instanceof AppError) || error.appCode !== STALE || attempt >= MAX_ATTEMPTS) throw error;
+      }
+  }
+
+  /** If the directory has a majority, the map is its present one. */
+  async #assess(): Promise<Losses> {
+    const { client, groups, endpoints } = this.#site;
+    const losses = assessLosses(await findHosts(client, endpoints), this.#options.hosts);
+    if (!directoryOf(losses).hasMajority) return losses;
+    const query = directoryCodec.query.encode({});
+    const { value } = await groups.call(DIRECTORY, this.#routes(losses), (directory) => directory.read(query));
+    const map = directoryCodec.answer.decode(value);
+    if (map === undefined || map.epoch <= losses.map.epoch) return losses;
+    const hosts = losses.hosts.map((host) => ({ ...host, maps: [map] }));
+    return assessLosses(hosts, losses.lost);
+  }
+
+  /** A map that is good for finding the groups. */
+  #routes(losses: Losses): ShardMap {
+    return withRealMembers(losses, () => true);
+  }
+
+  #isDue({ id, hasMajority, newest }: GroupLoss): boolean {
+    const { group = id, allowEmpty = false } = this.#options;
+    return !hasMajority && group === id && (newest !== undefined || id === DIRECTORY || allowEmpty);
+  }
+
+  #checkNeed({ groups, hosts, lost, map }: Losses, due: readonly GroupLoss[], standings: Map<string, Standing>): void {
+    const { group } = this.#options;
+    if (group !== undefined && !groups.some(({ id }) => id === group))
+      throw new InvalidArgumentError(`there is no group ${group}`);
+    const isUnfinished = [...standings.values()].some(({ halted }) => halted !== undefined);
+    // After a recovery from a data directory, the map may be older or newer than the groups.
+    const { missing, shards } = assignRanges(map, standings, false);
+    const isMapWrong =
+      missing.length > 0 || (map.moves.length === 0 && JSON.stringify(shards) !== JSON.stringify(map.shards));
+    if (due.length > 0 || isUnfinished || isMapWrong) return;
+    if (groups.some(({ id, hasMajority }) => !hasMajority && (group ?? id) === id)) return;
+    const running = hosts.find(({ id, replicas }) => lost.includes(id) && replicas.some((each) => each.lastIndex > 0));
+    const cause = running === undefined ? '' : `${running.id} responds with its data, and `;
+    refuse(
+      `${cause}${group === undefined ? 'each group' : `group ${group}`} has a majority: there is nothing to recover`,
+    );
+  }
+
+  /** Of the shards with a majority, read from their leaders. */
+  async #standings(losses: Losses): Promise<Map<string, Standing>> {
+    const orders = new GroupOrders(this.#site.groups, this.#routes(losses));
+    const ids = losses.groups.filter(({ id, hasMajority }) => hasMajority && id !== DIRECTORY).map(({ id }) => id);
+    return new Map(await Promise.all(ids.map(async (id) => [id, await orders.standing(id)] as const)));
+  }
+
+  /** Halts the groups that take part in a move, and updates `standings`. Not those whose partner stays lost. */
+  async #haltMoves(losses: Losses, standings: Map<string, Standing>, due: readonly GroupLoss[]): Promise<void> {
+    const willRun = (id: string): boolean => standings.has(id) || due.some((loss) => loss.id === id);
+    for (const [id, { leaving, coming, halted }] of standings) {
+      const move = losses.map.moves.find(({ source, target }) => source === id || target === id);
+      const isMoving =
+        move === undefined ? (leaving ?? coming) !== undefined : willRun(move.source) && willRun(move.target);
+      if (isMoving && halted === undefined) standings.set(id, await this.#halt(losses, id));
+    }
+  }
+
+  async #halt(losses: Losses, id: string): Promise<Standing> {
+    await this.#raiseVersion(losses, id);
+    const orders = new GroupOrders(this.#site.groups, this.#routes(losses));
+    const standing = await orders.give(id, { type: 'halt', move: highestEpoch(losses) + 1, drop: [] });
+    if (standing.halted === undefined) throw new AppError(STALE, `group ${id} has begun another move: try again`);
+    return standing;
+  }
+
+  /** The version goes up only while all members are connected, so the lost ones are removed first. */
+  #raiseVersion(losses: Losses, id: string): Promise<void> {
+    const isGone = (host: string, store: string | undefined): boolean =>
+      losses.lost.includes(host) && !losses.hosts.some((each) => each.id === host && each.store === store);
+    return this.#site.groups.call(id, this.#routes(losses), async (client) => {
+      const { clusterVersion, membership } = await client.status();
+      if (clusterVersion >= RECOVERY_SINCE) return;
+      const gone = membership.members.filter((member) => isGone(hostOfReplica(member.id), member.store));
+      if (gone.length > 0) await client.changeMembership(gone.map((member) => ({ type: 'remove', id: member.id })));
+      await client.raiseClusterVersion(RECOVERY_SINCE);
+    });
+  }
+
+  /** @param commandOf Gets the id of the only member. */
+  async #force(losses: Losses, loss: GroupLoss, commandOf: (member: NodeId) => Uint8Array): Promise<void> {
+    const { id: group, newest, members: removed } = loss;
+    const host = newest?.host ?? hostForEmpty(losses, group);
+    const replica = highestEpoch(losses) + EPOCH_GAP;
+    const from = newest === undefined ? { replica } : { lastIndex: newest.lastIndex, lastTerm: newest.lastTerm };
+    const replicas = losses.hosts.flatMap((each) => each.replicas);
+    const terms = replicas.filter((each) => newest === undefined || each.group === group).map(({ term }) => term);
+    const command = Buffer.from(commandOf(newest?.id ?? replicaId(nodeId(host.id), replica))).toString('base64');
+    const request = { group, from, removed, command, term: terms.reduce((a, b) => Math.max(a, b), 0) };
+    await askHost(this.#site.client, host.address, 'Force', request, this.#site.timeout);
+    this.#recovered.push({ group, host: host.id, lastIndex: newest?.lastIndex ?? 0 });
+  }
+
+  async #finish(): Promise<RecoveryResult> {
+    const losses = await this.#assess();
+    const directory = directoryOf(losses);
+    const unavailable = losses.groups
+      .filter((loss) => !loss.hasMajority && (loss !== directory || !this.#isDue(loss)))
+      .map(({ id, newest }) => ({ group: id, hasSurvivor: newest !== undefined }));
+    const result = { recovered: this.#recovered, unavailable };
+    if (unavailable.some(({ group }) => group === DIRECTORY)) return { ...result, missing: [], map: undefined };
+    const standings = await this.#standings(losses);
+    await this.#haltMoves(losses, standings, []);
+    const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
+    const map = await this.#writeMap(losses, standings, assignment);
+    const { client, timeout } = this.#site;
+    await Promise.all(losses.hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
+    for (const [id, held] of assignment.held) await this.#settle(losses, id, standings.get(id), held, map.epoch);
+    const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
+    return { ...result, unavailable: left, missing: assignment.missing, map };
+  }
+
+  async #writeMap(losses: Losses, standings: Map<string, Standing>, { shards, moves }: Assignment): Promise<ShardMap> {
+    const directory = directoryOf(losses);
+    const isStale = (id: string): boolean => !directory.hasMajority || standings.get(id)?.halted !== undefined;
+    const real = withRealMembers(losses, isStale);
+    // A stale map may have a group that has given its keys away since.
+    const unused = (id: string): boolean =>
+      losses.groups.some((loss) => loss.id === id && loss !== directory && loss.newest === undefined) &&
+      !shardsOf({ shards }, ALL_KEYS).some(({ group }) => group === id) &&
+      !moves.some(({ source, target }) => source === id || target === id);
+    const groups = Object.fromEntries(Object.entries(real.groups).filter(([id]) => !unused(id)));
+    const completed = (next: ShardMap): ShardMap => withLostMembers(withoutLostHosts(next, losses), losses);
+    let map: ShardMap = { ...real, groups, shards, moves };
+    if (directory.hasMajority) {
+      map = completed({ ...map, epoch: losses.map.epoch + 1 });
+      await this.#raiseVersion(losses, DIRECTORY);
+      const command = directoryCodec.command.encode({ type: 'recover', map, expected: losses.map.epoch });
+      await this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => client.write(command));
+      return map;
+    }
+    await this.#force(losses, directory, (member) => {
+      const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
+      const epoch = highestEpoch(losses) + 2 * EPOCH_GAP;
+      map = completed({ ...map, epoch, groups: { ...groups, [DIRECTORY]: record } });
+      return directoryCodec.command.encode({ type: 'recover', map });
+    });
+    return map;
+  }
+
+  async #settle(
+    losses: Losses,
+    id: string,
+    standing: Standing | undefined,
+    held: readonly KeyRange[],
+    move: number,
+  ): Promise<void> {
+    const { client, groups, timeout } = this.#site;
+    const before = new KeySet(standing?.held ?? []);
+    const isGaining = held.some((range) => !before.covers(range));
+    if (standing?.halted === undefined) {
+      if (!isGaining && before.ranges.every((range) => new KeySet(held).covers(range))) return;
+      await this.#halt(losses, id);
+    }
+    const address = losses.groups.find((loss) => loss.id === id)?.newest?.host.address ?? '';
+    const command = isGaining ? await askHost(client, address, 'RestoreCommand', id, timeout) : '';
+    const order = encodeOrder({ type: 'settle', move, held }, Buffer.from(command, 'base64'));
+    await groups.call(id, this.#routes(losses), (group) => group.write(order));
+  }
+}
+
+function directoryOf({ groups }: Losses): GroupLoss {
+  return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
+}
+
+/** Numbers of moves, of groups and of replicas are epochs too. */
+function highestEpoch({ hosts }: Losses): number {
+  const numbersOf = ({ maps, replicas }: HostState): number[] => [
+    ...maps.map(({ epoch }) => epoch),
+    ...replicas.flatMap(({ lastMove, group, id }) => [lastMove, epochOfGroup(group), numberOfReplica(id)]),
+  ];
+  return hosts.flatMap(numbersOf).reduce((a, b) => Math.max(a, b), 0);
+}
+
+function epochOfGroup(group: string): number {
+  return isLaterGroup(group) ? Number(group.slice(group.indexOf('-') + 1)) : 0;
+}
+
+/** The surviving host with the fewest replicas, and without data of the group. */
+function hostForEmpty({ hosts, lost }: Losses, group: string): HostState {
+  const hasData = ({ replicas }: HostState): boolean =>
+    replicas.some((each) => each.group === group && each.lastIndex > 0);
+  const [host] = hosts
+    .filter((each) => !lost.includes(each.id) && !hasData(each))
+    .sort((a, b) => a.replicas.length - b.replicas.length);
+  return host ?? refuse(`no host can take an empty replica of group ${group}: start a new one`);
+}

@@ -1,0 +1,167 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import {
+  type Configuration,
+  groupId,
+  GroupRemovedError,
+  type GroupOptions,
+  type MountedService,
+  type NodeId,
+  type RaftApp,
+  type RaftHost,
+  UnavailableError,
+  type UnaryMethod,
+} from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { DirectoryClient } from '../client/directory-client.js';
+import { directoryCodec } from '../directory/directory-app.js';
+import type { ShardMap } from '../directory/shard-map.js';
+import { RECOVERY_SINCE } from '../group/orders.js';
+import type { ShardApp } from '../group/shard-app.js';
+import { HostNote } from '../host/host-note.js';
+
+const SERVICE = 'lol.sharding.v1.Recovery';
+
+/** What a host has, read without any majority. */
+export interface HostState {
+  readonly id: string;
+  readonly address: string;
+  readonly store: string;
+  readonly zone: string | undefined;
+  /** Of its note. */
+  readonly mapId: string | undefined;
+  readonly addresses: readonly string[];
+  /** The one that it has seen last, and that of its replica of the directory. */
+  readonly maps: readonly ShardMap[];
+  /** The hosts that are connected to it. */
+  readonly peers: readonly string[];
+  readonly replicas: readonly ReplicaState[];
+}
+
+export interface ReplicaState {
+  readonly group: string;
+  readonly id: NodeId;
+  readonly term: number;
+  readonly lastTerm: number;
+  readonly lastIndex: number;
+  readonly configuration: Configuration;
+  /** The code of the error with which it has stopped. */
+  readonly failure: string | undefined;
+  /** The last move that it has applied. */
+  readonly lastMove: number;
+}
+
+export interface ForceRequest {
+  readonly group: string;
+  /** The end of the surviving log, or the least number of a new and empty replica. */
+  readonly from: Pick<ReplicaState, 'lastTerm' | 'lastIndex'> | { readonly replica: number };
+  readonly term: number;
+  readonly removed: readonly NodeId[];
+  /** The first command after the old log, in base64. */
+  readonly command: string;
+}
+
+interface Methods {
+  Inspect(request: null): HostState;
+  Force(request: ForceRequest): null;
+  /** Tells a host where the directory is now. */
+  Learn(request: ShardMap): null;
+  LostMembers(request: null): Pick<ShardMap, 'id' | 'lostMembers'>;
+  /** The app's `commandAfterRestore` in base64; empty if it has none. */
+  RestoreCommand(group: string): string;
+}
+
+export interface RecoverySite {
+  /** @throws {UnavailableError} while the host starts. */
+  readonly running: () => { readonly host: RaftHost; readonly directory: DirectoryClient };
+  readonly groupOptions: (group: string) => GroupOptions;
+  readonly zone: string | undefined;
+  readonly shardApp: (group: string) => ShardApp | undefined;
+  readonly directoryApp: () => Pick<RaftApp, 'query'> | undefined;
+}
+
+const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value ?? null));
+const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
+
+/** The part of a recovery that a host does. `recover` decides what that is. */
+export function recoveryService(site: RecoverySite): MountedService {
+  const method = <T>(respond: (request: T) => unknown): UnaryMethod => ({
+    ...{ kind: 'unary', role: 'admin' },
+    handle: async (request) => encode(await respond(decode(request) as T)),
+  });
+  return {
+    name: SERVICE,
+    methods: {
+      Inspect: method(() => inspect(site)),
+      Force: method((request: ForceRequest) => force(site, request)),
+      Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
+      LostMembers: method(() => {
+        const { id, lostMembers } = site.running().directory.known;
+        return { id, lostMembers };
+      }),
+      RestoreCommand: method((group: string) =>
+        Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
+      ),
+    },
+  };
+}
+
+export async function askHost<M extends keyof Methods>(
+  client: Pick<RaftClient, 'call'>,
+  address: string,
+  method: M,
+  request: Parameters<Methods[M]>[0],
+  timeout: number,
+): Promise<ReturnType<Methods[M]>> {
+  const options = { node: address, timeout, idempotent: method !== 'Force' };
+  return decode(await client.call(SERVICE, method, encode(request), options)) as ReturnType<Methods[M]>;
+}
+
+async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite): Promise<HostState> {
+  const { host, directory } = running();
+  const response = await directoryApp()?.query(directoryCodec.query.encode({}));
+  const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
+  const { mapId, addresses } = new HostNote(host);
+  const groups = [...host.groups.values()];
+  const working = groups.filter(({ failure }) => failure === undefined);
+  const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
+  const replicas = groups.map(({ id: group, failure, consensusState: { identity, term, log, configuration } }) => ({
+    ...{ group, id: identity.node, term, lastTerm: log.lastTerm, lastIndex: log.lastIndex, configuration },
+    ...{ failure: failure?.code, lastMove: shardApp(group)?.holdings.standing().last ?? 0 },
+  }));
+  const maps = applied === undefined ? [directory.known] : [directory.known, applied];
+  const { id, address, storeId: store } = host;
+  return { id, address, store, zone, mapId, addresses, maps, peers: [...new Set(peers)], replicas };
+}
+
+async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {
+  const { host } = site.running();
+  const end = 'replica' in from ? await createEmpty(site, group, from.replica) : from;
+  const commands = [Buffer.from(command, 'base64')];
+  const recovery = { ...end, term, removed, commands, clusterVersion: RECOVERY_SINCE };
+  await host.recoverGroup(group, recovery, () => site.groupOptions(group));
+}
+
+/** The replica gets a member id that the lost group has never had. */
+async function createEmpty(
+  { running, groupOptions }: RecoverySite,
+  group: string,
+  least: number,
+): Promise<Pick<ReplicaState, 'lastTerm' | 'lastIndex'>> {
+  const { host } = running();
+  if (host.listGroups().some(({ id }) => id === group)) {
+    if (host.groups.get(groupId(group))?.consensusState.log.lastIndex !== 0)
+      throw new UnavailableError(
+        `${host.id} has data of group ${group}, which an empty group would replace`,
+        'not_applied',
+      );
+    await host.removeGroup(group);
+  }
+  for (let replica = least; ; replica++)
+    try {
+      await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica });
+      return { lastTerm: 0, lastIndex: 0 };
+    } catch (error) {
+      // An interrupted recovery has used this number.
+      if (!(error instanceof GroupRemovedError)) throw error;
+    }
+}
