@@ -34,6 +34,7 @@ import {
   planWith,
 } from '../planner/plan.js';
 import { transferLeader } from '../reconcile/spread-leaders.js';
+import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/recover.js';
 import { healthOf, type ServiceHealth } from '../reports/health.js';
 import { ServiceView } from '../reports/service-view.js';
 import { survey } from '../reports/survey.js';
@@ -73,6 +74,7 @@ export class ShardAdmin implements AsyncDisposable {
   /** For calls that any host can respond to. */
   readonly #anyHost: RaftClient;
   readonly #clock: Clock;
+  readonly #options: DirectoryClientOptions;
 
   /** @throws {InvalidArgumentError} */
   constructor(options: DirectoryClientOptions) {
@@ -83,6 +85,7 @@ export class ShardAdmin implements AsyncDisposable {
     const timeout = Math.max(options.timeout ?? 0, SURVEY_TIMEOUT);
     this.#anyHost = new RaftClient({ ...caller, endpoints: options.endpoints, timeout });
     this.#clock = clock;
+    this.#options = options;
   }
 
   /** The map of shards as of now. */
@@ -137,6 +140,15 @@ export class ShardAdmin implements AsyncDisposable {
   async renew(host: string, { timeout = TIMEOUT, signal }: AdminCallOptions = {}): Promise<boolean> {
     const clients = { groups: this.#groups, directory: this.#directory };
     return renewHost(host, { ...clients, clock: this.#clock, view: () => this.#currentView(), timeout, signal });
+  }
+
+  /**
+   * Unsafe: lets each group go on that has lost its majority to hosts that are lost for good, the directory too.
+   * Acknowledged writes may be lost. See docs/runbooks/losing-a-majority.md. It can be called again after any failure.
+   * @throws {AppError} with `appCode` `REFUSED` if the hosts do not look lost. Nothing was changed then.
+   */
+  recover(options: RecoveryOptions): Promise<RecoveryResult> {
+    return recover(this.#options, options);
   }
 
   /** The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those that carry least, of those that are up and have room. */

@@ -26,6 +26,8 @@ import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { Conductor, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
+import { fenceLostReplicas } from '../recovery/fence.js';
+import { recoveryService } from '../recovery/recovery-service.js';
 import { healthOf, type ServiceHealth } from '../reports/health.js';
 import { hostReport } from '../reports/host-report.js';
 import type { HostQuota, HostReport } from '../reports/reports.js';
@@ -112,6 +114,7 @@ export class ShardDuties implements AsyncDisposable {
   readonly services: readonly MountedService[];
   readonly #options: ShardDutyOptions;
   readonly #apps = new Map<string, ShardApp>();
+  #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
   /** All callers at a time share one. */
   #survey: Promise<Survey> | undefined;
@@ -121,7 +124,7 @@ export class ShardDuties implements AsyncDisposable {
     this.#options = options;
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
-      if (group === DIRECTORY) return { app: directoryApp() };
+      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
       const app = new ShardApp(options.app(group), {
         begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
       });
@@ -135,6 +138,10 @@ export class ShardDuties implements AsyncDisposable {
         report: () => this.#report(),
         survey: () => this.#sharedSurvey(),
         splitKey: (group, by, signal) => this.#splitKey(group, by, signal),
+      }),
+      recoveryService({
+        ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
+        ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
       }),
       ...(options.app.services ?? []),
     ];
@@ -261,6 +268,9 @@ export class ShardDuties implements AsyncDisposable {
     this.#running = { host, directory, groups, conductor, steward, clock, sizes, endpoints, stopListening };
     conductor.start();
     steward.start();
+    fenceLostReplicas({ host, note, caller, signal: end.signal, warn: (text) => warn('lost', text) }).catch(
+      (error: unknown) => onTrouble?.('the check for a recovery', error),
+    );
     return directory;
   }
 

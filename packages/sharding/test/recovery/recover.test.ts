@@ -1,0 +1,226 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { type RaftError, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { DirectoryClient, encodeOrder } from '../../src/index.js';
+import { Hosts, until } from '../support/hosts.js';
+
+const THREE = ['h1', 'h2', 'h3'];
+const refusalOf = (call: Promise<unknown>): Promise<string> =>
+  call.then(
+    () => expect.fail('it succeeded'),
+    (error: unknown) => (error as RaftError).message,
+  );
+
+/** The directory and `main` are on h1 to h3. The keys from "m" on are in a group on the given hosts. */
+async function started(on: readonly string[], spare = ['h4', 'h5']): Promise<[Hosts, string]> {
+  const hosts = new Hosts(THREE, { policy: { automatic: false, balanceAfter: 50 } });
+  await hosts.start([...THREE, ...spare]);
+  await hosts.untilHealthy();
+  const group = await hosts.split('m', on);
+  await Promise.all([hosts.put('a', 'first'), hosts.put('z', 'second')]);
+  const { id } = await hosts.admin.map();
+  await until(
+    'all replicas and notes are current',
+    () =>
+      [...THREE, ...spare].every((host) => hosts.host(host)?.note?.includes(id ?? '?') === true) &&
+      new Set(on.map((host) => hosts.replica(host, group)?.status().appliedIndex)).size === 1 &&
+      new Set(THREE.map((host) => hosts.replica(host, 'main')?.status().appliedIndex)).size === 1,
+  );
+  return [hosts, group];
+}
+
+const keysOf = (hosts: Hosts): Promise<unknown[]> => Promise.all([hosts.get('a'), hosts.get('z')]);
+
+describe('ShardAdmin.recover', function () {
+  this.timeout(120_000);
+
+  it('refuses hosts that are not lost, and hosts that are not accounted for', async () => {
+    const [service] = await started(['h3', 'h4', 'h5']);
+    await using hosts = service;
+    expect(await refusalOf(hosts.admin.recover({ hosts: ['h4', 'h5'] }))).to.include('h4 responds with its data');
+    await hosts.stop('h4', 'h5');
+    expect(await refusalOf(hosts.admin.recover({ hosts: ['h4'] }))).to.include('no response from h5');
+    expect(await refusalOf(hosts.admin.recover({ hosts: ['h3', 'h4', 'h5'] }))).to.include('h3 is not lost');
+    expect(await refusalOf(hosts.admin.recover({ hosts: ['h4', 'h5'], group: 'main' }))).to.include('has a majority');
+  });
+
+  it('recovers one shard, and removes its old members when they come back', async () => {
+    const [service, group] = await started(['h3', 'h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    const { recovered, unavailable } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
+    expect([recovered.map((each) => [each.group, each.host]), unavailable]).to.deep.equal([[[group, 'h3']], []]);
+    expect(hosts.replica('h3', group)?.status().term).to.be.above(RESTORE_TERM_GAP);
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+    await hosts.put('z', 'third');
+    await hosts.admin.configure({ automatic: true });
+    await hosts.untilHealthy();
+    await hosts.admin.configure({ automatic: false });
+    await hosts.start(['h4', 'h5']);
+    await until('they are deleted', () => ['h4', 'h5'].every((id) => hosts.host(id)?.listGroups().length === 0));
+    await hosts.stop('h3');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
+  });
+
+  it('recovers all groups from one host, while the others run again with empty directories', async () => {
+    const [service] = await started(THREE, []);
+    await using hosts = service;
+    const before = await hosts.admin.map();
+    for (const id of ['h2', 'h3']) await hosts.wipe(id);
+    await hosts.stop('h1');
+    await hosts.start(THREE, { initial: 'existing' });
+    const { recovered, map } = await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    expect(recovered).to.have.length(3);
+    expect([map?.id, map?.shards]).to.deep.equal([before.id, before.shards]);
+    await hosts.admin.configure({ automatic: true, balanceAfter: 50 });
+    await hosts.untilHealthy();
+    await hosts.stop('h1');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+  });
+
+  it('names a shard without a survivor, and serves its range again only if that is allowed', async () => {
+    const [service, group] = await started(['h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    const { unavailable } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
+    expect(unavailable).to.deep.equal([{ group, hasSurvivor: false }]);
+    const { missing } = await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true });
+    expect(missing).to.deep.equal([{ from: 'm', to: undefined, group }]);
+    await hosts.put('y', 'new');
+    expect([await hosts.get('a'), await hosts.get('y'), (await hosts.get('z')) ?? null]).to.deep.equal([
+      'first',
+      'new',
+      null,
+    ]);
+  });
+
+  it('makes the directory from the groups, after its hosts have begun a second map', async () => {
+    const [service, group] = await started(['h4', 'h5']);
+    await using hosts = service;
+    await hosts.place('main', ['h4', 'h5']);
+    const before = await hosts.admin.map();
+    await hosts.stop('h4', 'h5');
+    for (const id of THREE) await hosts.wipe(id);
+    await hosts.start(THREE);
+    await until('there is a second map', () => THREE.every((id) => hosts.host(id)?.note?.includes('"map"') === true));
+    await hosts.start(['h4', 'h5']);
+    expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('follow another map');
+    for (const id of THREE) await hosts.wipe(id);
+    const { map } = await hosts.admin.recover({ hosts: THREE });
+    expect([map?.id, map?.shards]).to.deep.equal([before.id, before.shards]);
+    expect(map?.groups[group]?.hosts).to.deep.equal(['h4', 'h5']);
+    expect(map?.epoch).to.be.above(before.epoch);
+    await hosts.start(['h1'], { initial: 'existing' });
+    await hosts.admin.configure({ automatic: true, balanceAfter: 50 });
+    await hosts.untilHealthy();
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+  });
+
+  it('takes from a stale survivor the range that its group has given away', async () => {
+    const [service, group] = await started(['h3', 'h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h3');
+    await hosts.admin.move({ from: 'x' }, 'main');
+    await hosts.put('z', 'third');
+    await hosts.stop('h4', 'h5');
+    await hosts.start(['h3']);
+    const { map } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
+    expect(map?.shards.map((shard) => shard.group)).to.deep.equal(['main', group, 'main']);
+    await hosts.admin.merge('m');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
+  });
+
+  it('stops old members that come back as a majority, and reach only a host without their groups', async () => {
+    const [service, group] = await started(THREE, ['h4']);
+    await using hosts = service;
+    await until('the notes have h4', () => THREE.every((id) => hosts.host(id)?.note?.includes('mem:h4') === true));
+    await hosts.stop('h2', 'h3');
+    await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    await hosts.stop('h1');
+    await hosts.start(['h2', 'h3']);
+    const statesOf = (id: string): string[] =>
+      hosts
+        .host(id)
+        ?.listGroups()
+        .map(({ state }) => state) ?? [];
+    await until('all are stopped', () => ['h2', 'h3'].every((id) => statesOf(id).join() === 'stopped,stopped,stopped'));
+    await hosts.start(['h1']);
+    await until('they are deleted', () =>
+      hosts
+        .host('h2')
+        ?.listGroups()
+        .every(({ id }) => id !== group),
+    );
+  });
+
+  it('goes on from the newest survivor, and ends its work when it is repeated after any step', async () => {
+    const all = [...THREE, 'h4', 'h5'];
+    const [service, group] = await started(all);
+    await using hosts = service;
+    await hosts.stop('h1');
+    await hosts.put('z', 'third');
+    await until(
+      'h4 has it',
+      () => new Set(all.slice(1).map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
+    );
+    await hosts.stop('h2', 'h3', 'h5');
+    await hosts.start(['h1']);
+    const recovered = [];
+    for (const id of ['h1', 'h4']) {
+      const host = hosts.host(id) ?? expect.fail();
+      const recoverGroup = host.recoverGroup.bind(host);
+      host.recoverGroup = async (...args) => {
+        await recoverGroup(...args);
+        recovered.push(args[0]);
+        throw new UnavailableError('the response is lost', 'unknown');
+      };
+    }
+    const lost = { hosts: ['h2', 'h3', 'h5'] };
+    while (recovered.length < 3) expect(await refusalOf(hosts.admin.recover(lost))).to.include('response is lost');
+    expect((await hosts.admin.recover(lost)).map?.groups[group]?.hosts).to.deep.equal(['h4']);
+    await hosts.admin.merge('m');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
+  });
+
+  it('gives a released range back to its source if the target is lost', async () => {
+    const [service, group] = await started(['h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await refusalOf(hosts.admin.move({ from: '', to: 'c' }, group, { timeout: 1 }));
+    const { id: move, range } = (await hosts.admin.map()).moves[0] ?? expect.fail();
+    const connection = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    await using directory = new DirectoryClient(connection);
+    await using source = new RaftClient({ ...connection, group: 'main' });
+    await source.write(encodeOrder({ type: 'leave', move, range }));
+    await directory.change({ type: 'step', move, phase: 'switch' });
+    await source.write(encodeOrder({ type: 'round', move, round: 1, isLast: true }));
+    const { map } = await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true });
+    expect([map?.moves, map?.shards.map(({ from }) => from)]).to.deep.equal([[], ['', 'm']]);
+    expect(await hosts.get('a')).to.equal('first');
+  });
+
+  it('lets a follower tell the old members that they are removed', async () => {
+    const [service, group] = await started(['h3', 'h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await hosts.admin.recover({ hosts: ['h4', 'h5'] });
+    await hosts.place(group, ['h1', 'h3']);
+    await until('h3 knows the commit', () => hosts.replica('h3', group)?.status().membership.committed);
+    // Without other hosts and their maps, only the replica on h3 can tell them.
+    await hosts.stop('h1', 'h2', 'h3');
+    await hosts.start(['h3']);
+    await hosts.start(['h4']);
+    await until('h4 is told', () => hosts.replica('h4', group)?.failure?.code === 'REMOVED');
+  });
+
+  it('ends a move whose source is lost', async () => {
+    const [service] = await started(['h3', 'h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await refusalOf(hosts.admin.move({ from: 'x' }, 'main', { timeout: 1 }));
+    expect((await hosts.admin.recover({ hosts: ['h4', 'h5'] })).map?.moves).to.deep.equal([]);
+    await hosts.admin.merge('m');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+  });
+});
