@@ -3,20 +3,22 @@ import { commaList, EXIT, table } from '@lolraft/cli-kit';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../command.js';
+import { confirmDataLoss } from './confirm-data-loss.js';
 import { recover, type Recovered, type RecoveredMember } from './recover.js';
 import { groupText } from './replicas.js';
+import { recoveredShards, shardLines } from './recovered-shards.js';
 import { snapshotFolder } from './snapshot-folder.js';
 
 interface RecoverFlags {
-  readonly into: string;
+  readonly into?: string;
+  readonly host?: readonly string[];
+  readonly allowEmpty?: true;
   readonly members?: string;
   readonly snapshots?: string;
   readonly newSnapshots?: string;
   readonly damaged?: true;
   readonly yesIKnow?: true;
 }
-
-const CONFIRMATION = 'lose data';
 
 const warning = (directory: string): string[] => [
   '!! First: stop every member of the old cluster that still runs, and see that nothing starts it again.',
@@ -43,17 +45,19 @@ function parseMembers(text: string): RecoveredMember[] {
 
 /** Asks, and then makes a new cluster from what a directory holds. */
 export async function recoverCluster(call: Call<RecoverFlags>, directory: string): Promise<number> {
-  const { options, terminal } = call;
+  const { options } = call;
+  const { into, newSnapshots } = options;
+  if (call.namedGroup !== undefined || options.host !== undefined || options.allowEmpty !== undefined)
+    throw new InvalidArgumentError(
+      'a data directory is recovered with all its groups. --group, --host and --allow-empty are for a service with ' +
+        'shards that runs: give them without a directory',
+    );
+  if (into === undefined) throw new InvalidArgumentError('name the new data directory with --into');
   const members = options.members === undefined ? undefined : parseMembers(options.members);
-  for (const line of warning(directory)) terminal.note(line);
-  if (
-    options.yesIKnow !== true &&
-    !(await call.confirm(`type "${CONFIRMATION}" to go on: `, '--yes-i-know', CONFIRMATION))
-  ) {
-    terminal.note('raftctl: nothing was made');
+  if (!(await confirmDataLoss(call, warning(directory)))) {
+    call.terminal.note('raftctl: nothing was made');
     return EXIT.failed;
   }
-  const { into, newSnapshots } = options;
   const snapshots = await snapshotFolder(directory, options.snapshots);
   try {
     const openSnapshots = (at: string): FsSnapshots => new FsSnapshots(newSnapshots ?? path.join(at, 'snapshots'));
@@ -61,9 +65,10 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
       { from: directory, isDamaged: options.damaged === true, into, snapshots, openSnapshots },
       members,
     );
+    const shards = await recoveredShards(into, newSnapshots ?? path.join(into, 'snapshots'));
     call.show(
-      () => linesOf(recovered, into),
-      () => ({ ...recovered, directory: path.resolve(into) }),
+      () => [...linesOf(recovered, into), ...(shards === undefined ? [] : shardLines(shards))],
+      () => ({ ...recovered, shards, directory: path.resolve(into) }),
     );
     return EXIT.ok;
   } finally {

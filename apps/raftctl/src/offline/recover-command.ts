@@ -2,7 +2,11 @@ import { Command } from 'commander';
 import { type Calls, late } from '../command.js';
 
 const HELP = `
-Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
+With --host, for a service with shards: each group that has lost its majority to these hosts goes on from its newest
+replica, and so does the directory. The other shards go on serving. All other hosts must run. --group limits it to one
+group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
+
+With a directory: makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
 new ids, so members of the old cluster cannot join it by mistake. The new cluster treats all other old members as removed. Members
 that --members names besides the survivor start as learners: start them with empty directories, then run \`raftctl promote\`.
 
@@ -11,10 +15,21 @@ other members first: an undamaged directory has more.
 `;
 
 export function recoverCommand(calls: Calls): Command {
+  const offline = calls.offline(late(async () => (await import('./recover-cluster.js')).recoverCluster));
+  const online = calls.online(
+    late(async () => (await import('../online/recover-shards.js')).recoverShards),
+    { showsNodes: true },
+  );
   return new Command('recover')
-    .description('unsafe: make a new cluster from one data directory, after the loss of a majority')
-    .argument('<dir>', 'data directory of a surviving member; the member must be stopped')
-    .requiredOption('--into <dir>', 'new data directory to create')
+    .description('unsafe: go on after the loss of a majority, from one data directory or from the surviving shards')
+    .argument('[dir]', 'data directory of a surviving member; the member must be stopped')
+    .option(
+      '--host <id>',
+      'with shards: a host that is lost for good; repeat it for each',
+      (id, ids: string[] = []) => [...ids, id],
+    )
+    .option('--allow-empty', 'with --host: serve keys again of which no replica has survived, without their data')
+    .option('--into <dir>', 'new data directory to create')
     .option(
       '--members <list>',
       'members of the new cluster, as id=address,... (default: only the survivor, at its address)',
@@ -27,5 +42,7 @@ export function recoverCommand(calls: Calls): Command {
     .option('--damaged', 'recover what is left in a damaged directory, and say what is missing')
     .option('--yes-i-know', 'do not ask for confirmation')
     .addHelpText('after', HELP)
-    .action(calls.offline(late(async () => (await import('./recover-cluster.js')).recoverCluster)));
+    .action((directory: string | undefined, ...rest: unknown[]) =>
+      directory === undefined ? online(...rest) : offline(directory, ...rest),
+    );
 }

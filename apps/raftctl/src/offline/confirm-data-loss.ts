@@ -1,0 +1,14 @@
+import type { Call } from '../command.js';
+
+const CONFIRMATION = 'lose data';
+
+/** Shows the warning, and asks unless `--yes-i-know` is given. @throws {InvalidArgumentError} if nobody can be asked. */
+export async function confirmDataLoss(
+  call: Call<{ readonly yesIKnow?: true }>,
+  warning: readonly string[],
+): Promise<boolean> {
+  for (const line of warning) call.terminal.note(line);
+  return (
+    call.options.yesIKnow === true || call.confirm(`type "${CONFIRMATION}" to go on: `, '--yes-i-know', CONFIRMATION)
+  );
+}

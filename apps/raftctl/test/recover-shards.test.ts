@@ -1,0 +1,28 @@
+import { ShardAdmin } from '@lolraft/sharding';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { ShardService } from './support/shard-service.js';
+
+describe('raftctl recover --host', function () {
+  this.timeout(120_000);
+
+  it('asks first, names a shard without a survivor, and serves it again with --allow-empty', async () => {
+    await using service = await new ShardService().start();
+    await service.until(/n4 .*mem:n4/);
+    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    await admin.split('m', { hosts: ['n4'] });
+    await service.hosts.get('n4')?.close();
+    const args = ['recover', '--host', 'n4'];
+    expect((await service.raftctl(args, () => 'yes')).err).to.include('nothing was changed');
+    const named = await service.raftctl([...args, '--yes-i-know']);
+    expect(named.code, named.err).to.equal(1);
+    expect(named.out).to.match(/^UNAVAILABLE: shard-\d+ has no surviving replica$/m);
+    const emptied = await service.raftctl([...args, '--yes-i-know', '--allow-empty']);
+    expect(emptied.code, emptied.err).to.equal(0);
+    expect(emptied.out).to.match(/^LOST: no group has all keys from "m" to the end .*served again/m);
+
+    const mixed = await service.raftctl(['recover', 'data', '--into', 'new', '--group', 'main', '--yes-i-know']);
+    expect(mixed.err).to.include('recovered with all its groups');
+    expect((await service.raftctl(['recover', '--yes-i-know'])).err).to.include('give either a data directory');
+  });
+});
