@@ -7,6 +7,7 @@ import { EntryKind } from '../model/entry.js';
 import { UnavailableError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { GroupWrite } from '../ports/storage.js';
+import { RECOVERY_TERMS } from '../sessions/session-id.js';
 
 /** @internal See `RaftHost.recoverGroup`. */
 export interface ForcedRecovery {
@@ -52,7 +53,7 @@ export function recoveryWrite(
   const term = Math.max(ownTerm, recovery.term) + 1;
   return {
     group,
-    hardState: { term: term + RESTORE_TERM_GAP, votedFor: undefined },
+    hardState: { term: Math.ceil((term + RESTORE_TERM_GAP) / RECOVERY_TERMS) * RECOVERY_TERMS, votedFor: undefined },
     entries: [EntryBatch.pack(log.lastIndex + 1, term, log.lastTime, [configurationEntry(configuration), ...commands])],
   };
 }

@@ -23,6 +23,7 @@ import type { GroupId } from '../model/ids.js';
 import type { SessionOperation } from '../model/service.js';
 import type { RaftApp } from '../ports/app.js';
 import type { CallContext } from '../ports/transport.js';
+import { sessionIdAt } from '../sessions/session-id.js';
 import { sessionPayload } from '../sessions/session-payload.js';
 import type { Applied } from '../sessions/session-table.js';
 import type { Applier } from './applier.js';
@@ -222,7 +223,8 @@ export class GroupWrites {
       this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge, { resolve, reject }),
     );
     const { sessionTtl, sessionWindow } = this.#site.applier.sessions.settings;
-    return { session: operation === 'open' ? index : session, index, ttl: sessionTtl, window: sessionWindow };
+    const id = operation === 'open' ? sessionIdAt(index, this.#site.consensus.state.term) : session;
+    return { session: id, index, ttl: sessionTtl, window: sessionWindow };
   }
 
   get #clusterVersion(): number {

@@ -10,11 +10,14 @@ import {
 import type { GroupSettings } from '../model/group-settings.js';
 import { LinkedList, type Linked } from './linked-list.js';
 import { SequenceMap } from './sequence-map.js';
+import { sessionIdAt } from './session-id.js';
 import { readSessionPayload } from './session-payload.js';
 
 /** What a session entry or a command in a session says of itself, apart from what it is to do. */
 export interface SessionEntry {
   readonly index: number;
+  /** Absent: one before any recovery. */
+  readonly term?: number;
   /** Log time in milliseconds. */
   readonly time: number;
   readonly kind: EntryKind;
@@ -137,9 +140,9 @@ export class SessionRegistry {
     }
   }
 
-  #operation({ index, time, session, sequence, window, payload }: SessionEntry): Verdict {
+  #operation({ index, term = 0, time, session, sequence, window, payload }: SessionEntry): Verdict {
     const operation = readSessionPayload(payload);
-    if (operation === 'open') return this.#open(index, time);
+    if (operation === 'open') return this.#open(sessionIdAt(index, term), time);
     const known = this.#sessions.get(session);
     if (operation === 'close') {
       if (known !== undefined) this.#end(known);

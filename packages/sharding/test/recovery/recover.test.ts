@@ -1,5 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { type RaftError, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
+import { type RaftError, type RaftGroup, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { DirectoryClient, encodeOrder } from '../../src/index.js';
@@ -28,6 +28,11 @@ async function started(on: readonly string[], spare = ['h4', 'h5']): Promise<[Ho
       new Set(THREE.map((host) => hosts.replica(host, 'main')?.status().appliedIndex)).size === 1,
   );
   return [hosts, group];
+}
+
+async function openSession(...replicas: readonly (RaftGroup | undefined)[]): Promise<number> {
+  const leader = await until('one leads', () => replicas.find((each) => each?.consensusState.role === 'leader'));
+  return (await leader.session('open', 0)).session;
 }
 
 const keysOf = (hosts: Hosts): Promise<unknown[]> => Promise.all([hosts.get('a'), hosts.get('z')]);
@@ -121,12 +126,18 @@ describe('ShardAdmin.recover', function () {
     const [service, group] = await started(['h3', 'h4', 'h5']);
     await using hosts = service;
     await hosts.stop('h3');
+    const lostSession = await openSession(hosts.replica('h4', group), hosts.replica('h5', group));
     await hosts.admin.move({ from: 'x' }, 'main');
     await hosts.put('z', 'third');
     await hosts.stop('h4', 'h5');
     await hosts.start(['h3']);
     const { map } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
     expect(map?.shards.map((shard) => shard.group)).to.deep.equal(['main', group, 'main']);
+    const survivor = hosts.replica('h3', group);
+    // The log passes the index of the lost session again.
+    const sessions = await Promise.all(Array.from({ length: 5 }, () => openSession(survivor)));
+    expect(Math.min(...sessions)).to.be.above(lostSession + 2 ** 40);
+    for (const session of sessions) await survivor?.session('keep', session);
     await hosts.admin.merge('m');
     expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
   });
