@@ -240,6 +240,13 @@ export const SHARDING: readonly Mutant[] = [
     'leaving?.isReleased === false',
   ),
   sharding(
+    'a-settled-group-takes-no-range',
+    'a recovery serves each key again',
+    'group/holdings',
+    'if (!this.#held.covers(range)) this.#take(range, move, parts);',
+    'if (this.#held.covers(range)) this.#take(range, move, parts);',
+  ),
+  sharding(
     'lost-replicas-go-on',
     'removed members get no majority',
     'recovery/fence',

@@ -2,7 +2,7 @@ import type { Call } from '../command.js';
 
 const CONFIRMATION = 'lose data';
 
-/** Shows the warning, and asks unless `--yes-i-know` is given. @throws {InvalidArgumentError} if nobody can be asked. */
+/** Warns, and asks unless `--yes-i-know` is given. @throws {InvalidArgumentError} if nobody can be asked. */
 export async function confirmDataLoss(
   call: Call<{ readonly yesIKnow?: true }>,
   warning: readonly string[],

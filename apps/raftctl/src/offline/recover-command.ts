@@ -6,7 +6,8 @@ With --host, for a service with shards: each group that has lost its majority to
 replica, and so does the directory. The other shards go on serving. All other hosts must run. --group limits it to one
 group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
 
-With a directory: makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
+With a directory:
+Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
 new ids, so members of the old cluster cannot join it by mistake. The new cluster treats all other old members as removed. Members
 that --members names besides the survivor start as learners: start them with empty directories, then run \`raftctl promote\`.
 
@@ -26,7 +27,7 @@ export function recoverCommand(calls: Calls): Command {
     .option(
       '--host <id>',
       'with shards: a host that is lost for good; repeat it for each',
-      (id, ids: string[] = []) => [...ids, id],
+      (id, ids: string[] | undefined) => [...(ids ?? []), id],
     )
     .option('--allow-empty', 'with --host: serve keys again of which no replica has survived, without their data')
     .option('--into <dir>', 'new data directory to create')

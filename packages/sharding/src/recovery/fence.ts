@@ -17,9 +17,9 @@ export interface FenceOptions {
 }
 
 /**
- * Stops the replicas that a recovery has removed. Hosts that were declared lost may come back as a majority of their old
- * groups and of the old directory, and then nothing that they read tells them. So a host asks all others at its start,
- * and later one at a time. It deletes nothing: `LocalReplicas` does, once the recovered group confirms the removal.
+ * Stops the replicas that a recovery has removed. Lost hosts may come back as a majority of their old groups and of the
+ * old directory, and then nothing that they read tells them. So a host asks all others at its start, and later one at a
+ * time. It deletes nothing: `LocalReplicas` does, once the recovered group confirms the removal.
  */
 export async function fenceLostReplicas(options: FenceOptions): Promise<void> {
   const { host, note, caller, signal } = options;

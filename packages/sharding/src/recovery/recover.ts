@@ -238,7 +238,8 @@ class Recovery {
     const completed = (next: ShardMap): ShardMap => withLostMembers(withoutLostHosts(next, losses), losses);
     let map: ShardMap = { ...real, groups, shards, moves };
     if (directory.hasMajority) {
-      map = completed({ ...map, epoch: losses.map.epoch + 1 });
+      // Later replicas get epochs as their numbers, which must be above that of an empty replica.
+      map = completed({ ...map, epoch: highestEpoch(losses) + 1 });
       await this.#raiseVersion(losses, DIRECTORY);
       const command = directoryCodec.command.encode({ type: 'recover', map, expected: losses.map.epoch });
       await this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => client.write(command));
