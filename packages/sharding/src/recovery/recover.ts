@@ -1,5 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { AppError, InvalidArgumentError, type NodeId, nodeId, systemClock } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, type NodeId, nodeId, systemClock, UnavailableError } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -18,7 +18,7 @@ import { askHost, type HostState } from './recovery-service.js';
 
 /** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
 const EPOCH_GAP = 1_000_000;
-/** Times that the map may change under a recovery. */
+/** Times that the map or a log may change under a recovery. */
 const MAX_ATTEMPTS = 20;
 const TIMEOUT = 60_000;
 
@@ -93,10 +93,20 @@ class Recovery {
   }
 
   async run(): Promise<RecoveryResult> {
+    for (let attempt = 1; ; attempt++)
+      try {
+        await this.#recoverShards(attempt === 1);
+        return await this.#finish();
+      } catch (error) {
+        if (!(error instanceof AppError) || error.appCode !== STALE || attempt >= MAX_ATTEMPTS) throw error;
+      }
+  }
+
+  async #recoverShards(isFirstAttempt: boolean): Promise<void> {
     const losses = await this.#assess();
     const standings = await this.#standings(losses);
     const due = losses.groups.filter((loss) => this.#isDue(loss));
-    this.#checkNeed(losses, due, standings);
+    if (isFirstAttempt) this.#checkNeed(losses, due, standings);
     const shards = due.filter(({ id }) => id !== DIRECTORY);
     if (shards.length > 0) await this.#haltMoves(losses, standings, shards);
     for (const loss of shards) {
@@ -104,12 +114,6 @@ class Recovery {
       const drop = loss.newest === undefined ? [ALL_KEYS] : served;
       await this.#force(losses, loss, () => encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop }));
     }
-    for (let attempt = 1; ; attempt++)
-      try {
-        return await this.#finish();
-      } catch (error) {
-        if (!(error instanceof AppError) || error.appCode !== STALE || attempt >= MAX_ATTEMPTS) throw error;
-      }
   }
 
   /** If the directory has a majority, the map is its present one. */
@@ -202,7 +206,14 @@ class Recovery {
     const terms = replicas.filter((each) => newest === undefined || each.group === group).map(({ term }) => term);
     const command = Buffer.from(commandOf(newest?.id ?? replicaId(nodeId(host.id), replica))).toString('base64');
     const request = { group, from, removed, command, term: terms.reduce((a, b) => Math.max(a, b), 0) };
-    await askHost(this.#site.client, host.address, 'Force', request, this.#site.timeout);
+    try {
+      await askHost(this.#site.client, host.address, 'Force', request, this.#site.timeout);
+    } catch (error) {
+      // A former leader may still append, and then the newest log has to be chosen again.
+      if (error instanceof UnavailableError && error.outcome === 'not_applied')
+        throw new AppError(STALE, error.message);
+      throw error;
+    }
     this.#recovered.push({ group, host: host.id, lastIndex: newest?.lastIndex ?? 0 });
   }
 

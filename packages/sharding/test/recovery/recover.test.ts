@@ -2,7 +2,8 @@ import { RaftClient } from '@lolraft/raft-client';
 import { type RaftError, type RaftGroup, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { DirectoryClient, encodeOrder } from '../../src/index.js';
+import { DirectoryClient, EMPTY_MAP, encodeOrder } from '../../src/index.js';
+import { assignRanges } from '../../src/recovery/assign-ranges.js';
 import { Hosts, until } from '../support/hosts.js';
 
 const THREE = ['h1', 'h2', 'h3'];
@@ -36,6 +37,19 @@ async function openSession(...replicas: readonly (RaftGroup | undefined)[]): Pro
 }
 
 const keysOf = (hosts: Hosts): Promise<unknown[]> => Promise.all([hosts.get('a'), hosts.get('z')]);
+
+describe('assignRanges', () => {
+  it('gives a range that two recovered groups claim to the one with the later move', () => {
+    const standings = new Map([
+      ['main', { last: 0, held: [{ from: '' }], isUnswept: false, halted: {} }],
+      ['shard-4', { last: 4, held: [{ from: 'm' }], isUnswept: false, halted: {} }],
+    ]);
+    expect(assignRanges(EMPTY_MAP, standings, false).shards.map(({ group }) => group)).to.deep.equal([
+      'main',
+      'shard-4',
+    ]);
+  });
+});
 
 describe('ShardAdmin.recover', function () {
   this.timeout(120_000);
