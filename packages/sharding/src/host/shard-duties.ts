@@ -27,6 +27,8 @@ import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
 import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
+import { fenceLostReplicas } from '../recovery/fence.js';
+import { recoveryService } from '../recovery/recovery-service.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { hostReport } from '../survey/host-report.js';
 import type { HostQuota, HostReport } from '../survey/reports.js';
@@ -115,6 +117,7 @@ export class ShardDuties implements AsyncDisposable {
   readonly services: readonly MountedService[];
   readonly #options: ShardDutyOptions;
   readonly #apps = new Map<string, ShardApp>();
+  #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
   /** All callers at a time share one. */
   #survey: Promise<Survey> | undefined;
@@ -125,7 +128,7 @@ export class ShardDuties implements AsyncDisposable {
     this.#options = options;
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
-      if (group === DIRECTORY) return { app: directoryApp() };
+      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
       const app = new ShardApp(options.app(group), {
         begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
       });
@@ -139,6 +142,10 @@ export class ShardDuties implements AsyncDisposable {
         report: () => this.#report(),
         survey: () => this.#sharedSurvey(),
         splitKey: (group, by, signal) => this.#splitKey(group, by, signal),
+      }),
+      recoveryService({
+        ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
+        ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
       }),
       ...(options.app.services ?? []),
     ];
@@ -302,6 +309,9 @@ export class ShardDuties implements AsyncDisposable {
     conductor.start();
     steward.start();
     this.#monitor?.start();
+    fenceLostReplicas({ host, note, caller, signal: end.signal, warn: (text) => warn('lost', text) }).catch(
+      (error: unknown) => onTrouble?.('the check for a recovery', error),
+    );
     return directory;
   }
 
