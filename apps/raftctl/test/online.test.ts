@@ -258,6 +258,16 @@ describe('commands against a cluster', function () {
       ]);
     });
 
+    it('replace a member that is dead, and is one of the endpoints', async () => {
+      const dead = await follower();
+      await cluster.stop(dead);
+      await cluster.join('n5');
+      await succeeds('replace', dead, '--with', 'n5', '--address', 'mem:n5');
+      expect(await roles())
+        .to.include({ n5: 'voter' })
+        .and.not.to.have.property(dead);
+    });
+
     it('renew a member that has lost its data directory', async () => {
       const lost = await follower();
       await until('its data directory is known', async () =>
