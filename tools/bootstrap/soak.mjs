@@ -118,6 +118,13 @@ function steps(scale) {
       tells: /upgrade|passing|pending|failing/,
     },
     {
+      name: 'runbooks',
+      what: 'all runbooks in random order under load, on kvs, lock and a declared app, with and without shards',
+      command: npm('tools/integration', '--grep', 'days of an operator'),
+      env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: String(Date.now() % 1e9) },
+      tells: /^\d+\) .*seed \d+|passing|pending|failing/,
+    },
+    {
       name: 'chaos-app',
       what: 'a declared app on Node 20 to 26 with restarts, and the tests of how chaos checks the comparison',
       command: npm('tools/chaos', '--grep', 'comparison of real processes'),

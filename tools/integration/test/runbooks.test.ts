@@ -1,14 +1,13 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePortRange } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { DAYS } from './runbooks/days.js';
+import { blocksOf, FOLDER, read } from './runbooks/pages.js';
 import { ROOT, runShell } from './support/shell.js';
-
-const FOLDER = fileURLToPath(new URL('docs/runbooks/', ROOT));
-const read = (name: string): string => readFileSync(path.join(FOLDER, name), 'utf8');
 
 /** In the order in which the first page names them; it is itself the first. */
 function pages(): string[] {
@@ -17,7 +16,8 @@ function pages(): string[] {
 
 /** The commands of a page, as they are written. */
 function commandsOf(name: string): string {
-  return [...read(name).matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block]) => block ?? '').join('\n');
+  // The page on lost majorities has a practice store of its own for what it says about shards.
+  return blocksOf(name, { hasShards: name === 'losing-a-majority.md' }).join('\n');
 }
 
 /** That of the lock service, which has a cluster of its own. */
@@ -39,9 +39,14 @@ describe('the runbooks', function () {
   });
 
   it('are all named on the first page', () => {
-    expect(read('README.md')).to.contain(`(${LOCK})`);
-    expect([...pages(), LOCK]).to.have.members(readdirSync(FOLDER));
-    for (const name of pages()) expect(commandsOf(name), name).to.match(/\S/);
+    const linked = [...read('README.md').matchAll(/\]\(([\w-]+\.md)\)/g)].map(([, name]) => name);
+    expect(['README.md', ...linked]).to.have.members(readdirSync(FOLDER));
+  });
+
+  it('are all run, here or as a day', () => {
+    const run = new Set([...pages(), LOCK, ...Object.values(DAYS).map(({ page }) => page)]);
+    expect([...run]).to.have.members(readdirSync(FOLDER));
+    for (const name of run) expect(commandsOf(name), name).to.match(/\S/);
   });
 
   it('go as they are written, one after the other', async () => {

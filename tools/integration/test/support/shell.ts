@@ -23,7 +23,7 @@ export interface Ran {
 }
 
 /** Ends what a script has left running where it failed: first as one is asked to, so that whoever has begun others ends them too. */
-function endGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): void {
+export function endGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): void {
   try {
     if (pid !== undefined) process.kill(-pid, signal);
   } catch (error) {

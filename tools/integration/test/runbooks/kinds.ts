@@ -1,0 +1,104 @@
+import { fileURLToPath } from 'node:url';
+import { KvsClient } from '@lolraft/kvs-client';
+import { LockClient } from '@lolraft/lock-client';
+import type { ClientTransport } from '@lolraft/raft-core';
+import { ShardedAppClient } from '@lolraft/sharding/declared';
+import { connect } from 'lolraft';
+import { shardedTally, tally } from './app.js';
+
+export interface Connection {
+  readonly transport: ClientTransport;
+  readonly endpoints: readonly string[];
+}
+
+/** A client that makes numbered writes, and looks for them. */
+export interface Store {
+  write(n: number): Promise<unknown>;
+  has(n: number): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+/** A kind of service. */
+export interface Kind {
+  readonly hasShards: boolean;
+  /** Changes commands as "Other services" on the first page says. */
+  readonly translate: (commands: string) => string;
+  readonly open: (connection: Connection) => Store;
+}
+
+export const SHARDS = 4;
+/** One in each shard. */
+export const KEY_PREFIXES = ['1', 'c', 'm', 'x'];
+const keyOf = (n: number): string => `${KEY_PREFIXES[n % KEY_PREFIXES.length] ?? ''}/${n}`;
+
+function openKvs(connection: Connection): Store {
+  const client = new KvsClient(connection);
+  return {
+    write: (n) => client.put(keyOf(n), 'written'),
+    has: async (n) => (await client.get(keyOf(n)))?.version === 1,
+    close: () => client.close(),
+  };
+}
+
+/** The lock service has room for 1,024. */
+const NAMESPACES = 1_000;
+
+/** Writes quotas, because a restore keeps those and ends all locks. */
+function openLock(connection: Connection): Store {
+  const client = new LockClient(connection);
+  const place = (n: number) => ({ namespace: `space-${n % NAMESPACES}` });
+  return {
+    write: async (n) => client.setQuotas({ ...(await client.quotas()).quotas, objects: n }, place(n)),
+    has: async (n) => {
+      const { isOwn, quotas } = await client.quotas(place(n));
+      return isOwn && quotas.objects >= n;
+    },
+    close: () => client.close(),
+  };
+}
+
+interface TallyClient {
+  readonly commands: { add(key: string): Promise<unknown> };
+  readonly queries: { count(key: string): Promise<number> };
+  close(): Promise<void>;
+}
+
+function tallyStore(client: TallyClient): Store {
+  return {
+    write: (n) => client.commands.add(keyOf(n)),
+    has: async (n) => (await client.queries.count(keyOf(n))) === 1,
+    close: () => client.close(),
+  };
+}
+
+/** Only kvs has keys to put and get. The load checks the data of every kind. */
+const withoutKeys = (commands: string): string => commands.replaceAll(/^kvs (get|put) .*\n/gm, '');
+
+function forApp(commands: string): string {
+  return withoutKeys(commands)
+    .replaceAll('kvs serve', `node '${fileURLToPath(new URL('app-main.js', import.meta.url))}'`)
+    .replaceAll('kvs snapshot', 'raftctl snapshot')
+    .replaceAll('KVS_', 'APP_');
+}
+
+export const KINDS = {
+  kvs: { hasShards: false, translate: (commands) => commands, open: openKvs },
+  'kvs with shards': { hasShards: true, translate: (commands) => commands, open: openKvs },
+  lock: {
+    hasShards: false,
+    translate: (commands) => withoutKeys(commands).replaceAll('kvs ', 'lock ').replaceAll('KVS_', 'LOCK_'),
+    open: openLock,
+  },
+  app: {
+    hasShards: false,
+    translate: forApp,
+    open: ({ transport, endpoints }) => tallyStore(connect(tally, endpoints, { transport })),
+  },
+  'app with shards': {
+    hasShards: true,
+    translate: (commands) => forApp(commands).replace(/^raftctl init\n/m, ''),
+    open: (connection) => tallyStore(new ShardedAppClient(shardedTally, connection)),
+  },
+} as const satisfies Record<string, Kind>;
+
+export type KindName = keyof typeof KINDS;
