@@ -48,11 +48,13 @@ async function findCluster(): Promise<Cluster> {
 async function serveWhole({ members }: Cluster): Promise<void> {
   const restore = setting('RESTORE');
   const node = await start({
-    ...{ id, members, folder, http, app: tally, bootstrap: 'manual' },
+    ...{ id, members, folder, http, app: tally, bootstrap: 'manual', endOnSignals: false },
     ...(restore === undefined ? {} : { restore }),
     ...(hasTls ? { transport: newTransport, clientTransport: clients } : {}),
   });
   writeFileSync(CONFIGURATION, JSON.stringify({ members }));
+  // The runbooks expect exit code 0, as of a server.
+  process.once('SIGTERM', () => void node.close());
   node.raft.events.on('stopped', ({ error }) => {
     if (error.code === 'REMOVED') void node.close();
   });
