@@ -96,7 +96,7 @@ export const KINDS = {
   },
   'app with shards': {
     hasShards: true,
-    translate: (commands) => forApp(commands).replace(/^raftctl init\n/m, ''),
+    translate: (commands) => forApp(commands).replaceAll(/^raftctl (init|snapshot save .*)\n/gm, ''),
     open: (connection) => tallyStore(new ShardedAppClient(shardedTally, connection)),
   },
 } as const satisfies Record<string, Kind>;

@@ -129,12 +129,13 @@ export class Practice {
   }
 
   async #untilComplete(): Promise<void> {
-    for (const deadline = performance.now() + COMPLETE.within; ; await sleep(COMPLETE.pause))
+    for (const deadline = performance.now() + COMPLETE.within; ; )
       try {
         await (this.kind.hasShards ? this.#expectCompleteShards() : this.#expectCompleteGroup());
         return;
       } catch (error) {
         if (performance.now() >= deadline) throw error;
+        await sleep(COMPLETE.pause);
       }
   }
 
