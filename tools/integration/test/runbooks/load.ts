@@ -4,7 +4,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { KEY_PREFIXES, type Store } from './kinds.js';
 
 /** Milliseconds between two writes. */
-const PAUSE = 40;
+const PAUSE = 80;
 const READS_AT_ONCE = 50;
 const TIMEOUT = 60_000;
 
