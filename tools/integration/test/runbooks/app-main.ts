@@ -24,7 +24,7 @@ interface Cluster {
   readonly members: Record<string, string>;
 }
 
-/** An app has no `--join`: its operator writes the cluster's id and members into its configuration. This file is that. */
+/** An app has no `--join`. Its operator keeps the cluster's id and members in a configuration, such as this file. */
 const CONFIGURATION = `${folder}.json`;
 
 async function findCluster(): Promise<Cluster> {
