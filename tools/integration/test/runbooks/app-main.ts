@@ -15,9 +15,14 @@ const pem = (name: string): string => readFileSync(setting(`TLS_${name}`) ?? '',
 const security = () => (hasTls ? { tls: { ca: pem('CA'), cert: pem('CERT'), key: pem('KEY') } } : {});
 const clients = new WsClientTransport(security());
 
-let latestTransport: WsTransport | undefined;
-const newTransport = (): WsTransport => (latestTransport = new WsTransport({ listen, ...security() }));
-process.on('SIGHUP', () => latestTransport?.reload(security()));
+/** The node listens on the first one. The manual bootstrap makes another, for its wait. */
+let firstTransport: WsTransport | undefined;
+function newTransport(): WsTransport {
+  const transport = new WsTransport({ listen, ...security() });
+  firstTransport ??= transport;
+  return transport;
+}
+process.on('SIGHUP', () => firstTransport?.reload(security()));
 
 interface Cluster {
   readonly clusterId?: string | undefined;

@@ -61,6 +61,8 @@ async function loseMajority(practice: Practice, blocks: readonly string[]): Prom
   practice.nodes = [survivor];
   practice.startClient();
   await practice.run(steps.slice(-1), roles);
+  // The page says to delete the old directory. The other pages expect a node's directory under that name.
+  await practice.run(['rm -r "$CLUSTER/n1/data"; ln -s recovered "$CLUSTER/n1/data"'], roles);
   practice.nodes.push(c, d);
 }
 
@@ -131,7 +133,7 @@ const ALL_DAYS = {
   upgrade: { page: 'rolling-upgrade.md', run: asPrinted },
   certificates: { page: 'rotating-certificates.md', section: 'The steps', run: asPrinted },
   addresses: { page: 'changing-addresses.md', nodes: 3, run: changeAddresses },
-  proxy: { page: 'one-proxy.md', nodes: 3, except: { app: 'start has no option to forward' }, run: useProxy },
+  proxy: { page: 'one-proxy.md', nodes: 3, run: useProxy },
 } satisfies Record<string, Day>;
 
 export type DayName = keyof typeof ALL_DAYS;
