@@ -66,6 +66,25 @@ async function loseMajority(practice: Practice, blocks: readonly string[]): Prom
   practice.nodes.push(c, d);
 }
 
+async function loseHosts(practice: Practice): Promise<void> {
+  const [survivor, a, b] = shuffled(practice);
+  const [c, d] = [practice.newNode(), practice.newNode()];
+  const roles = { 1: survivor, 2: a, 3: b, 4: c, 5: d };
+  // This section has a store of its own, whose hosts are s1, s2...
+  const [begin = '', recover = '', addHosts = ''] = practice
+    .blocks('losing-a-majority.md', 'With shards')
+    .map((block) => block.replace('s[45]', '\\(s4\\|s5\\)').replaceAll(/\bs(?=\d|\$n)/g, 'n'));
+  const lines = (pattern: RegExp): string[] => begin.match(pattern) ?? [];
+  await practice.run(lines(/^kvs put .*\n/gm));
+  const kept = practice.load.count;
+  await practice.check();
+  await practice.run(lines(/^.*kill -KILL.*\n/gm), roles);
+  // The client goes on, as the page promises.
+  practice.load.keepFirst(kept);
+  await practice.run([recover, addHosts], roles);
+  practice.nodes = [survivor, c, d];
+}
+
 async function restore(practice: Practice, blocks: readonly string[]): Promise<void> {
   const [a, b, c] = [practice.newNode(), practice.newNode(), practice.newNode()];
   const kept = practice.load.count;
@@ -121,8 +140,7 @@ const ALL_DAYS = {
     page: 'losing-a-majority.md',
     section: '',
     nodes: 3,
-    except: { 'kvs with shards': 'its steps are for one group', 'app with shards': 'its steps are for one group' },
-    run: loseMajority,
+    run: (practice, blocks) => (practice.kind.hasShards ? loseHosts(practice) : loseMajority(practice, blocks)),
   },
   restore: {
     page: 'backup-and-restore.md',
