@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, survey } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli-kit';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
 import { hostsOf, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
@@ -19,7 +19,7 @@ type HostCall = OnlineCall<ChangeFlags>;
 
 /** Makes the change in all groups of the host. Undefined if the service has no shards, or the map lacks the host. */
 export async function changeHost(call: HostCall, change: HostChange): Promise<number | undefined> {
-  await using admin = new ShardAdmin({ ...call.connection, endpoints: await liveEndpoints(call) });
+  await using admin = new ShardAdmin(call.connection);
   const health = await admin.healthIfSharded();
   const { id } = change;
   // A learner of the first group may be no host of the map.
@@ -35,14 +35,6 @@ export async function changeHost(call: HostCall, change: HostChange): Promise<nu
     return EXIT.failed;
   if (change.type === 'replace') await untilUp(admin, call, change.by);
   return await remove(admin, call, id, health);
-}
-
-/** Nodes without shards lack the method that reports them. The client would then wait for a dead node to have it. */
-async function liveEndpoints({ client, endpoints }: HostCall): Promise<readonly string[]> {
-  const { answers } = await survey(client, endpoints);
-  const live = answers.filter((answer) => 'status' in answer || !answer.error.retryable);
-  const named = endpoints.filter((each) => live.some(({ endpoint }) => endpoint === each));
-  return named.length > 0 ? named : endpoints;
 }
 
 function groupsOn({ groups }: ShardMap, host: string): string[] {

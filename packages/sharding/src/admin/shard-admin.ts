@@ -1,4 +1,3 @@
-import { RaftClient } from '@lolraft/raft-client';
 import {
   AppError,
   type Clock,
@@ -19,7 +18,6 @@ import { GroupClients } from '../client/group-clients.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { BUSY, REFUSED, STALE } from '../directory/change-map.js';
 import { sameIds } from '../directory/group-records.js';
-import { askForMap, askForSurvey } from '../directory/map-service.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import { EMPTY_MAP, groupOf, groupOfEpoch, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { describeRange, type Key, type KeyRange } from '../keys/key-range.js';
@@ -38,6 +36,7 @@ import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
+import { AnyHost } from './any-host.js';
 import { renewHost } from './renew-host.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
 
@@ -61,8 +60,8 @@ const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as
 /** Milliseconds between two looks at the map. */
 const LOOK_EVERY = 100;
 const TIMEOUT = 600_000;
-/** Milliseconds in which a host asks all others, with its wait for the directory and for dead hosts. */
-const SURVEY_TIMEOUT = 10_000;
+/** See `DirectoryClientOptions.timeout`. */
+const CALL_TIMEOUT = 10_000;
 
 /**
  * Changes how a service is split, while it serves. The hosts do the work. Each call waits for its end, and can be made again if the waiting was
@@ -71,8 +70,7 @@ const SURVEY_TIMEOUT = 10_000;
 export class ShardAdmin implements AsyncDisposable {
   readonly #directory: DirectoryClient;
   readonly #groups: GroupClients;
-  /** For calls that any host can respond to. */
-  readonly #anyHost: RaftClient;
+  readonly #anyHost: AnyHost;
   readonly #clock: Clock;
   readonly #options: DirectoryClientOptions;
 
@@ -82,8 +80,7 @@ export class ShardAdmin implements AsyncDisposable {
     this.#directory = new DirectoryClient(options);
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     this.#groups = new GroupClients(caller, options.endpoints);
-    const timeout = Math.max(options.timeout ?? 0, SURVEY_TIMEOUT);
-    this.#anyHost = new RaftClient({ ...caller, endpoints: options.endpoints, timeout });
+    this.#anyHost = new AnyHost({ ...caller, endpoints: options.endpoints }, options.timeout ?? CALL_TIMEOUT);
     this.#clock = clock;
     this.#options = options;
   }
@@ -111,15 +108,8 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** @throws {MethodNotFoundError} if the hosts run without shards. */
   async #view(): Promise<ServiceView> {
-    try {
-      const { map, reports } = await askForSurvey(this.#anyHost);
-      return new ServiceView(map, reports);
-    } catch (error) {
-      if (!(error instanceof MethodNotFoundError)) throw error;
-    }
-    // That host has an older build, or no shards.
-    const map = await askForMap(this.#anyHost);
-    return new ServiceView(map, await survey(map, this.#groups));
+    const { map, reports = await survey(map, this.#groups) } = await this.#anyHost.survey();
+    return new ServiceView(map, reports);
   }
 
   /** As `#view`, with every change of the map that was made before the call. */
@@ -432,8 +422,8 @@ export class ShardAdmin implements AsyncDisposable {
 }
 
 /** Undefined if the host runs without shards. */
-function mapOfAnyHost(client: RaftClient): Promise<ShardMap | undefined> {
-  return askForMap(client).catch((error: unknown) => {
+function mapOfAnyHost(host: AnyHost): Promise<ShardMap | undefined> {
+  return host.map().catch((error: unknown) => {
     if (error instanceof MethodNotFoundError) return undefined;
     throw error;
   });

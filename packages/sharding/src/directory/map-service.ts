@@ -64,8 +64,8 @@ export function mapService(site: MapServiceSite): MountedService {
  * @param address the host to ask; undefined: any that the client knows.
  * @throws {MethodNotFoundError} if the host does not take part in a sharded service.
  */
-export function askForMap(client: Pick<RaftClient, 'call'>, address?: string): Promise<ShardMap> {
-  return ask<ShardMap>(client, 'Known', address);
+export function askForMap(client: Pick<RaftClient, 'call'>, address?: string, timeout?: number): Promise<ShardMap> {
+  return ask<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout });
 }
 
 /** @throws {MethodNotFoundError} if the host takes no part in a sharded service, or is of an older build. */
@@ -73,9 +73,9 @@ export function askForReport(client: Caller, address: string, timeout: number): 
   return ask<HostReport>(client, 'Report', address, { timeout });
 }
 
-/** Asks any host to ask all others: the caller may not be able to reach them. @throws as `askForReport` */
-export function askForSurvey(client: Caller): Promise<Survey> {
-  return ask<Survey>(client, 'Survey', undefined);
+/** Asks a host to ask all others: the caller may not be able to reach them. @throws as `askForReport` */
+export function askForSurvey(client: Caller, address: string): Promise<Survey> {
+  return ask<Survey>(client, 'Survey', address);
 }
 
 export async function askForSplitKey(

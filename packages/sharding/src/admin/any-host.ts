@@ -1,0 +1,75 @@
+import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
+import { type Clock, MethodNotFoundError, RaftError, waitFor } from '@lolraft/raft-core';
+import { askForMap, askForSurvey, type Survey } from '../directory/map-service.js';
+import type { ShardMap } from '../directory/shard-map.js';
+
+/** Milliseconds in which a host gives its map, and in which it asks all others, with its wait for dead ones. */
+const MAP_TIMEOUT = 2_000;
+const SURVEY_TIMEOUT = 10_000;
+/** Milliseconds before all endpoints are asked again. */
+const PAUSE = 100;
+
+/**
+ * Asks whichever endpoint responds first. It names that endpoint, because a client that may choose waits for a dead
+ * node if all others lack the method: nodes without shards do, and those with an older build.
+ */
+export class AnyHost {
+  readonly #client: RaftClient;
+  readonly #endpoints: readonly string[];
+  readonly #clock: Clock;
+  readonly #timeout: number;
+
+  /** @param timeout Milliseconds for which it tries. */
+  constructor(options: RaftClientOptions & { readonly clock: Clock }, timeout: number) {
+    const { endpoints, clock } = options;
+    this.#client = new RaftClient({ ...options, timeout: SURVEY_TIMEOUT, maxDials: endpoints.length });
+    this.#endpoints = endpoints;
+    this.#clock = clock;
+    this.#timeout = timeout;
+  }
+
+  /** The map that a host has. @throws {MethodNotFoundError} if the nodes that respond run without shards. */
+  async map(): Promise<ShardMap> {
+    return (await this.#retry(() => this.#find())).map;
+  }
+
+  /** Without reports if the host has an older build. @throws as `map` */
+  survey(): Promise<Survey | { readonly map: ShardMap; readonly reports?: undefined }> {
+    return this.#retry(async () => {
+      const { address, map } = await this.#find();
+      return askForSurvey(this.#client, address).catch((error: unknown) => {
+        if (error instanceof MethodNotFoundError) return { map };
+        throw error;
+      });
+    });
+  }
+
+  async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {
+    const ask = async (address: string) => ({ address, map: await askForMap(this.#client, address, MAP_TIMEOUT) });
+    try {
+      return await Promise.any(this.#endpoints.map(ask));
+    } catch (error) {
+      const errors: unknown[] = (error as AggregateError).errors;
+      throw errors.find((each) => !isTransient(each)) ?? errors[0];
+    }
+  }
+
+  async #retry<T>(attempt: () => Promise<T>): Promise<T> {
+    for (const deadline = this.#clock.now() + this.#timeout; ; ) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!isTransient(error) || this.#clock.now() >= deadline) throw error;
+      }
+      await waitFor(this.#clock, PAUSE);
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#client.close();
+  }
+}
+
+function isTransient(error: unknown): boolean {
+  return error instanceof RaftError && (error.retryable || ['UNAVAILABLE', 'DEADLINE_EXCEEDED'].includes(error.code));
+}
