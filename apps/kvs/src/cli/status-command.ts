@@ -13,6 +13,7 @@ import {
   table,
 } from '@lolraft/cli-kit';
 import type { KvsClient } from '@lolraft/kvs-client';
+import { shardsStatus } from '@lolraft/sharding';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withQuietClient } from './session.js';
 
@@ -69,8 +70,8 @@ export function statusCommand(): Command {
     .action(async (options: ClientOptions & { readonly watch?: true }) => {
       await withQuietClient(options, async (client, endpoints) => {
         if (options.watch === true) return watch(client, endpoints, options.json === true);
-        const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, async (responding) =>
-          (await import('@lolraft/sharding')).shardsStatus({ ...connectionOf(options), endpoints: responding }, table),
+        const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, (responding) =>
+          shardsStatus({ ...connectionOf(options), endpoints: responding }, table),
         );
         show(nodes, options.json === true);
         // Programs read one node from each line of JSON.

@@ -82,7 +82,7 @@ describe('the readiness of a node', () => {
     const readiness = readinessOf({ leader: 'n2' }, () =>
       ++reads < 3 ? Promise.reject(new DeadlineExceededError('not_applied')) : nextTurn(),
     );
-    readiness.follow({ on: () => undefined } as never, expect.fail);
+    readiness.follow({ on: () => undefined } as never, (text) => expect.fail(text));
     await until(() => readiness.isReady, 'the node is ready');
     expect(reads).to.equal(3);
   });

@@ -1,5 +1,6 @@
 import { EXIT, plainAnswer, serviceStatus, statusTable, table } from '@lolraft/cli-kit';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
+import { shardsStatus } from '@lolraft/sharding';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
@@ -73,7 +74,7 @@ async function status(call: OnlineCall): Promise<number> {
   const { client, endpoints, connection, namedGroup } = call;
   const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, async (responding) => {
     if (namedGroup !== undefined) return undefined;
-    return (await import('@lolraft/sharding')).shardsStatus({ ...connection, endpoints: responding }, table);
+    return await shardsStatus({ ...connection, endpoints: responding }, table);
   });
   if (shards === undefined) requireAnswer(nodes);
   call.show(

@@ -10,16 +10,21 @@ import type { ConsensusState } from './state.js';
  * does not, stops at the first entry that says so (rule 20).
  * @throws {ClusterVersionError}
  */
-export function checkRaise(s: ConsensusState, configuration: Configuration, outcome: Outcome): void {
+export function checkRaise(
+  s: ConsensusState,
+  configuration: Configuration,
+  outcome: Outcome,
+  ignoresAbsent = false,
+): void {
   const { clusterVersion } = configuration;
   if (clusterVersion === s.configuration.clusterVersion) return;
   const obstacles = supports(s.build, clusterVersion) ? [] : [knows(s.identity.node, s)];
   for (const { id, store } of s.others()) {
     const build = s.peerBuilds.get(id);
     const met = s.peerStores.get(id);
-    if (build === undefined || met === undefined || (store !== undefined && met !== store))
-      obstacles.push(`${id} is not connected`);
-    else if (!supports(build, clusterVersion)) obstacles.push(knows(id, s));
+    if (build === undefined || met === undefined || (store !== undefined && met !== store)) {
+      if (!ignoresAbsent) obstacles.push(`${id} is not connected`);
+    } else if (!supports(build, clusterVersion)) obstacles.push(knows(id, s));
   }
   if (obstacles.length > 0)
     throw new ClusterVersionError(

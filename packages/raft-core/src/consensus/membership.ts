@@ -43,7 +43,7 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
       if (s.peerStores.get(id) === store || id === s.identity.node)
         throw new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`);
     }
-    checkRaise(s, goal.configuration, 'not_applied');
+    checkRaise(s, goal.configuration, 'not_applied', goal.ignoresAbsent);
     checkNewVoters(s, goal.configuration);
     if (!input.force) checkHopeless(s, l, goal);
     // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
@@ -142,7 +142,7 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
     case 'append':
       if (l.transfer !== undefined) return from;
       try {
-        checkRaise(s, step.configuration, 'not_applied');
+        checkRaise(s, step.configuration, 'not_applied', change.goal.ignoresAbsent);
         const isRisky = isJoint(step.configuration) && !change.force;
         return isRisky && !answersRollCall(s, l, change, step.configuration) ? from : step.configuration;
       } catch (error) {

@@ -45,7 +45,12 @@ export type AgreementChange =
   /** Other settings from this entry on; what is not named stays. */
   | { readonly type: 'settings'; readonly settings: Partial<GroupSettings> }
   /** The cluster version goes up, and never down again (rule 20). */
-  | { readonly type: 'clusterVersion'; readonly version: number };
+  | {
+      readonly type: 'clusterVersion';
+      readonly version: number;
+      /** @internal The caller knows that members which are not connected support the version. */
+      readonly ignoresAbsent?: true;
+    };
 
 /** Whatever is changed by a configuration. */
 export type ConfigurationChange = MemberChange | AgreementChange;
@@ -64,6 +69,8 @@ export interface MembershipGoal {
   readonly configuration: Configuration;
   /** Members that get another store, by the one that they lose. */
   readonly renewed: ReadonlyMap<NodeId, StoreId>;
+  /** @internal See `AgreementChange`. */
+  readonly ignoresAbsent?: true;
 }
 
 function known(members: ReadonlyMap<NodeId, Member>, id: NodeId): Member {
@@ -172,7 +179,12 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (first === undefined) throw new InvalidArgumentError('no change is asked for');
   if (first.type === 'settings' || first.type === 'clusterVersion') {
     if (changes.length > 1) throw new InvalidArgumentError(`${first.type} is changed for itself`);
-    return { configuration: agreedOn(configuration, first), renewed: new Map() };
+    const ignoresAbsent = first.type === 'clusterVersion' && first.ignoresAbsent;
+    return {
+      configuration: agreedOn(configuration, first),
+      renewed: new Map(),
+      ...(ignoresAbsent && { ignoresAbsent }),
+    };
   }
   const draft = new Draft(configuration);
   for (const change of changes) {

@@ -28,7 +28,7 @@ async function recover(
     ...stored,
   };
   const identity = { node: nodeId('a'), store: storeId('a'.repeat(32)) };
-  return recoverConsensus({ read } as unknown as RaftStorage, group, identity, consensusOptions({}), 1, 1, () => 0);
+  return recoverConsensus({ read }, group, identity, consensusOptions({}), 1, 1, () => 0);
 }
 
 async function refusal(recovering: Promise<unknown>): Promise<unknown> {

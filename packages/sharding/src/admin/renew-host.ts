@@ -59,8 +59,7 @@ function groupsToRenew(view: ServiceView, host: string): string[] {
   return Object.entries(view.map.groups)
     .filter(([id, { hosts, wanted = hosts }]) => {
       if (!hosts.includes(host) || !wanted.includes(host)) return false;
-      const member = view.leader(id)?.leadership?.membership.members.find((each) => hostOfReplica(each.id) === host);
-      return view.replicaProblem(id, host) !== undefined || (member !== undefined && member.role !== 'voter');
+      return view.replicaProblem(id, host) !== undefined || view.isChanging(id);
     })
     .map(([id]) => id);
 }

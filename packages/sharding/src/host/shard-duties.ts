@@ -293,6 +293,7 @@ export class ShardDuties implements AsyncDisposable {
     });
     const steward = new Steward({
       ...{ ...common, host, note, policy, replicas: localReplicas },
+      onMap: (map) => groups.retain(map),
       raiseVersion: (map, version) => groups.call(DIRECTORY, map, (client) => client.raiseClusterVersion(version)),
       founding: {
         ...{

@@ -16,6 +16,7 @@ import type { ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
 import { CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
+import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
 
@@ -24,6 +25,8 @@ export interface StewardOptions {
   readonly directory: DirectoryClient;
   readonly note: HostNote;
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
+  /** Gets each map of this service that the host reads. */
+  readonly onMap: (map: ShardMap) => void;
   /** Asks the leader of the directory to raise its cluster version. */
   readonly raiseVersion: (map: ShardMap, version: number) => Promise<unknown>;
   /** What the map begins with. */
@@ -84,6 +87,7 @@ export class Steward {
       await this.#createMap();
       return;
     }
+    this.#options.onMap(map);
     replicas.follow(map);
     if (map.forgotten?.includes(host.storeId) === true) {
       this.#problem = `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`;
@@ -91,6 +95,7 @@ export class Steward {
     }
     await this.#register(map);
     await this.#completeMap(map);
+    await raiseGroupVersions(host, map);
   }
 
   /**

@@ -45,8 +45,11 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
         break;
       }
       case 'order':
-        if (step.to === 'target') target = await orders.give(to, { type: step.order, move: id, range });
-        else {
+        if (step.to === 'target') {
+          target = await orders.give(to, { type: step.order, move: id, range });
+          // A late order of a cancelled move has come first. The next attempt deletes that copy.
+          if (target.last < id) throw new UnavailableError(`group ${to} does not begin move ${id} yet`, 'not_applied');
+        } else {
           source = await orders.give(from, { type: step.order, move: id, range });
           if (source.last < id)
             throw new UnavailableError(

@@ -179,8 +179,9 @@ export class Conductor {
     const split = splits.find(({ group }) => !this.#splitAt.has(group));
     if (split !== undefined && changes.length === 0)
       this.#tasks.run('an automatic split', async () => {
+        this.#splitAt.set(split.group, clock.now());
         const hasBegun = await beginSplit(view, split, conditions, this.#options);
-        if (!hasBegun) this.#splitAt.set(split.group, clock.now());
+        if (hasBegun) this.#splitAt.delete(split.group);
         return hasBegun;
       });
     if (now - this.#spreadAt >= this.#times.spreadLeaders) {

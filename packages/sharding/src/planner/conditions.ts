@@ -10,6 +10,8 @@ export interface Conditions {
   readonly down: ReadonlySet<string>;
   /** Hosts whose replicas are to be rebuilt elsewhere. */
   readonly dead: ReadonlySet<string>;
+  /** Hosts on which a placement has failed lately. They get a replica only if a group needs one, and no other can. */
+  readonly avoided: ReadonlySet<string>;
   /** Bytes that each host can still take. A host that is not named has no limit. */
   readonly free: ReadonlyMap<string, number>;
   readonly bytes: ReadonlyMap<string, number>;
@@ -22,7 +24,7 @@ export interface Conditions {
 }
 
 export const NOTHING_KNOWN: Conditions = {
-  ...{ down: new Set(), dead: new Set(), unavailable: new Set() },
+  ...{ down: new Set(), dead: new Set(), avoided: new Set(), unavailable: new Set() },
   ...{ free: new Map(), bytes: new Map(), failed: new Map(), lost: new Map() },
 };
 

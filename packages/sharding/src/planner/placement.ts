@@ -10,6 +10,7 @@ interface Host {
   /** Whether it keeps its replicas: it is neither drained nor dead. */
   readonly isUsable: boolean;
   readonly isUp: boolean;
+  readonly isAvoided: boolean;
   load: number;
   /** Bytes. What leaves the host does not count, because it may leave later than others arrive. */
   free: number;
@@ -45,6 +46,7 @@ export class Placement {
       return {
         ...{ id, zone: zone ?? `\0${id}`, load: 0, free: conditions.free.get(id) ?? Infinity },
         ...{ isUsable: isLeaving !== true && !conditions.dead.has(id), isUp: !conditions.down.has(id) },
+        isAvoided: conditions.avoided.has(id),
       };
     });
     this.#byId = new Map(this.hosts.map((host) => [host.id, host]));
@@ -86,7 +88,9 @@ export class Placement {
 
   /** Hosts that could take a replica, the least loaded first. */
   candidates(group: Candidate): Host[] {
-    return this.hosts.filter((host) => this.canTake(host, group)).sort((a, b) => a.load - b.load);
+    const able = this.hosts.filter((host) => this.canTake(host, group));
+    const preferred = able.filter(({ isAvoided }) => !isAvoided);
+    return (preferred.length > 0 ? preferred : able).sort((a, b) => a.load - b.load);
   }
 
   /** The best of some hosts for a group that has these: one in a new zone, and then the least loaded. */

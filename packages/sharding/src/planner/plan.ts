@@ -30,10 +30,15 @@ export function planWith(map: ShardMap, conditions: Conditions, weights: GroupWe
   return carryOut(new Placement(map, weights, conditions), map.replicas);
 }
 
+/** As `planWith`, with at most so many changes for the load: each of those looks through all groups. */
+export function planAhead(map: ShardMap, conditions: Conditions, maxForLoad: number): PlannedChange[] {
+  return carryOut(new Placement(map, new Map(), conditions), map.replicas, maxForLoad);
+}
+
 /** What is still wrong after the plan, for people. Empty if replicas are then where they should be. */
 export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): string[] {
   const placement = new Placement(map, weights, conditions);
-  carryOut(placement, map.replicas);
+  carryOut(placement, map.replicas, 0);
   const wanted = Math.min(map.replicas, placement.hosts.filter(({ isUsable }) => isUsable).length);
   return placement.groups.flatMap((group) => {
     const { id, hosts, failed } = group;
@@ -64,7 +69,7 @@ function whyNoHost(placement: Placement, group: Group): string {
   return reasons.length === 0 ? 'there is no other host: add one, or lower the number of replicas' : reasons.join(', ');
 }
 
-function carryOut(placement: Placement, replicas: number): PlannedChange[] {
+function carryOut(placement: Placement, replicas: number, maxForLoad = Infinity): PlannedChange[] {
   const changes: PlannedChange[] = [];
   const make = (
     group: Group,
@@ -76,8 +81,11 @@ function carryOut(placement: Placement, replicas: number): PlannedChange[] {
     changes.push({ group: group.id, from, to, hosts: group.hosts, reason });
   };
   for (const group of placement.groups) if (group.isAvailable) repair(placement, group, replicas, make);
-  for (let next = lighten(placement); next !== undefined; next = lighten(placement))
+  for (let count = 0; count < maxForLoad; count++) {
+    const next = lighten(placement);
+    if (next === undefined) break;
     make(next.group, next.from, next.to, 'load');
+  }
   return changes;
 }
 
@@ -132,7 +140,8 @@ function repair(placement: Placement, group: Group, replicas: number, make: Make
     const from = mostSpare(placement, group);
     const rest = group.hosts.filter((id) => id !== from);
     const to = bestOf(rest);
-    if (to === undefined || placement.zonesOf([...rest, to.id]) <= placement.zonesOf(group.hosts)) return;
+    if (to === undefined || to.isAvoided || placement.zonesOf([...rest, to.id]) <= placement.zonesOf(group.hosts))
+      return;
     make(group, from, to.id, 'zones');
   }
 }
@@ -158,10 +167,15 @@ function lighten(
   placement: Placement,
 ): { readonly group: Group; readonly from: string; readonly to: string } | undefined {
   const byLoad = placement.hosts.filter(({ isUsable }) => isUsable).sort((a, b) => b.load - a.load);
+  const lightest = placement.groups.reduce(
+    (least, { weight }) => (weight > 0 ? Math.min(least, weight) : least),
+    Infinity,
+  );
   for (const from of byLoad)
     for (const to of [...byLoad].reverse()) {
       const room = from.load - to.load;
-      if (room <= 0) break;
+      if (room <= lightest) break;
+      if (to.isAvoided || !to.isUp) continue;
       // The nearest to half of the difference.
       const [group] = placement.groups
 

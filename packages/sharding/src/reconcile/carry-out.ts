@@ -33,7 +33,7 @@ export async function beginSplit(
   view: ServiceView,
   { group, by }: WantedSplit,
   conditions: Conditions,
-  { groups, directory }: ReconcilerClients & { readonly directory: Pick<DirectoryClient, 'read'> },
+  { groups, directory }: ReconcilerClients,
 ): Promise<boolean> {
   const bytes = view.bytes(group) / 2;
   const address = view.map.hosts[hostOfReplica(view.leader(group)?.id ?? '')]?.address;

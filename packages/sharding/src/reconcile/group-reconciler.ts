@@ -1,6 +1,7 @@
 import { AppError, RaftError } from '@lolraft/raft-core';
 import { STALE } from '../directory/change-map.js';
-import type { ShardGroup } from '../directory/shard-map.js';
+import { sameIds } from '../directory/group-records.js';
+import { groupOf, type ShardGroup } from '../directory/shard-map.js';
 import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
 import { reconcileGroup, type ReconcilerClients } from './reconcile-group.js';
@@ -46,7 +47,7 @@ export class GroupReconciler {
   async #step(
     view: ServiceView,
     id: string,
-    { hosts, wanted }: ShardGroup,
+    { wanted }: ShardGroup,
     mayRepair: () => boolean,
     signal: AbortSignal,
   ): Promise<boolean> {
@@ -58,9 +59,17 @@ export class GroupReconciler {
       if (!(error instanceof RaftError) || !HOPELESS.has(error.code)) throw error;
       const failures = (this.#failures.get(id) ?? 0) + 1;
       this.#failures.set(id, failures);
-      if (failures >= MAX_ATTEMPTS)
-        await this.#clients.directory.change({ type: 'place', group: id, hosts, expected: view.map.epoch });
+      if (failures >= MAX_ATTEMPTS) await this.#cancel(id, wanted);
       throw error;
     }
+  }
+
+  /** The map has changed during the attempt, so it is read again. */
+  async #cancel(id: string, wanted: readonly string[]): Promise<void> {
+    const { directory } = this.#clients;
+    const map = await directory.read();
+    const group = groupOf(map, id);
+    if (group?.wanted !== undefined && sameIds(group.wanted, wanted))
+      await directory.change({ type: 'place', group: id, hosts: group.hosts, expected: map.epoch });
   }
 }

@@ -9,10 +9,7 @@ import type { ServiceView } from '../survey/service-view.js';
 /** One step that brings a group and its record in the map closer together. */
 export type GroupStep =
   | { readonly type: 'map'; readonly change: MapChange }
-  | { readonly type: 'members'; readonly changes: readonly MemberChange[] }
-  | { readonly type: 'version'; readonly version: number };
-
-const RAISE: GroupStep = { type: 'version', version: REPLICA_IDS_SINCE };
+  | { readonly type: 'members'; readonly changes: readonly MemberChange[] };
 
 /**
  * The next step for a group; undefined if there is none, or the group is in the middle of a change.
@@ -42,15 +39,7 @@ export function nextGroupStep(
   if (obsolete.length > 0) return removing(obsolete);
   const repairs = repairsOf(view, id, group, members, mayRepair);
   if (repairs.length > 0) return { type: 'members', changes: repairs };
-  if (group.wanted !== undefined) return placementStep(view, id, group, state);
-  // The group may have to return to a host when members are dead, and then its version could not be raised.
-  const mayReturn = map.id !== undefined && group.left.length > 0 && state.clusterVersion < REPLICA_IDS_SINCE;
-  return mayReturn && members.every((member) => !isAbsent(view, state, member)) ? RAISE : undefined;
-}
-
-/** Only by evidence: a host that is missing in the reports may not have been asked yet. */
-function isAbsent(view: ServiceView, { disconnected }: GroupState, { id, store }: MemberStatus): boolean {
-  return disconnected.includes(id) || (view.host(hostOfReplica(id))?.store ?? store) !== store;
+  return group.wanted === undefined ? undefined : placementStep(view, id, group, state);
 }
 
 function hasTombstone(group: ShardGroup, { id }: MemberStatus): boolean {
@@ -82,7 +71,7 @@ function repairsOf(
   });
 }
 
-function placementStep(view: ServiceView, id: string, group: ShardGroup, state: GroupState): GroupStep {
+function placementStep(view: ServiceView, id: string, group: ShardGroup, state: GroupState): GroupStep | undefined {
   const { wanted = [] } = group;
   const { members } = state.membership;
   const voters = members.flatMap((member) => (member.role === 'voter' ? [hostOfReplica(member.id) as string] : []));
@@ -93,11 +82,9 @@ function placementStep(view: ServiceView, id: string, group: ShardGroup, state: 
   });
   if (arriving.length + leaving.length === 0 || (view.map.id === undefined && sameIds(voters, wanted)))
     return { type: 'map', change: { type: 'placed', group: id, hosts: wanted } };
-  if (state.clusterVersion < REPLICA_IDS_SINCE && arriving.some((host) => replicaNumberOf(group, host) > 0)) {
-    // The version goes up only while all members are connected. Without a dead voter, a group is no less available.
-    const dead = leaving.filter((member) => isAbsent(view, state, member));
-    return dead.length > 0 ? removing(dead) : RAISE;
-  }
+  // The host of its leader raises the version: see `raiseGroupVersions`.
+  if (state.clusterVersion < REPLICA_IDS_SINCE && arriving.some((host) => replicaNumberOf(group, host) > 0))
+    return undefined;
   const additions = arriving.map((host): MemberChange => {
     const member = replicaId(nodeId(host), replicaNumberOf(group, host));
     if (members.some((each) => each.id === member)) return { type: 'promote', id: member };

@@ -5,7 +5,7 @@ import type { GroupClients } from '../client/group-clients.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import { encodeQuestion } from '../group/orders.js';
-import { type GroupState, groupState } from '../survey/reports.js';
+import type { GroupState } from '../survey/reports.js';
 import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
 
@@ -14,7 +14,7 @@ const CHANGE_TIMEOUT = 600_000;
 
 export interface ReconcilerClients {
   readonly groups: Pick<GroupClients, 'call'>;
-  readonly directory: Pick<DirectoryClient, 'change'>;
+  readonly directory: Pick<DirectoryClient, 'change' | 'read'>;
 }
 
 /**
@@ -30,9 +30,9 @@ export async function readGroupState(
     group === directory ? directoryCodec.query.encode({ unless: epoch }) : encodeQuestion({ type: 'standing' });
   // A deposed leader still responds to `status`, but it lacks what a linearizable read has seen.
   const { index } = await client.read(query);
-  const status = await client.status();
-  if (status.commitIndex < index) throw new LeadershipLostError(`group ${group} has changed its leader`);
-  return groupState(status);
+  const { membership, clusterVersion, commitIndex } = await client.status();
+  if (commitIndex < index) throw new LeadershipLostError(`group ${group} has changed its leader`);
+  return { membership, clusterVersion };
 }
 
 /**
@@ -53,7 +53,6 @@ export async function reconcileGroup(
     const call = { expected: state.membership.index, timeout: CHANGE_TIMEOUT, signal };
     if (step?.type === 'map') await directory.change(step.change);
     if (step?.type === 'members') await client.changeMembership(step.changes, call);
-    if (step?.type === 'version') await client.raiseClusterVersion(step.version, call);
     return step !== undefined;
   });
 }

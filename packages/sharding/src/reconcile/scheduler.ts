@@ -3,11 +3,12 @@ import { DEFAULT_POLICY, type ShardPolicy } from '../directory/policy.js';
 import { groupOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS } from '../keys/key-range.js';
 import { type Conditions, conditionsOf } from '../planner/conditions.js';
-import { planWith, type PlannedChange } from '../planner/plan.js';
+import { planAhead, type PlannedChange } from '../planner/plan.js';
 import type { ServiceView } from '../survey/service-view.js';
 import type { SplitBy } from '../survey/split-key.js';
 import { CallRates } from './call-rates.js';
 import { Durations } from './durations.js';
+import { FailedTargets } from './failed-targets.js';
 
 /** Milliseconds after which a move or a placement is cancelled, if it cannot reach its target. */
 export const GIVE_UP_AFTER = 30_000;
@@ -37,6 +38,7 @@ export function policyOf({ policy }: ShardMap): ShardPolicy {
  */
 export class Scheduler {
   readonly #durations = new Durations();
+  readonly #failedTargets = new FailedTargets();
   readonly #rates = new CallRates();
   /** Whether the plan is being carried out. Its own steps change the map, and must not make it wait again. */
   #isBalancing = false;
@@ -47,7 +49,7 @@ export class Scheduler {
     const policy = policyOf(map);
     this.#durations.advance(now);
     this.#rates.update(view, now);
-    const conditions = this.#conditions(view, policy);
+    const conditions = this.#conditions(view, policy, now);
     if (map.id === undefined) return { changes: [], splits: [], conditions };
     const cancellations = this.#cancellations(view, policy);
     if (!policy.automatic) this.#isBalancing = false;
@@ -62,7 +64,7 @@ export class Scheduler {
     return { changes, splits, conditions };
   }
 
-  #conditions(view: ServiceView, { replaceAfter }: ShardPolicy): Conditions {
+  #conditions(view: ServiceView, { replaceAfter }: ShardPolicy, now: number): Conditions {
     const conditions = conditionsOf(view);
     const dead = [...conditions.down].filter((id) => this.#durations.hasHeld(`down ${id}`, true, replaceAfter));
     const lost = [...conditions.failed].map(([group, hosts]) => {
@@ -71,7 +73,12 @@ export class Scheduler {
         this.#durations.hasHeld(`stopped ${group} ${host}`, hasStopped(host), replaceAfter);
       return [group, hosts.filter(isLost)] as const;
     });
-    return { ...conditions, dead: new Set(dead), lost: new Map(lost) };
+    return {
+      ...conditions,
+      dead: new Set(dead),
+      avoided: this.#failedTargets.update(view.map, now, replaceAfter),
+      lost: new Map(lost),
+    };
   }
 
   /** These are no new work, so they are made whatever the policy says: a change that cannot end blocks all others. */
@@ -94,13 +101,13 @@ export class Scheduler {
   }
 
   /** Dead replicas are replaced at once. All else waits until nobody has changed anything for a while. */
-  #plan(view: ServiceView, conditions: Conditions, { balanceAfter }: ShardPolicy): PlannedChange[] {
+  #plan(view: ServiceView, conditions: Conditions, { balanceAfter, maxChanges }: ShardPolicy): PlannedChange[] {
     const { map } = view;
     const { down, dead, lost } = conditions;
     const hosts = JSON.stringify([Object.keys(map.hosts), [...down], Object.values(map.hosts), map.replicas]);
     const areHostsSteady = this.#durations.hasHeld(`hosts ${hosts}`, true, balanceAfter);
     const isMapSteady = this.#durations.hasHeld(`epoch ${map.epoch}`, map.moves.length === 0, balanceAfter);
-    const planned = planWith(map, conditions);
+    const planned = planAhead(map, conditions, maxChanges);
     const isPlacing = Object.values(map.groups).some(({ wanted }) => wanted !== undefined);
     this.#isBalancing = areHostsSteady && (this.#isBalancing || isMapSteady) && (planned.length > 0 || isPlacing);
     // A host that restarts would get its share back a moment later.
@@ -140,8 +147,14 @@ export class Scheduler {
       const to = shards[i - 1]?.group;
       if (to === undefined || !automatic.has(range.from)) continue;
       const isSmall =
-        isBelow((view.leader(group)?.bytes ?? Infinity) + (view.leader(to)?.bytes ?? Infinity), policy.splitBytes) &&
-        isBelow((this.#rates.of(group) ?? Infinity) + (this.#rates.of(to) ?? Infinity), policy.splitRate);
+        isBelow(
+          (view.leader(group)?.bytes ?? Infinity) + (view.leader(to)?.bytes ?? Infinity),
+          policy.splitBytes || DEFAULT_POLICY.splitBytes,
+        ) &&
+        isBelow(
+          (this.#rates.of(group) ?? Infinity) + (this.#rates.of(to) ?? Infinity),
+          policy.splitRate || DEFAULT_POLICY.splitRate,
+        );
       if (!this.#durations.hasHeld(`small ${to} ${group}`, isSmall, policy.mergeAfter)) continue;
       const fits = groupOf(map, to)?.hosts.every((id) => (conditions.free.get(id) ?? Infinity) >= view.bytes(group));
       if (fits === true && isHealthy(conditions, group) && isHealthy(conditions, to) && busy.take(group, to))
@@ -151,9 +164,8 @@ export class Scheduler {
   }
 }
 
-/** @param limit 0 if shards are never split for this reason. */
 function isBelow(value: number, limit: number): boolean {
-  return limit === 0 || value < limit * MERGE_BELOW;
+  return value < limit * MERGE_BELOW;
 }
 
 function isHealthy({ unavailable, failed }: Conditions, group: string): boolean {

@@ -18,7 +18,9 @@ export interface HostHealth {
 
 export interface GroupHealth {
   readonly id: string;
-  /** `under-replicated`: it serves, with fewer working voters than it has or should have. */
+  /**
+   * `under-replicated`: it serves, with fewer working voters than it has or should have, or its members are changing.
+   */
   readonly state: 'healthy' | 'under-replicated' | 'unavailable';
   /** The host of its leader. */
   readonly leader?: string | undefined;
@@ -81,7 +83,8 @@ function groupHealth(view: ServiceView, id: string, replicas: number): GroupHeal
   const live = view.liveVoters(id);
   const wanted = Math.max(replicas, live.length + missing.length);
   const leader = view.leader(id)?.id;
-  const state = view.isAvailable(id) ? (live.length < wanted ? 'under-replicated' : 'healthy') : 'unavailable';
+  const isComplete = live.length >= wanted && !view.isChanging(id);
+  const state = view.isAvailable(id) ? (isComplete ? 'healthy' : 'under-replicated') : 'unavailable';
   return { id, state, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
 }
 

@@ -44,12 +44,6 @@ export interface ReplicaReport {
 export interface GroupState {
   readonly membership: MembershipStatus;
   readonly clusterVersion: number;
-  /** The members that it has no connection to. */
-  readonly disconnected: readonly string[];
-}
-
-export function groupState({ membership, clusterVersion, peers }: NodeStatus): GroupState {
-  return { membership, clusterVersion, disconnected: peers.flatMap(({ id, connected }) => (connected ? [] : [id])) };
 }
 
 /** By the id of the host. A host that does not respond has the reason, for people. */
@@ -57,7 +51,7 @@ export type Reports = Readonly<Record<string, HostReport | { readonly failure: s
 
 /** The part of a report that every build can give. */
 export function replicaReport(status: NodeStatus): ReplicaReport {
-  const { group, id, failure, term, lastIndex, appliedIndex, snapshot, role } = status;
-  const leadership = role === 'leader' ? groupState(status) : undefined;
+  const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
+  const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
   return { group, id, failure, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
 }

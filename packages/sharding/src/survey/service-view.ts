@@ -76,6 +76,14 @@ export class ServiceView {
     return this.voters(group).filter((host) => this.replicaProblem(group, host) === undefined);
   }
 
+  /**
+   * Whether a change of members is not committed yet. Until then, the former voters have to keep their majority too.
+   */
+  isChanging(group: string): boolean {
+    const membership = this.leader(group)?.leadership?.membership;
+    return membership !== undefined && (membership.joint || !membership.committed);
+  }
+
   /** A leader at rest may not have noticed that its majority is gone, so the voters are counted too. */
   isAvailable(group: string): boolean {
     return this.leader(group) !== undefined && 2 * this.liveVoters(group).length > this.voters(group).length;

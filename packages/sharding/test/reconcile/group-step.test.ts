@@ -3,7 +3,6 @@ import { describe, it } from 'mocha';
 import type { ShardMap } from '../../src/index.js';
 import { nextGroupStep } from '../../src/reconcile/group-step.js';
 import { readGroupState } from '../../src/reconcile/reconcile-group.js';
-import { ServiceView } from '../../src/survey/service-view.js';
 import { changed, type Facts, finished, mapOf, stateOf, viewOf } from '../support/reports.js';
 
 const THREE = ['h1', 'h2', 'h3'];
@@ -11,9 +10,9 @@ const placed = (map: ShardMap, ...hosts: string[]): ShardMap => changed(map, { t
 
 /** The next step for `main`, as a text. A change of the map is applied, and its record is given. */
 function step(map: ShardMap, members: readonly string[], facts: Facts = {}, version = 5, mayRepair = true): unknown {
-  const next = nextGroupStep(viewOf(map, facts), 'main', stateOf(members, version, facts.down), () => mayRepair);
+  const next = nextGroupStep(viewOf(map, facts), 'main', stateOf(members, version), () => mayRepair);
   if (next?.type === 'members') return next.changes.map(({ type, id }) => `${type} ${id}`).join(', ');
-  if (next?.type !== 'map') return next?.type;
+  if (next === undefined) return undefined;
   const { founders: _, ...record } = changed(map, next.change).groups['main'] ?? expect.fail('main is gone');
   return record;
 }
@@ -44,21 +43,11 @@ describe('the next step for a group', () => {
     expect(step(cancelled, ['h1', 'h2', 'h4'])).to.deep.equal({ hosts: ['h1', 'h2', 'h4'], left: ['h3'] });
   });
 
-  it('returns to a host under a new id, after the version is raised, for which a dead voter goes first', () => {
+  it('returns to a host under a new id, once the version is raised', () => {
     const back = placed(finished(moving), ...THREE);
     const members = ['h1', 'h2', 'h4'];
     expect(step(back, members)).to.equal(`add h3.${back.epoch}, remove h4`);
-    expect(step(back, members, {}, 1)).to.equal('version');
-    expect(step(back, members, { down: ['h4'] }, 1)).to.equal('remove h4');
-    const unasked = nextGroupStep(new ServiceView(back, {}), 'main', stateOf(members, 1), () => true);
-    expect(unasked?.type, 'without reports').to.equal('version');
-  });
-
-  it('raises the version as soon as the group has left a host, while all members are there', () => {
-    const members = ['h1', 'h2', 'h4'];
-    expect(step(map, THREE, {}, 1)).to.equal(undefined);
-    expect(step(finished(moving), members, { down: ['h4'] }, 1)).to.equal(undefined);
-    expect(step(finished(moving), members, {}, 1)).to.equal('version');
+    expect(step(back, members, {}, 1)).to.equal(undefined);
   });
 
   it('gives a new id to a wanted host whose replica was removed by somebody else', () => {
@@ -87,7 +76,7 @@ describe('the next step for a group', () => {
   it('is not decided from the status of a deposed leader', async () => {
     const client = {
       read: async () => ({ index: 9 }),
-      status: async () => ({ ...stateOf(THREE), peers: [], commitIndex: 8 }),
+      status: async () => ({ ...stateOf(THREE), commitIndex: 8 }),
     };
     const failure = await readGroupState(client as never, map, 'main').catch((error: unknown) => error);
     expect(failure).to.include({ code: 'LEADERSHIP_LOST' });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { DEFAULT_POLICY, type MapChange, type ShardMap } from '../../src/index.js';
 import { conditionsOf } from '../../src/planner/conditions.js';
-import { obstaclesOf, placeNewWith, planWith } from '../../src/planner/plan.js';
+import { obstaclesOf, placeNewWith, planAhead, planWith } from '../../src/planner/plan.js';
 import { GIVE_UP_AFTER, Scheduler } from '../../src/reconcile/scheduler.js';
 import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 
@@ -68,6 +68,25 @@ describe('the scheduler', () => {
     expect(after(GIVE_UP_AFTER, map).changes).to.deep.equal([]);
   });
 
+  it('repairs on another host after a placement has failed', () => {
+    const scheduler = new Scheduler();
+    const down = { down: ['h3'] };
+    const start = mapOf(5, { maxChanges: 1 });
+    scheduler.schedule(viewOf(start, down), 0);
+    const first = scheduler.schedule(viewOf(start, down), replaceAfter).changes;
+    const placing = changed(start, ...first);
+    scheduler.schedule(viewOf(placing, down), replaceAfter + 1);
+    const cancelled = changed(placing, { type: 'place', group: 'directory', hosts: ['h1', 'h2', 'h3'] });
+    const second = scheduler.schedule(viewOf(cancelled, down), replaceAfter + 2).changes;
+    expect(targetsOf([...first, ...second])).to.deep.equal(['h1,h2,h4', 'h1,h2,h5']);
+  });
+
+  it('plans no further ahead for the load than it may act', () => {
+    const map = mapOf(6, {}, CUTS);
+    const conditions = conditionsOf(viewOf(map));
+    expect(planAhead(map, conditions, 4)).to.deep.equal(planWith(map, conditions).slice(0, 4));
+  });
+
   it('splits a large shard at once, and a busy one only if it stays busy', () => {
     const map = mapOf(3);
     expect(after(1, map, { bytes: { main: splitBytes + 1 } }).splits).to.deep.equal([{ group: 'main', by: 'size' }]);
@@ -87,10 +106,12 @@ describe('the scheduler', () => {
     const { epoch: expected } = manual;
     const map = finished(changed(manual, { type: 'split', range: { from: 't' }, to: ['h1', 'h2', 'h3'], expected }));
     const [, before = '', last = ''] = map.shards.map(({ group }) => group);
-    const mergesAt = (times: readonly number[], bytes: number) => {
+    const mergesAt = (times: readonly number[], bytes: number, given = map) => {
       const scheduler = new Scheduler();
-      return times.flatMap((time) => scheduler.schedule(viewOf(map, { bytes: { [last]: bytes } }), time).changes);
+      return times.flatMap((time) => scheduler.schedule(viewOf(given, { bytes: { [last]: bytes } }), time).changes);
     };
+    const withoutSplits = changed(map, { type: 'configure', policy: { splitBytes: 0, splitRate: 0 } });
+    expect(mergesAt([0, 1, mergeAfter + 1], splitBytes, withoutSplits)).to.deep.equal([]);
     expect(mergesAt([0, 1, mergeAfter], 0)).to.deep.equal([]);
     expect(mergesAt([0, 1, mergeAfter + 1], splitBytes / 4)).to.deep.equal([]);
     expect(mergesAt([0, 1, mergeAfter + 1], 0)).to.deep.equal([

@@ -82,8 +82,9 @@ describe('a service that is not automatic', function () {
     await using hosts = await started(MANUAL.policy);
     await hosts.wipe('h3');
     await hosts.start(['h3'], { initial: 'existing' });
-    const states = (await hosts.admin.health()).groups.map(({ state }) => state);
-    expect(states).to.deep.equal(Array(3).fill('under-replicated'));
+    await until('each group has a leader, and lacks a replica', async () =>
+      (await hosts.admin.health()).groups.every(({ state }) => state === 'under-replicated'),
+    );
     expect(await hosts.admin.obstacles()).to.include('main has no working replica on h3');
     expect(await hosts.admin.renew('h3')).to.equal(true);
     expect(await hosts.admin.renew('h3')).to.equal(false);
@@ -110,6 +111,15 @@ describe('a service that is not automatic', function () {
       await hosts.start([id]);
       await hosts.untilHealthy();
     }
+  });
+
+  it('returns a group to a host while another member is down', async () => {
+    await using hosts = await started(MANUAL.policy, ['h4']);
+    await hosts.stop('h3');
+    await hosts.place('main', ['h2', 'h3', 'h4']);
+    await hosts.place('main', ['h1', 'h3', 'h4']);
+    await hosts.stop('h2');
+    expect(await hosts.get('a')).to.equal('first');
   });
 
   it('plans nothing for a host that is down, and cancels a placement on it when it is drained', async () => {

@@ -37,18 +37,14 @@ export function mapOf(hosts: number, policy: Partial<ShardPolicy> = {}, cuts: re
 }
 
 /** @param members Ids; a learner has a `?` behind its id. Each is bound to the store that is named like its host. */
-export function stateOf(
-  members: readonly string[],
-  clusterVersion = 5,
-  disconnected: readonly string[] = [],
-): GroupState {
+export function stateOf(members: readonly string[], clusterVersion = 5): GroupState {
   const statuses = members.map((text) => {
     const id = text.replace('?', '');
     const [host] = id.split('.');
     return { id, address: `mem:${host}`, role: id === text ? 'voter' : 'learner', store: host, priority: 0 };
   });
   const membership = { index: 1, committed: true, joint: false, catchingUp: [], members: statuses as MemberStatus[] };
-  return { membership, clusterVersion, disconnected };
+  return { membership, clusterVersion };
 }
 
 export interface Facts {

@@ -1,0 +1,31 @@
+import { RaftError, type RaftHost } from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
+import { groupOf, type ShardMap } from '../directory/shard-map.js';
+
+/** Milliseconds. The next attempt follows the next reading of the map. */
+const TIMEOUT = 2_000;
+
+/**
+ * Raises the cluster version of the groups that this host leads, if they need it: to return to a host, or to get a key
+ * in fragments while a member is away. Members that are down do not hold that up, or a dead one could never be
+ * replaced. A map has an id only once the directory has that version, which says that all hosts support it.
+ * @throws {RaftError} if a member runs an older build nevertheless.
+ */
+export async function raiseGroupVersions(host: Pick<RaftHost, 'groups'>, map: ShardMap): Promise<void> {
+  if (map.id === undefined) return;
+  const due = [...host.groups.values()].filter(({ id, failure, consensusState: state }) => {
+    if (failure !== undefined || state.role !== 'leader' || state.configuration.clusterVersion >= REPLICA_IDS_SINCE)
+      return false;
+    const isMemberAway = [...state.others()].some((member) => !state.peerStores.has(member.id));
+    return (
+      groupOf(map, id)?.replicaNumbers !== undefined || (isMemberAway && map.moves.some(({ target }) => target === id))
+    );
+  });
+  const change = { type: 'clusterVersion', version: REPLICA_IDS_SINCE, ignoresAbsent: true } as const;
+  const results = await Promise.allSettled(
+    due.map((group) => group.changeConfiguration([change], { timeout: TIMEOUT })),
+  );
+  for (const result of results)
+    if (result.status === 'rejected' && !(result.reason instanceof RaftError && result.reason.retryable))
+      throw result.reason as Error;
+}
