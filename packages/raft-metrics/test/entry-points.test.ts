@@ -15,7 +15,7 @@ function packagesOf(entry: string): Set<string> {
     for (const [, clause, specifier] of text.matchAll(/^(?:import|export) ([^;]*?) from '([^']+)';/gm)) {
       if (clause?.startsWith('type ') === true) continue;
       if (specifier?.startsWith('.') === true) visit(new URL(specifier.replace(/\.js$/, '.ts'), file));
-      else packages.add(specifier as string);
+      else packages.add((specifier as string).replace(/\/internal$/, ''));
     }
   };
   visit(new URL(entry, SOURCES));
