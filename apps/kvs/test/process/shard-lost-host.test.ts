@@ -29,7 +29,7 @@ describe('a store with shards that began on one node', function () {
     }
   });
 
-  it('gets no second, empty shard when that node loses its directory, and repairs it, however it is started', async () => {
+  it('repairs the lost directory of that node, and gets no second, empty shard, however it is started', async () => {
     const ids = ['n1', 'n2', 'n3'];
     const fleet = await Fleet.found(['n1'], 3, ['--shards', '2']);
     await Promise.all(['n2', 'n3'].map((id) => fleet.join(id, ['n1'])));

@@ -147,7 +147,8 @@ export function lookCommands(calls: Calls): Command[] {
       .description('show what each node says of itself')
       .addHelpText(
         'after',
-        '\nExit codes: 0 if there is a leader and every node answers, else 1.\nWith shards, that must hold for all groups, unless --group names one.\n',
+        '\nExit codes: 0 if there is a leader and every node answers, else 1.\n' +
+          'With shards, that must hold for all groups, unless --group names one.\n',
       )
       .action(calls.online(status, { showsNodes: true })),
     new Command('info')

@@ -5,8 +5,8 @@ const IDS_PER_RECOVERY = 2 ** 44;
 const RECOVERIES = 256;
 
 /**
- * The id of the session that an entry opens: its index, until the group is recovered. A recovered group uses the indexes
- * of lost entries again. Two clients with one id would get each other's responses, so the ids skip ahead.
+ * The id of the session that an entry opens: its index, until the group is recovered. A recovered group uses the
+ * indexes of lost entries again. Two clients with one id would get each other's responses, so the ids skip ahead.
  */
 export function sessionIdAt(index: number, term: number): number {
   return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * IDS_PER_RECOVERY;

@@ -41,7 +41,8 @@ export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, t
     table([['HOST', 'GROUPS', 'ZONE', 'ADDRESS', ...more('LEADS', 'QUOTA', 'STATE')], ...hostRows]),
     ...map.moves.map(
       ({ id, range, source, target, phase }, i) =>
-        `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})${progressText(moves[i])}`,
+        `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})` +
+        progressText(moves[i]),
     ),
     ...(health === undefined ? [] : [...policyLines(map), ...problemsOf(health)]),
   ];

@@ -153,7 +153,10 @@ export class ShardAdmin implements AsyncDisposable {
     return recover(this.#options, options);
   }
 
-  /** The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those that carry least, of those that are up and have room. */
+  /**
+   * The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those
+   * with the fewest replicas, of those that are up and have room.
+   */
   async split(
     at: Key,
     { hosts, ...options }: AdminCallOptions & { readonly hosts?: readonly string[] } = {},

@@ -90,7 +90,7 @@ export function checkChange(change: unknown, clusterVersion: number): void {
   for (const [name, check] of Object.entries(FIELDS[type]))
     if (!check(change[name]))
       throw new InvalidArgumentError(
-        `the change "${type}" of the map cannot have ${JSON.stringify(change[name] ?? null).slice(0, 100)} as "${name}"`,
+        `the change "${type}" cannot have ${JSON.stringify(change[name] ?? null).slice(0, 100)} as "${name}"`,
       );
   if (type === 'configure') checkPolicy(change['policy'] as object);
   const since = SINCE[type];

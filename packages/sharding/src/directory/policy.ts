@@ -33,7 +33,8 @@ export function checkPolicy(policy: object): void {
   for (const [name, value] of Object.entries(policy) as [string, unknown][]) {
     if (!Object.hasOwn(DEFAULT_POLICY, name))
       throw new InvalidArgumentError(
-        `the policy has no setting ${JSON.stringify(name.slice(0, 40))}: it has ${Object.keys(DEFAULT_POLICY).join(', ')}`,
+        `the policy has no setting ${JSON.stringify(name.slice(0, 40))}: ` +
+          `it has ${Object.keys(DEFAULT_POLICY).join(', ')}`,
       );
     if (value === undefined) continue;
     const least = name === 'maxChanges' ? 1 : 0;

@@ -65,7 +65,7 @@ describe('the conversion of a service without shards', function () {
     expect(groups['directory']?.hosts).to.deep.equal(['h2', 'h3']);
   });
 
-  it('does not happen on a host of a sharded service that has only the first group, while the directory is down', async () => {
+  it('does not happen on a sharded host that has only the first group, while the directory is down', async () => {
     await using hosts = new Hosts(['h1']);
     await hosts.start(['h1', 'h2']);
     await hosts.split('m', ['h1']);

@@ -97,7 +97,7 @@ describe('an automatic service, under writes and random events', function () {
   this.timeout(600_000);
 
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++)
-    it(`loses no write, ends with complete replicas and no others, and survives one more failure (seed ${seed})`, async () => {
+    it(`loses no write, ends with exactly its replicas, and survives one more failure (seed ${seed})`, async () => {
       const log: string[] = [];
       await run(seed, log).catch((error: unknown) => {
         throw new Error(`after ${log.join(', ')}: ${String(error)}`, { cause: error });
