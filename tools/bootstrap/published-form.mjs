@@ -16,13 +16,16 @@ export function legacyEntries(exports = {}) {
   };
 }
 
+/** On lines of its own. The declarations have the same ones, and editors read those. */
+const DOC_COMMENT = /^ *\/\*\*(?:(?!\*\/)[^])*\*\/\n/gm;
+
 /**
  * The text of a compiled file as it is published; `file` is its path within the package. It names no source map, and
  * its types import generated code by a relative path, because `node10` does not read `imports` either.
  */
 export function publishedText(file, text) {
   const bare = text.replace(/^\/\/# sourceMappingURL=.*\.map\s*$/m, '');
-  if (!/\.d\.c?ts$/.test(file)) return bare;
+  if (!/\.d\.c?ts$/.test(file)) return bare.replaceAll(DOC_COMMENT, '');
   const generated = path.posix.relative(path.posix.dirname(file), 'src/generated');
   return bare.replaceAll(/(?<=['"])#generated(?=\/)/g, generated);
 }

@@ -81,7 +81,7 @@ describe('the runbooks', function () {
       .to.match(/all of it is sound/)
       .and.to.match(/^the count is 3$/m)
       .and.to.match(/voters n1, n5, n6/)
-      .and.to.match(/^directory +s1 +writes after entry \d+\n[\s\S]*^north$[\s\S]*has all shards[\s\S]*^north$/m);
+      .and.to.match(/^directory +h1 +writes after entry \d+\n[\s\S]*^north$[\s\S]*has all shards[\s\S]*^north$/m);
     expect(err).to.match(/!! UNSAFE/);
   });
 

@@ -59,7 +59,8 @@ describe('a store with shards that began on one node', function () {
         async () => {
           const health = await store.admin.health().catch(() => undefined);
           return (
-            health?.map.hosts['n1']?.store !== lost && health?.groups.every(({ live }) => live.length === 3) === true
+            (health?.map.hosts['n1']?.store ?? lost) !== lost &&
+            health?.groups.every(({ live }) => live.length === 3) === true
           );
         },
         () => `n1 has all its replicas again:

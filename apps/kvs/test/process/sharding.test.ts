@@ -1,5 +1,5 @@
 import type { KvsClient } from '@lolraft/kvs-client';
-import { nodeId } from '@lolraft/raft-core';
+import { nodeId, TransferFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
@@ -85,7 +85,14 @@ describe('a store without shards', function () {
     await fleet.terminate('n1');
     fleet.flags = ['--shards', '2'];
     await fleet.start('n1');
-    await fleet.client(...ids).transferLeadership(nodeId('n1'));
+    // A transfer fails while the two nodes still elect a leader.
+    const client = fleet.client(...ids);
+    await until(async () => {
+      const transferred = await client.transferLeadership(nodeId('n1')).catch((error: unknown) => {
+        if (!(error instanceof TransferFailedError)) throw error;
+      });
+      return transferred !== undefined;
+    }, 'n1 leads');
     await output(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs')]);
     await fleet.terminate('n1');
     const leaderless = await kvs(['snapshot', 'save', path.join(fleet.folder, 'none.kvs'), '--timeout', '1s']);

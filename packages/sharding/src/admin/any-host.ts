@@ -1,5 +1,5 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { type Clock, MethodNotFoundError, RaftError, waitFor } from '@lolraft/raft-core';
+import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor } from '@lolraft/raft-core';
 import { askForMap, askForSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 
@@ -45,9 +45,17 @@ export class AnyHost {
   }
 
   async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {
-    const ask = async (address: string) => ({ address, map: await askForMap(this.#client, address, MAP_TIMEOUT) });
+    const responses = this.#endpoints.map(async (address) => ({
+      address,
+      map: await askForMap(this.#client, address, MAP_TIMEOUT),
+    }));
     try {
-      return await Promise.any(this.#endpoints.map(ask));
+      // A host with an empty directory has no map yet, so it counts only if no other has one.
+      const withMap = responses.map(async (response) => {
+        if ((await response).map.epoch === 0) throw new UnavailableError('the host has no map', 'not_applied');
+        return response;
+      });
+      return await Promise.any(withMap).catch(() => Promise.any(responses));
     } catch (error) {
       const errors: unknown[] = (error as AggregateError).errors;
       throw errors.find((each) => !isTransient(each)) ?? errors[0];

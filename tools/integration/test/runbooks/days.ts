@@ -70,10 +70,10 @@ async function loseHosts(practice: Practice): Promise<void> {
   const [survivor, a, b] = shuffled(practice);
   const [c, d] = [practice.newNode(), practice.newNode()];
   const roles = { 1: survivor, 2: a, 3: b, 4: c, 5: d };
-  // This section has a store of its own, whose hosts are s1, s2...
+  // This section has a store of its own, whose hosts are h1, h2...
   const [begin = '', recover = '', addHosts = ''] = practice
     .blocks('losing-a-majority.md', 'With shards')
-    .map((block) => block.replace('s[45]', '\\(s4\\|s5\\)').replaceAll(/\bs(?=\d|\$n)/g, 'n'));
+    .map((block) => block.replace('h[45]', '\\(h4\\|h5\\)').replaceAll(/\bh(?=\d|\$n)/g, 'n'));
   const lines = (pattern: RegExp): string[] => begin.match(pattern) ?? [];
   await practice.run(lines(/^kvs put .*\n/gm));
   const kept = practice.load.count;
