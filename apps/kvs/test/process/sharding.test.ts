@@ -7,6 +7,7 @@ import { Counters } from '../../src/local-cluster/counters.js';
 import { kvs, output } from '../support/call.js';
 import { Fleet } from './support/fleet.js';
 import { gone, present } from './support/leased-keys.js';
+import { until } from './support/processes.js';
 import { more, ShardedStore } from './support/sharded-store.js';
 import { WatchReader } from './support/watch-reader.js';
 
