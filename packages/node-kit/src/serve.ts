@@ -136,7 +136,8 @@ export async function serve<Own extends object>(
     const follower = followSecrets(settings, secrets, reloads, problems, log);
     const ends = { operations, metrics, follower, moved, detach };
     const isPlaced = composition.placedGroup !== undefined;
-    return { host, failed: lastFailure(host, isPlaced), close: () => end(host, ends, settings, log) };
+    const knowsOthers = settings.join !== undefined || settings.members.length > 1;
+    return { host, failed: lastFailure(host, isPlaced, knowsOthers), close: () => end(host, ends, settings, log) };
   } catch (error) {
     await Promise.all([operations?.close(), storage?.close()]);
     throw error;
@@ -275,14 +276,15 @@ async function end(
 /**
  * One group may stop while others go on; a node whose groups have all failed is of no use.
  * @param isPlaced Whether groups come to this node and leave it: then it may get others after the last one has left.
- * Its empty replicas also start again by themselves, once their groups have forgotten a lost directory.
+ * @param knowsOthers Whether it can ask other nodes. Then the empty replicas of such a node start again by themselves,
+ * once their groups have forgotten a lost directory.
  */
-function lastFailure(host: RaftHost, isPlaced: boolean): Promise<RaftError> {
+function lastFailure(host: RaftHost, isPlaced: boolean, knowsOthers: boolean): Promise<RaftError> {
   return new Promise((resolve) => {
     // Groups may come and go.
     const look = (): void => {
       const failures = [...host.groups.values()].map(({ failure, consensusState: { log } }) =>
-        isPlaced && failure?.code === 'STORE_REFUSED' && log.lastIndex === 0 ? undefined : failure,
+        isPlaced && knowsOthers && failure?.code === 'STORE_REFUSED' && log.lastIndex === 0 ? undefined : failure,
       );
       const worst = failures.find((failure) => !(failure instanceof RemovedError)) ?? failures[0];
       if (isPlaced && worst instanceof RemovedError) return;

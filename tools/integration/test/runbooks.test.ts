@@ -62,7 +62,7 @@ describe('the runbooks', function () {
     expect(code, `${out}\n${err}`).to.equal(0);
     const said = new Map(pages().map((name) => [name, out.split(mark(name))[1]?.split('\n== ')[0] ?? '']));
     for (const name of pages().slice(1)) expect(said.get(name), name).to.match(/^hello$/m);
-    expect(out.match(/^cluster \w+ is created/gm)).to.have.length(4);
+    expect(out.match(/^cluster \w+ is created/gm)).to.have.length(5);
     expect(said.get('rolling-upgrade.md')).to.match(/\bleader\b/);
     expect(said.get('backup-and-restore.md'))
       .to.match(/^keys +1$/m)

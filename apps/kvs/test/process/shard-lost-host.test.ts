@@ -29,7 +29,7 @@ describe('a store with shards that began on one node', function () {
     }
   });
 
-  it('repairs the lost directory of that node, and gets no second, empty shard, however it is started', async () => {
+  it('gets no second, empty shard when that node loses its directory, and repairs the node once it joins', async () => {
     const ids = ['n1', 'n2', 'n3'];
     const fleet = await Fleet.found(['n1'], 3, ['--shards', '2']);
     await Promise.all(['n2', 'n3'].map((id) => fleet.join(id, ['n1'])));
@@ -46,29 +46,34 @@ describe('a store with shards that began on one node', function () {
     const keys = ['0', 'z'];
     for (const key of keys) await store.client.put(key, 'before');
 
-    const node = fleet.node('n1');
-    const joining = [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()];
-    for (const args of [node.args, joining]) {
-      const lost = (await store.admin.map()).hosts['n1']?.store;
-      await fleet.kill('n1');
-      fleet.wipe('n1');
-      Object.assign(node, { args });
-      const from = fleet.log('n1').length;
-      await fleet.launch('n1');
-      await until(
-        async () => {
-          const health = await store.admin.health().catch(() => undefined);
-          return (
-            (health?.map.hosts['n1']?.store ?? lost) !== lost &&
-            health?.groups.every(({ live }) => live.length === 3) === true
-          );
-        },
-        () => `n1 has all its replicas again:
+    await fleet.kill('n1');
+    fleet.wipe('n1');
+    await fleet.launch('n1');
+    await until(
+      () => fleet.node('n1').process?.exit !== undefined,
+      () => `n1 ends by its first command:
 ${fleet.log('n1').slice(-2_000)}`,
-      );
-      expect(fleet.log('n1').slice(from)).not.to.match(/"role":"leader","term":1\b/);
-      await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
-      for (const key of keys) expect(Buffer.from((await client.get(key))?.value ?? []).toString()).to.equal('before');
-    }
+    );
+    expect(fleet.log('n1')).to.include('STORE_REFUSED');
+
+    fleet.wipe('n1');
+    const node = fleet.node('n1');
+    const args = [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()];
+    const from = fleet.log('n1').length;
+    const lost = (await store.admin.map()).hosts['n1']?.store;
+    Object.assign(node, { args });
+    await fleet.launch('n1');
+    await until(
+      async () => {
+        const health = await store.admin.health().catch(() => undefined);
+        const isRegistered = (health?.map.hosts['n1']?.store ?? lost) !== lost;
+        return isRegistered && health?.groups.every(({ live }) => live.length === 3) === true;
+      },
+      () => `n1 has all its replicas again:
+${fleet.log('n1').slice(-2_000)}`,
+    );
+    expect(fleet.log('n1').slice(from)).not.to.match(/"role":"leader","term":1\b/);
+    await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
+    for (const key of keys) expect(Buffer.from((await client.get(key))?.value ?? []).toString()).to.equal('before');
   });
 });
