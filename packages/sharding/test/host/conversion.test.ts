@@ -1,7 +1,7 @@
 import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Hosts, type StartOptions, until } from '../support/hosts.js';
+import { Hosts, RELEASED, type StartOptions, until } from '../support/hosts.js';
 
 const THREE = ['h1', 'h2', 'h3'];
 const add = (id: string, role: 'voter' | 'learner' = 'voter'): MemberChange => ({
@@ -67,7 +67,8 @@ describe('the conversion of a service without shards', function () {
 
   it('does not happen on a sharded host that has only the first group, while the directory is down', async () => {
     await using hosts = new Hosts(['h1']);
-    await hosts.start(['h1', 'h2']);
+    // A released build leaves no note, which would prevent the conversion by itself.
+    await hosts.start(['h1', 'h2'], { build: RELEASED });
     await hosts.split('m', ['h1']);
     await hosts.untilMap('has moved the keys', ({ moves }) => moves.length === 0);
     await hosts.place('main', ['h2']);
