@@ -1,5 +1,6 @@
 import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, waitFor } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { isRemoteFailure } from '../client/remote-failure.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
 import type { ServiceView } from '../survey/service-view.js';
@@ -96,7 +97,7 @@ async function forEach(
         await run(id);
       } catch (error) {
         // The next survey shows what is left, and why.
-        if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+        if (!isRemoteFailure(error)) throw error;
       }
   };
   await Promise.all(Array.from({ length: Math.min(groups.length, atOnce) }, work));

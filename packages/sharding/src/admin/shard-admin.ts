@@ -271,8 +271,7 @@ export class ShardAdmin implements AsyncDisposable {
       const { group, hosts } = change;
       try {
         await this.#change(options, async () => {
-          const { groups } = await this.map();
-          const found = Object.hasOwn(groups, group) ? groups[group] : undefined;
+          const found = groupOf(await this.map(), group);
           if (found === undefined) return undefined;
           checkDue(change, found.wanted ?? found.hosts);
           if (found.wanted !== undefined && !sameIds(found.wanted, hosts))

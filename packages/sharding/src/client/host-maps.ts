@@ -1,7 +1,7 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 import { askForMap } from '../directory/map-service.js';
-import { hostsOf, type ShardMap } from '../directory/shard-map.js';
+import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 
 /** Hosts that are asked at once. The next round asks the next ones. */
 const HOSTS_PER_ROUND = 8;
@@ -81,6 +81,6 @@ function hasSameHost(known: ShardMap, other: ShardMap, address: string): boolean
 
 /** The addresses of the hosts that a group is on, or moves to. */
 export function addressesOf(map: ShardMap, group: string): string[] {
-  const found = Object.hasOwn(map.groups, group) ? map.groups[group] : undefined;
+  const found = groupOf(map, group);
   return (found === undefined ? [] : hostsOf(found)).flatMap((id) => map.hosts[id]?.address ?? []);
 }

@@ -5,6 +5,7 @@ import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js'
 import { sameIds, withMembers, withWanted } from './group-records.js';
 import { MAX_BOUNDARY, MAX_FORGOTTEN, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
 import {
+  groupOf,
   groupOfEpoch,
   hostsOf,
   isLaterGroup,
@@ -190,9 +191,8 @@ function newGroup({ hosts }: ShardMap, ids: readonly string[]): ShardGroup {
   return { founders, hosts: ids, left: [] };
 }
 
-function groupIn({ groups }: ShardMap, id: string): ShardGroup {
-  const group = Object.hasOwn(groups, id) ? groups[id] : undefined;
-  return group ?? refuse(`there is no group ${id}`);
+function groupIn(map: ShardMap, id: string): ShardGroup {
+  return groupOf(map, id) ?? refuse(`there is no group ${id}`);
 }
 
 function place(map: ShardMap, id: string, places: readonly string[]): ShardMap {
@@ -220,7 +220,7 @@ function recordMembers(map: ShardMap, { group: id, members }: Extract<MapChange,
 /** Steps that come late, or twice, find that it is not their turn. */
 function step(map: ShardMap, change: StepChange): ShardMap {
   if (change.type === 'step') return stepMove(map, change.move, change.phase);
-  const group = Object.hasOwn(map.groups, change.group) ? map.groups[change.group] : undefined;
+  const group = groupOf(map, change.group);
   if (group === undefined) return map;
   if (change.type === 'remove') {
     const isUsed =

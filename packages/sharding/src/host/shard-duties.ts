@@ -204,6 +204,7 @@ export class ShardDuties implements AsyncDisposable {
   async #askHosts(): Promise<Survey> {
     const { host, directory, groups, clock } = this.#begun;
     const wait = new AbortController();
+    // A failure of the directory is no error here: the reports show it.
     const read = directory.read().catch(() => undefined);
     const current = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
     wait.abort();

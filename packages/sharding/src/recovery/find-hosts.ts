@@ -1,5 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { MethodNotFoundError, UnavailableError } from '@lolraft/raft-core';
+import { isRemoteFailure } from '../client/remote-failure.js';
 import { refuse } from './losses.js';
 import { askHost, type HostState } from './recovery-service.js';
 
@@ -32,7 +33,7 @@ async function stateAt(client: Pick<RaftClient, 'call'>, address: string): Promi
   } catch (error) {
     if (error instanceof MethodNotFoundError)
       refuse(`the node at ${address} has no shards, or an older build: upgrade it, or recover from a data directory`);
-    if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+    if (!isRemoteFailure(error)) throw error;
     return undefined;
   }
 }

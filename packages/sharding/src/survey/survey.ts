@@ -1,4 +1,5 @@
 import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
+import { isRemoteFailure } from '../client/remote-failure.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { askForReport } from '../directory/map-service.js';
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
@@ -15,7 +16,7 @@ export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>):
       const report = await reportOf(id, map, groups);
       return [id, report.id === id ? report : { failure: `${report.id} responds at its address` }];
     } catch (error) {
-      if (!(error instanceof RaftError) || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+      if (!isRemoteFailure(error)) throw error;
       return [id, { failure: error.message }];
     }
   };
