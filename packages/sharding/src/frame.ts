@@ -9,7 +9,7 @@ const LENGTH_BYTES = 4;
  * commands and snapshots before it was sharded goes on from them.
  */
 const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol shards\n')]);
-const HEAD_BYTES = MARK.length + LENGTH_BYTES;
+export const HEAD_BYTES = MARK.length + LENGTH_BYTES;
 
 /** A value and bytes that belong to it. */
 export interface Frame {

@@ -62,3 +62,7 @@ export type { RecoveredGroup, RecoveryOptions, RecoveryResult } from './recovery
 export { serviceLines } from './admin/health-text.js';
 /** @internal */
 export { shardsStatus } from './admin/shards-status.js';
+/** @internal */
+export { readShards, type ReadShardsOptions } from './backup/read-shards.js';
+/** @internal */
+export { saveBackup } from './backup/save-backup.js';

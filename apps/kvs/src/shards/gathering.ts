@@ -3,7 +3,7 @@ import { type Connection, processTerminal } from '@lolraft/cli-kit';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
 import type { Gathering } from '@lolraft/node-kit';
 import { DeadlineExceededError } from '@lolraft/raft-core';
-import { nameGroup } from './name-group.js';
+import { nameGroup } from '@lolraft/sharding/client';
 
 /** How the command line saves a store that has shards. Undefined: it has none. */
 export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {

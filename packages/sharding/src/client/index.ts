@@ -5,3 +5,5 @@ export { CrossShardError } from './errors.js';
 /** @internal */
 export { addressesOf, mapAt } from './host-maps.js';
 export { ShardClient, type ShardClientOptions } from './shard-client.js';
+/** @internal */
+export { nameGroup } from '../backup/name-group.js';

@@ -13,6 +13,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
+import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
@@ -70,7 +71,7 @@ export interface ShardDutyOptions {
    * the other, while the service is used.
    */
   readonly cuts?: (host: RaftHost) => MaybePromise<readonly Key[]>;
-  /** State that the first group begins with, if it is founded. */
+  /** A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys. */
   readonly restore?: RestoreSource | undefined;
   readonly times?: Partial<ConductorTimes>;
   readonly clock?: Clock;
@@ -239,7 +240,8 @@ export class ShardDuties implements AsyncDisposable {
 
   /** Resolves when the host takes part. Groups that are new to it follow. @throws {RaftError} Close the host then. */
   async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
-    const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, restore } = this.#options;
+    const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
+    const restore = this.#options.restore && joinShards(this.#options.restore, app);
     const {
       first = 'main',
       replicas = 3,

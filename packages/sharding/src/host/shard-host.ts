@@ -1,4 +1,5 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
+import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
 import { type HostCallOptions, ShardDuties, type ShardDutyOptions } from './shard-duties.js';
@@ -35,6 +36,7 @@ export class ShardHost implements AsyncDisposable {
     const host = await RaftHost.start({
       ...options,
       groups: {},
+      ...(await restoreOptions({ ...options, log }, duties.storedGroups)),
       storedGroups: duties.storedGroups,
       services: (owner) => {
         // A group may stop before `start` resolves.

@@ -1,0 +1,108 @@
+import { CorruptionError, type StoredSnapshot } from '@lolraft/raft-core';
+import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
+import type { Key, KeyRange } from '../keys/key-range.js';
+import type { ShardSnapshot } from './read-shards.js';
+
+/*
+ * A backup of all shards is a snapshot file, which has the checksums. Its state is `BACKUP_HEAD` and then frames. Each
+ * shard has one `begin`, the snapshot of its app in frames of the type `state`, and one `end`. A shard without `end`
+ * does not count: its transfer has failed, and it follows again.
+ */
+
+/** The snapshot of one shard has version 1, so no build takes a backup for that. */
+export const BACKUP_HEAD = encodeFrame({ version: 2 });
+
+type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
+
+type BackupFrame =
+  | ({ readonly type: 'begin'; readonly range: KeyRange } & Position)
+  | { readonly type: 'state'; readonly length: number }
+  | { readonly type: 'end' };
+
+const encode: (frame: BackupFrame, bytes?: Uint8Array) => Uint8Array = encodeFrame;
+
+export async function* encodeShard({ header, range, state }: ShardSnapshot): AsyncGenerator<Uint8Array, void> {
+  const { index, term, time } = header;
+  yield encode({ type: 'begin', range, index, term, time });
+  for await (const bytes of state) yield encode({ type: 'state', length: bytes.length }, bytes);
+  yield encode({ type: 'end' });
+}
+
+export interface SavedShard {
+  /** The keys that count. The snapshot may have others too. */
+  readonly range: KeyRange;
+  readonly snapshot: StoredSnapshot;
+}
+
+/** Reads the state of a snapshot file, which may be a backup of all shards. */
+export class BackupReader {
+  readonly #pieces: AsyncIterator<Uint8Array>;
+  #buffer = Buffer.alloc(0);
+
+  constructor(state: AsyncIterable<Uint8Array>) {
+    this.#pieces = state[Symbol.asyncIterator]();
+  }
+
+  async hasShards(): Promise<boolean> {
+    await this.#fill(BACKUP_HEAD.length);
+    return this.#buffer.subarray(0, BACKUP_HEAD.length).equals(BACKUP_HEAD);
+  }
+
+  /** The state as it is, for the snapshot of one group. */
+  async *bytes(): AsyncGenerator<Uint8Array, void> {
+    yield this.#buffer;
+    yield* { [Symbol.asyncIterator]: () => this.#pieces };
+  }
+
+  /**
+   * The shards in the order of keys. Each is in memory, because an app may read its snapshot several times.
+   * @throws {CorruptionError} unless they cover every key once.
+   */
+  async *shards(): AsyncGenerator<SavedShard, void> {
+    await this.#take(BACKUP_HEAD.length);
+    let next: Key | undefined = '';
+    let open: (Position & { readonly range: KeyRange; readonly pieces: Uint8Array[] }) | undefined;
+    while (await this.#fill(1)) {
+      const frame = await this.#frame();
+      if (frame.type === 'begin' && frame.range.from === next) open = { ...frame, pieces: [] };
+      else if (frame.type === 'state' && open !== undefined) open.pieces.push(await this.#take(frame.length));
+      else if (frame.type === 'end' && open !== undefined) {
+        const { range, index, term, time, pieces } = open;
+        [next, open] = [range.to, undefined];
+        yield { range, snapshot: { index, term, time, read: () => inOrder(pieces) } };
+      } else throw damaged('its shards are out of order');
+    }
+    if (next !== undefined) throw damaged(`it lacks the keys from ${JSON.stringify(next)} on`);
+  }
+
+  async #frame(): Promise<BackupFrame> {
+    await this.#fill(HEAD_BYTES);
+    if (!beginsFrame(this.#buffer)) throw damaged('it has bytes outside of its shards');
+    return decodeFrame(await this.#take(valueEnd(this.#buffer) ?? HEAD_BYTES))?.value as BackupFrame;
+  }
+
+  async #take(length: number): Promise<Uint8Array> {
+    if (!(await this.#fill(length))) throw damaged('it ends within a shard');
+    const taken = this.#buffer.subarray(0, length);
+    this.#buffer = this.#buffer.subarray(length);
+    return taken;
+  }
+
+  /** Reads until the buffer has `length` bytes. False if the state ends before. */
+  async #fill(length: number): Promise<boolean> {
+    while (this.#buffer.length < length) {
+      const piece = await this.#pieces.next();
+      if (piece.done === true) return false;
+      this.#buffer = Buffer.concat([this.#buffer, piece.value]);
+    }
+    return true;
+  }
+}
+
+function damaged(problem: string): CorruptionError {
+  return new CorruptionError(`the backup is damaged: ${problem}. Restore another one`);
+}
+
+async function* inOrder(pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void> {
+  yield* pieces;
+}

@@ -1,0 +1,79 @@
+import {
+  encodeResource,
+  InvalidArgumentError,
+  openResource,
+  RaftError,
+  RESTORE_GAP,
+  type RestoreSource,
+  type SnapshotSource,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
+import type { ImportContext, PartedApp } from '../group/parted-app.js';
+import type { Key, KeyRange } from '../keys/key-range.js';
+import { BackupReader, type SavedShard } from './backup-format.js';
+
+/** The name with which the factory is asked for apps that belong to no group. */
+const NO_GROUP = 'restore';
+const PIECE_BYTES = 256 * 1024;
+
+type NewApp = (group: string) => PartedApp;
+type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
+
+/**
+ * Turns a backup of all shards into the snapshot of one group that has all keys. Any other snapshot stays as it is.
+ * The keys take the way of a move, so the app needs nothing more, and every host computes the same state.
+ */
+export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource {
+  return async function* () {
+    const { header, sessions, state, close } = await openResource(source());
+    try {
+      const reader = new BackupReader(state);
+      if (!(await reader.hasShards())) return yield* encodeResource(header, sessions, reader.bytes());
+      const { position, snapshot } = await join(reader.shards(), header, newApp);
+      try {
+        yield* encodeResource({ ...header, ...position }, [], snapshot.read());
+      } finally {
+        snapshot.release?.();
+      }
+    } finally {
+      await close();
+    }
+  };
+}
+
+async function join(
+  shards: AsyncIterable<SavedShard>,
+  { index, term, time }: Position,
+  newApp: NewApp,
+): Promise<{ readonly position: Position; readonly snapshot: SnapshotSource }> {
+  const whole = newApp(NO_GROUP);
+  if (whole.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
+  await whole.install(undefined);
+  for await (const { range, snapshot } of shards) {
+    [index, term] = [Math.max(index, snapshot.index), Math.max(term, snapshot.term)];
+    try {
+      const part = newApp(NO_GROUP);
+      await part.install(snapshot);
+      copyKeys(part, whole, range, { index: index + RESTORE_GAP, time, exportTime: snapshot.time });
+    } catch (cause) {
+      const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
+      const what = `this app cannot read the keys from ${JSON.stringify(range.from)} on`;
+      throw new RaftError(code, `restore: ${what}. Use the code that wrote the backup: ${String(cause)}`, { cause });
+    }
+  }
+  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: whole.snapshot() };
+}
+
+function copyKeys(source: PartedApp, target: PartedApp, { from: first, to }: KeyRange, context: ImportContext): void {
+  for (let from: Key | undefined = first; from !== undefined; ) {
+    const { bytes, next } = source.exportKeys({ from, to }, PIECE_BYTES);
+    target.importKeys({ from, to: next ?? to }, bytes, context);
+    from = next;
+  }
+  if (source.exportCommon === undefined) return;
+  for (let from: string | undefined = ''; from !== undefined; ) {
+    const { bytes, next } = source.exportCommon(from, PIECE_BYTES);
+    if (bytes.length > 0) target.importCommon?.(bytes);
+    from = next;
+  }
+}

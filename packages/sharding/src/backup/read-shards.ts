@@ -1,0 +1,130 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import {
+  AppError,
+  openResource,
+  RaftError,
+  type ResourceHeader,
+  type SnapshotPart,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import type { ShardClient } from '../client/shard-client.js';
+import { shardsOf } from '../directory/shard-map.js';
+import { NOT_HERE } from '../group/not-here.js';
+import { decodeAnswer, encodeQuestion, type Standing } from '../group/orders.js';
+import { openShardState } from '../group/shard-snapshot.js';
+import { ALL_KEYS, holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
+import { nameGroup } from './name-group.js';
+
+export interface ReadShardsOptions {
+  /** Milliseconds for each shard. */
+  readonly timeout: number;
+  readonly signal: AbortSignal;
+  /** Called before each shard with the number of those that are done, and of all. */
+  readonly onProgress: (done: number, shards: number) => void;
+  /** Called if a snapshot comes from a replica that differs from the others of its group. */
+  readonly onDivergence?: (message: string) => void;
+}
+
+/** The snapshot of a group, for one of its shards. */
+export interface ShardSnapshot {
+  readonly header: ResourceHeader;
+  /** The keys that count. The state may have others too. */
+  readonly range: KeyRange;
+  /** The state of the app. */
+  readonly state: AsyncIterable<Uint8Array>;
+}
+
+type Visit = (shard: ShardSnapshot) => Promise<void>;
+type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'>;
+
+/**
+ * Reads a new snapshot of each shard, in the order of keys. The group that serves the next key takes a snapshot, and
+ * that snapshot says where its range ends. The next range begins there. So each key comes once, wherever it moves.
+ * @param visit If the transfer fails, it is called again for a range that begins at the same key.
+ * @returns The headers of the snapshots that count.
+ * @throws {RaftError} that names the shard.
+ */
+export async function readShards(
+  shards: ShardClient,
+  visit: Visit,
+  { onProgress, ...options }: ReadShardsOptions,
+): Promise<ResourceHeader[]> {
+  const headers: ResourceHeader[] = [];
+  for (let next: Key | undefined = ''; next !== undefined; ) {
+    const key: Key = next;
+    const map = await shards.map().catch((error: unknown) => {
+      throw nameGroup(error, 'without the group directory, the store');
+    });
+    onProgress(map.shards.filter(({ from }) => from < key).length, map.shards.length);
+    try {
+      // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
+      await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { ...options, timeout }), {
+        signal: options.signal,
+      });
+      const { header, range }: ShardSnapshot = await shards.callAt(
+        key,
+        (group, _, timeout) => readShard(group, key, visit, { ...options, timeout }),
+        options,
+      );
+      headers.push(header);
+      next = range.to;
+    } catch (error) {
+      const group = shardsOf(map, { from: key })[0]?.group ?? '';
+      throw nameGroup(error, `shard ${group}, with the keys from ${JSON.stringify(key)},`);
+    }
+  }
+  return headers;
+}
+
+/**
+ * @returns The index at which the leader has confirmed that the group serves the key.
+ * @throws {AppError} `NOT_HERE` if it does not.
+ */
+async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
+  const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
+  rangeAround(decodeAnswer<Standing>(value).value.held, key);
+  return index;
+}
+
+/** @throws {AppError} `NOT_HERE` if the group does not serve the key; {UnavailableError} if it is worth another try. */
+async function readShard(
+  group: RaftClient,
+  key: Key,
+  visit: Visit,
+  { onDivergence, ...options }: CallOptions,
+): Promise<ShardSnapshot> {
+  try {
+    const index = await confirmKey(group, key, options);
+    const node = await group.upToDateNode(options);
+    const divergence = onDivergence && (await group.status(node, options)).divergence;
+    if (divergence !== undefined) onDivergence?.(divergence.message);
+    await group.takeSnapshot(node, options);
+    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, options)));
+    try {
+      if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
+      const { shard, app } = await openShardState(state);
+      // A snapshot from before the first move has all keys.
+      const { to } = rangeAround(shard?.holdings.held ?? [ALL_KEYS], key);
+      const snapshot = { header, range: { from: key, to }, state: app };
+      await visit(snapshot);
+      return snapshot;
+    } finally {
+      await close();
+    }
+  } catch (error) {
+    // Nothing was changed, whatever has become of the connection.
+    if (error instanceof RaftError && error.code === 'UNAVAILABLE')
+      throw new UnavailableError(error.message, 'not_applied', error);
+    throw error;
+  }
+}
+
+function rangeAround(held: readonly KeyRange[], key: Key): KeyRange {
+  const range = held.find((one) => holdsKey(one, key));
+  if (range === undefined) throw new AppError(NOT_HERE, 'another group serves these keys: look at the map of shards');
+  return range;
+}
+
+async function* bytesOf(parts: AsyncIterable<SnapshotPart>): AsyncGenerator<Uint8Array, void, undefined> {
+  for await (const { bytes } of parts) yield bytes;
+}

@@ -1,0 +1,49 @@
+import { groupId, type GroupOptions, type HostOptions } from '@lolraft/raft-core';
+import { wasRestored } from '@lolraft/raft-core/internal';
+import { warnings } from '../group/warnings.js';
+import type { ShardDutyOptions } from '../host/shard-duties.js';
+import { joinShards } from './join-shards.js';
+
+/** From plain JavaScript, the resources and the members may be missing. `RaftHost.start` reports that. */
+type StartOptions = Pick<ShardDutyOptions, 'initial' | 'first' | 'restore' | 'app' | 'log'> &
+  Partial<Pick<HostOptions, 'members' | 'storage' | 'transport' | 'snapshots'>>;
+type RestoreOptions = Partial<Pick<HostOptions, 'groups' | 'cluster'>>;
+type OptionsOfGroup = (group: string) => GroupOptions;
+
+/**
+ * The options that a `RaftHost` needs if several hosts bootstrap a service automatically from a backup. It starts with
+ * the first group then. So the cluster id depends on the backup, and hosts with different ones never form one service.
+ * @throws {RaftError} if the storage cannot be read. What the host was given is closed then, as by `RaftHost.start`.
+ */
+export async function restoreOptions(options: StartOptions, groupOptions: OptionsOfGroup): Promise<RestoreOptions> {
+  try {
+    return await findOptions(options, groupOptions);
+  } catch (error) {
+    await Promise.all([options.transport?.close(), options.storage?.close(), options.snapshots?.close()]);
+    throw error;
+  }
+}
+
+async function findOptions(
+  { initial, members = [], first = 'main', restore, app, log, storage }: StartOptions,
+  groupOptions: OptionsOfGroup,
+): Promise<RestoreOptions> {
+  const isOneOfSeveral =
+    initial === 'new' && members.length > 1 && members.every(({ initialStore }) => initialStore === undefined);
+  if (storage === undefined || (!isOneOfSeveral && restore === undefined)) return {};
+  const stored = await storage.load();
+  const { identity, groups, removed = [] } = stored;
+  if (identity === undefined || groups.length + removed.length === 0)
+    return isOneOfSeveral && restore !== undefined
+      ? { groups: { [first]: { ...groupOptions(first), restore: joinShards(restore, app) } } }
+      : {};
+  if (restore !== undefined)
+    warnings({ log })(
+      'restore',
+      'the option restore is not used, because the storage has a service already. To restore the backup, start every ' +
+        'initial member with a new folder. Otherwise, remove the option.',
+    );
+  // The backup is not read again. The log of the first group shows that there was one, unless the group has left.
+  const mayBeRestored = restore !== undefined || removed.includes(groupId(first));
+  return isOneOfSeveral && mayBeRestored && !wasRestored(stored) ? { cluster: { id: identity.cluster } } : {};
+}

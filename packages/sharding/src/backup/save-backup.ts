@@ -1,0 +1,57 @@
+import { encodeResource, groupId, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
+import type { ShardClient } from '../client/shard-client.js';
+import { BACKUP_HEAD, encodeShard } from './backup-format.js';
+import { readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
+
+/** What `raftctl snapshot info` shows as the group. */
+const ALL_SHARDS = groupId('all-shards');
+
+/** Bytes of the backup, with the header of the snapshot that they come from. */
+interface Piece {
+  readonly header: ResourceHeader;
+  readonly bytes: Uint8Array;
+}
+
+/**
+ * A backup of all shards of any app, in parts. It reads from the hosts only as fast as the parts are taken. `size` is
+ * that of the parts so far.
+ * @throws {RaftError} from the iteration.
+ */
+export async function* saveBackup(shards: ShardClient, options: ReadShardsOptions): AsyncGenerator<SnapshotPart, void> {
+  const pieces = piecesOf(shards, options);
+  try {
+    const first = (await pieces.next()).value as Piece;
+    const header = { ...first.header, group: ALL_SHARDS, results: undefined };
+    async function* state(): AsyncGenerator<Uint8Array, void> {
+      yield* [BACKUP_HEAD, first.bytes];
+      for await (const { bytes } of pieces) yield bytes;
+    }
+    let offset = 0;
+    // Sessions belong to single groups: their numbers mean nothing in another one.
+    for await (const bytes of encodeResource(header, [], state())) {
+      yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
+      offset += bytes.length;
+    }
+  } finally {
+    await pieces.return();
+  }
+}
+
+/** Turns the calls of `readShards` into an iteration, with backpressure. */
+async function* piecesOf(shards: ShardClient, options: ReadShardsOptions): AsyncGenerator<Piece, void> {
+  const { readable, writable } = new TransformStream<Piece, Piece>();
+  const writer = writable.getWriter();
+  const end = new AbortController();
+  const write = async (shard: ShardSnapshot): Promise<void> => {
+    for await (const bytes of encodeShard(shard)) await writer.write({ header: shard.header, bytes });
+  };
+  const reading = readShards(shards, write, { ...options, signal: AbortSignal.any([options.signal, end.signal]) })
+    .then(() => writer.close())
+    .catch((error: unknown) => writer.abort(error));
+  try {
+    yield* readable;
+  } finally {
+    end.abort();
+    await reading;
+  }
+}

@@ -1,0 +1,193 @@
+import { encodeResource, openResource, type RaftError, type RestoreSource } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { before, describe, it } from 'mocha';
+import { BACKUP_HEAD, encodeShard } from '../../src/backup/backup-format.js';
+import { joinShards } from '../../src/backup/join-shards.js';
+import { hostShardedApp } from '../../src/declared/index.js';
+import { type KeyRange, type PartedApp, saveBackup, ShardAdmin, type ShardClient } from '../../src/index.js';
+import { sharded1, version2 } from '../declared/support/bank.js';
+import { DeclaredService } from '../declared/support/service.js';
+import { mapApp } from '../support/map-app.js';
+import { MapService } from '../support/service.js';
+
+const HOSTS = ['h1', 'h2', 'h3'];
+const KEYS = ['apple', 'fig', 'melon', 'pear'];
+/** More than a block of the file and the buffers before it, so that a reader can stop within a shard. */
+const LARGE = 'x'.repeat(1_000_000);
+
+const sourceOf = (bytes: Uint8Array): RestoreSource =>
+  async function* () {
+    yield bytes;
+  };
+
+async function collect(pieces: AsyncIterable<Uint8Array>): Promise<Buffer> {
+  const copies: Uint8Array[] = [];
+  for await (const piece of pieces) copies.push(Buffer.from(piece));
+  return Buffer.concat(copies);
+}
+
+const failureOf = (promise: Promise<unknown>): Promise<RaftError> =>
+  promise.then(
+    () => expect.fail('it has not failed'),
+    (error: unknown) => error as RaftError,
+  );
+
+function partsOf(client: ShardClient): ReturnType<typeof saveBackup> {
+  return saveBackup(client, { timeout: 60_000, signal: new AbortController().signal, onProgress: () => undefined });
+}
+
+/** @param meanwhile is called after the first bytes of the state. */
+async function save({ client }: MapService, meanwhile?: () => Promise<unknown>): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let pending = meanwhile;
+  for await (const { bytes, size } of partsOf(client)) {
+    pieces.push(Buffer.from(bytes));
+    if (size < 10_000) continue;
+    await pending?.();
+    pending = undefined;
+  }
+  return Buffer.concat(pieces);
+}
+
+/** The keys and values with which a service begins. */
+async function restored(file: Uint8Array): Promise<Record<string, string>> {
+  const { state } = await openResource(joinShards(sourceOf(file), mapApp)());
+  return Object.fromEntries(JSON.parse(String(await collect(state))) as [string, string][]);
+}
+
+function adminOf({ network }: MapService): ShardAdmin {
+  return new ShardAdmin({ transport: network.client(), endpoints: HOSTS.map((id) => `mem:${id}`) });
+}
+
+describe('the backup of a sharded service', function () {
+  this.timeout(120_000);
+  const values = { apple: LARGE, fig: 'f', melon: 'm', pear: 'p' };
+  let file: Buffer;
+
+  before('is taken while keys that it has, and keys that it lacks, move', async () => {
+    await using service = await new MapService().start();
+    await using admin = adminOf(service);
+    for (const [key, value] of Object.entries(values)) await service.write({ op: 'put', key, value });
+    await admin.split('m');
+    file = await save(service, async () => {
+      await admin.split('f');
+      await admin.merge('m');
+      await admin.split('p');
+      await service.write({ op: 'put', key: 'fig', value: 'later than its shard' });
+    });
+  });
+
+  it('has every key once, as of the moment of its shard', async () => {
+    expect(await restored(file)).to.deep.equal(values);
+  });
+
+  it('begins a service on three hosts, which start again with and without it', async () => {
+    const lines: string[] = [];
+    const options = { restore: sourceOf(file), cuts: () => ['g'], log: (line: string) => lines.push(line) };
+    await using service = await new MapService().start(HOSTS, options);
+    await using admin = adminOf(service);
+    await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    // Only the first group shows that there was a backup.
+    await admin.move({ from: '', to: 'g' }, HOSTS);
+    const hasFirst = (): boolean =>
+      [...service.hosts.values()].some(({ host }) => host.listGroups().some(({ id }) => id === 'main'));
+    await until(() => !hasFirst(), 'the first group is removed');
+    for (const id of HOSTS) await service.stop(id);
+    await Promise.all([service.start(['h1'], options), service.start(['h2', 'h3'])]);
+    for (const [key, value] of Object.entries(values)) expect(await service.get(key), key).to.equal(value);
+    expect(lines.filter((line) => line.includes('the option restore is not used'))).to.have.length(1);
+  });
+
+  it('gives hosts with and without it different clusters', async () => {
+    await using service = new MapService();
+    await Promise.all([service.start(['h1', 'h2'], { restore: sourceOf(file) }), service.start(['h3'])]);
+    const [a, b, c] = HOSTS.map((id) => service.hosts.get(id)?.host.clusterId);
+    expect(a).to.equal(b).and.not.equal(c);
+  });
+
+  it('is refused if it is truncated, damaged or of another app, and the storage stays usable', async () => {
+    const damaged = Buffer.from(file).fill(0, 5_000, 5_001);
+    await using service = new MapService();
+    for (const bytes of [file.subarray(0, 3), file.subarray(0, 5_000), file.subarray(0, -1), damaged])
+      expect((await failureOf(service.start(['h1'], { restore: sourceOf(bytes) }))).code).to.equal('CORRUPTION');
+    const other = service.start(['h1'], { restore: sourceOf(file), app: hostShardedApp(sharded1) });
+    expect((await failureOf(other)).message).to.include('this app cannot read the keys from ""');
+    await service.start(HOSTS, { restore: sourceOf(file) });
+    expect(await service.get('pear')).to.equal('p');
+  });
+
+  it('goes on if the host that sends a shard stops, and ends if its reader does', async () => {
+    await using service = await new MapService().start();
+    const large = Object.fromEntries(Array.from('abcdefgh', (key) => [key, LARGE]));
+    for (const [key, value] of Object.entries(large)) await service.write({ op: 'put', key, value });
+    const sender = await service.client.inGroup('main', async (client) => (await client.status()).id);
+    const bytes = await save(service, () => service.stop(sender));
+    expect(bytes.length, 'with the first attempt').to.be.above(8.1 * LARGE.length);
+    expect(await restored(bytes)).to.deep.equal(large);
+    const parts = partsOf(service.client);
+    await parts.next();
+    expect((await parts.return()).done).to.equal(true);
+  });
+
+  describe('with correct checksums', () => {
+    async function fileOf(...shards: (readonly [KeyRange, time: number])[]): Promise<Buffer> {
+      const { header, close } = await openResource(sourceOf(file)());
+      await close();
+      async function* state(): AsyncGenerator<Uint8Array, void> {
+        yield BACKUP_HEAD;
+        for (const [range, time] of shards)
+          yield* encodeShard({ header: { ...header, time }, range, state: sourceOf(Buffer.from('[]'))() });
+      }
+      return collect(encodeResource({ ...header, time: 5 }, [], state()));
+    }
+
+    it('is refused if keys are missing, or come twice', async () => {
+      const first = [{ from: '', to: 'm' }, 0] as const;
+      for (const others of [[], [[{ from: 'n' }, 0]], [[{ from: 'a' }, 0]]] as const)
+        expect((await failureOf(restored(await fileOf(first, ...others)))).code).to.equal('CORRUPTION');
+    });
+
+    it('gives the app the log time of each shard, and all pieces of what belongs to no key', async () => {
+      const calls: unknown[] = [];
+      const app = (): PartedApp => ({
+        ...mapApp(),
+        importKeys: ({ from }, _, { time, exportTime }) => calls.push([from, time, exportTime]),
+        exportCommon: (from) => ({ bytes: Buffer.from(`from "${from}"`), next: from === '' ? 'b' : undefined }),
+        importCommon: (bytes) => calls.push(String(bytes)),
+      });
+      await collect(joinShards(sourceOf(await fileOf([{ from: '', to: 'm' }, 5], [{ from: 'm' }, 70])), app)());
+      expect(calls).to.deep.equal([['', 5, 5], 'from ""', 'from "b"', ['m', 5, 70], 'from ""', 'from "b"']);
+    });
+  });
+
+  it('keeps the rows, timers and effects of a declared app, also for its next version', async () => {
+    await using old = await new DeclaredService().deploy(sharded1);
+    const writer = old.connect(sharded1);
+    await old.admin.split('m');
+    for (const owner of KEYS) {
+      await writer.commands.deposit({ owner, amount: 10 });
+      await writer.commands.send({ owner, id: 1 });
+    }
+    const timer = await writer.commands.promise({ owner: 'pear', delay: 3_600_000 });
+    const restore = sourceOf(await save(old.service));
+
+    const mailed = new Set<string>();
+    await using cluster = new DeclaredService();
+    for (const id of HOSTS) {
+      const app = hostShardedApp(sharded1);
+      app.handle('mail', ({ owner }) => void mailed.add(owner));
+      await cluster.service.start([id], { app, restore, cuts: () => ['g'] });
+    }
+    const client = cluster.connect(sharded1);
+    await until(() => mailed.size === KEYS.length, 'all effects have run');
+    for (const owner of KEYS) expect(await client.queries.balance(owner)).to.equal(10);
+    expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
+
+    const next = version2();
+    await using upgraded = new DeclaredService();
+    for (const id of HOSTS)
+      await upgraded.service.start([id], { app: hostShardedApp(next, { log: () => undefined }), restore });
+    expect(await upgraded.connect(next).queries.balance('pear')).to.equal(10);
+  });
+});
