@@ -1,5 +1,10 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { BUILD_VERSIONS } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { until } from './support/cluster.js';
 import { ShardService } from './support/shard-service.js';
 
 describe('raftctl with the hosts of a sharded service', function () {
@@ -58,6 +63,41 @@ describe('raftctl with the hosts of a sharded service', function () {
     const { hosts, policy } = JSON.parse(await succeeds(service, 'shards', 'ls', '--json')) as Record<string, object>;
     expect(hosts).to.have.all.keys('n1', 'n4');
     expect(policy).to.deep.equal({ automatic: false, replaceAfter: 600_000 });
+  });
+
+  it('saves all shards through a host that has no replica, and one group if that is named', async () => {
+    await using service = await started();
+    const folder = mkdtempSync(path.join(tmpdir(), 'lol-shard-backup-'));
+    const [all, one] = [path.join(folder, 'all'), path.join(folder, 'one')];
+    try {
+      await succeeds(service, 'snapshot', 'save', one, '--group', 'main');
+      expect(await succeeds(service, 'snapshot', 'info', one)).to.match(/^group +main$/m);
+      service.endpoint = 'n4';
+      await succeeds(service, 'snapshot', 'save', all);
+      expect(await succeeds(service, 'snapshot', 'info', all)).to.match(/^group +all-shards$/m);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('raises the cluster version of all groups, and of none while a member of one is down', async () => {
+    await using service = await started();
+    await service.hosts.get('n1')?.directory.change({ type: 'move', range: { from: 'x' }, to: ['n1', 'n2', 'n4'] });
+    await service.until(/^(?![^]*\nmove )[^]*"x" .* 3\/3 .* healthy/);
+    const versions = (): number[] =>
+      [...(service.hosts.get('n1')?.host.groups.values() ?? [])].map((group) => group.status().clusterVersion);
+    const before = versions();
+    expect(Math.min(...before)).to.be.below(BUILD_VERSIONS.max);
+    await service.stop('n4');
+    await service.until(/"x" .* 2\/3 .* under-replicated/);
+    const refused = await service.raftctl(['cluster-version', 'raise', '--yes']);
+    expect(refused.code).to.equal(1);
+    expect(refused.err).to.match(/no group was raised, because n4 of group shard-\d+ is not connected/);
+    expect(versions()).to.deep.equal(before);
+    await succeeds(service, 'remove', 'n4');
+    await succeeds(service, 'cluster-version', 'raise', '--yes');
+    await until('all groups are raised', () => versions().every((version) => version === BUILD_VERSIONS.max));
+    expect(await succeeds(service, 'cluster-version', 'raise')).to.include('raised now: 0');
   });
 
   it('pauses and resumes, and refuses settings that do not exist', async () => {

@@ -1,5 +1,17 @@
+import { existsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { RaftHost } from '@lolraft/raft-core';
-import { DIRECTORY, DirectoryClient, directoryApp, KeyedClient, ShardAdmin } from '@lolraft/sharding';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
+import {
+  DIRECTORY,
+  DirectoryClient,
+  directoryApp,
+  keyedApp,
+  KeyedClient,
+  ShardAdmin,
+  ShardApp,
+} from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -37,9 +49,41 @@ describe('raftctl shards', function () {
   });
 
   it('does not let the snapshot of one group pass for a backup', async () => {
-    const { code, err } = await service.raftctl(['snapshot', 'save', '-']);
+    const { code, err } = await service.raftctl(['snapshot', 'save', '-', '--node', 'mem:n1']);
     expect(code).to.not.equal(0);
     expect(err).to.include('this cluster has shards');
+  });
+
+  it('refuses the state of a shard as a backup, also from a host that knows no map', async () => {
+    await using other = new ShardService();
+    await using host = await RaftHost.start({
+      ...{
+        id: 'n1',
+        initial: 'new',
+        members: [{ id: 'n1', address: 'mem:n1' }],
+        cluster: { name: 'stock', token: '' },
+      },
+      ...{
+        transport: other.network.transport('mem:n1'),
+        storage: new MemoryStorage(),
+        snapshots: new MemorySnapshots(),
+      },
+      groups: { main: { app: new ShardApp(keyedApp(stock), { begins: 'with nothing' }) } },
+    });
+    const file = path.join(tmpdir(), `lol-one-shard-${host.storeId}`);
+    const { code, err } = await other.raftctl(['snapshot', 'save', file]);
+    expect([code, existsSync(file)]).to.deep.equal([2, false]);
+    expect(err).to.include('this cluster has shards');
+  });
+
+  it('leaves the backup of a key-value server with shards to kvs', async () => {
+    await using other = new ShardService();
+    const TimeToLive = { kind: 'unary', role: 'read', handle: async () => new Uint8Array() } as const;
+    other.services = [{ name: 'lol.kvs.v1.Lessor', methods: { TimeToLive } }];
+    await (await other.start()).until(/n4 .*mem:n4/);
+    const { code, err } = await other.raftctl(['snapshot', 'save', '-']);
+    expect(code).to.equal(2);
+    expect(err).to.include('run "kvs snapshot save"');
   });
 
   it('lets everything leave a host', async () => {

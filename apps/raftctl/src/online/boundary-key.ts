@@ -1,9 +1,7 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { RaftError } from '@lolraft/raft-core';
 import type { ShardAdmin } from '@lolraft/sharding';
+import { isKeyValueServer } from './key-value-server.js';
 
-/** A method that only reads, and that every node of the key-value server has, in every release. */
-const KVS_METHOD = ['lol.kvs.v1.Lessor', 'TimeToLive'] as const;
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
 
 /**
@@ -17,17 +15,4 @@ export async function boundaryKey(
 ): Promise<string> {
   if (!WIDE_CHARACTER.test(key) || (await admin.map()).shards.some(({ from }) => from === key)) return key;
   return (await isKeyValueServer(client)) ? Buffer.from(key).toString('latin1') : key;
-}
-
-async function isKeyValueServer(client: Pick<RaftClient, 'call'>): Promise<boolean> {
-  try {
-    await client.call(...KVS_METHOD, new Uint8Array(), { leader: false, idempotent: true });
-    return true;
-  } catch (error) {
-    if (!(error instanceof RaftError)) throw error;
-    if (error.code === 'METHOD_NOT_FOUND') return false;
-    // The method has refused the empty request, so it exists.
-    if (error.code === 'INVALID_ARGUMENT' || error.code === 'GROUP_NOT_FOUND') return true;
-    throw error;
-  }
 }

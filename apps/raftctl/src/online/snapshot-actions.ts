@@ -9,10 +9,11 @@ import {
   STANDARD_OUTPUT,
   WAIT_MS,
 } from '@lolraft/node-kit/backup';
-import { RaftClient } from '@lolraft/raft-client';
-import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
-import { DIRECTORY } from '@lolraft/sharding';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { openShardState, saveBackup, ShardClient } from '@lolraft/sharding';
 import type { Call, OnlineCall } from '../command.js';
+import { hasShards } from './has-shards.js';
+import { isKeyValueServer } from './key-value-server.js';
 
 /** Reads a state to its end, which verifies its checksums. raftctl does not know the app, so it only counts bytes. */
 async function countBytes(state: AsyncIterable<Uint8Array>): Promise<{ readonly bytes: number }> {
@@ -21,34 +22,62 @@ async function countBytes(state: AsyncIterable<Uint8Array>): Promise<{ readonly 
   return { bytes };
 }
 
-/** A snapshot holds one group. It must not pass for the backup of a cluster whose data is in many. */
-async function refuseShards({ connection }: OnlineCall, node: string): Promise<void> {
-  await using directory = new RaftClient({ ...connection, group: DIRECTORY });
-  try {
-    await directory.status(node);
-  } catch (error) {
-    if (error instanceof RaftError && error.code === 'GROUP_NOT_FOUND') return;
-    throw error;
-  }
-  throw new InvalidArgumentError(
-    'this cluster has shards, and a snapshot holds one group: name it with --group, or for kvs run "kvs snapshot save"',
+/** As `countBytes`. A host that has no map yet does not show that it has shards, but the state of a shard does. */
+async function countUnsharded(state: AsyncIterable<Uint8Array>): Promise<{ readonly bytes: number }> {
+  const { shard, app, close } = await openShardState(state);
+  if (shard === undefined) return countBytes(app);
+  await close();
+  throw oneGroupOnly();
+}
+
+function oneGroupOnly(): InvalidArgumentError {
+  return new InvalidArgumentError(
+    'this cluster has shards, and one node saves one group: name that with --group, or save all shards through a host ' +
+      'that has the map, without --node',
   );
 }
 
-export async function save(
-  call: OnlineCall<{ readonly node?: string; readonly force?: true }>,
-  file: string,
-): Promise<number> {
+type SaveCall = OnlineCall<{ readonly node?: string; readonly force?: true }>;
+
+export async function save(call: SaveCall, file: string): Promise<number> {
+  const { connection, namedGroup, options } = call;
+  if (namedGroup !== undefined) return saveGroup(call, file, countBytes);
+  const asked = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
+  if (!(await hasShards(asked))) return saveGroup(call, file, countUnsharded);
+  if (options.node !== undefined) throw oneGroupOnly();
+  // Its leases span shards, so only kvs can join them.
+  if (await isKeyValueServer(call.client))
+    throw new InvalidArgumentError('this cluster has shards, and is a key-value server: run "kvs snapshot save"');
+  return saveShards(call, file);
+}
+
+async function saveGroup(call: SaveCall, file: string, readState: typeof countBytes): Promise<number> {
   const { client, options, terminal } = call;
   const node = await nodeOf(client, options);
-  if (call.namedGroup === undefined) await refuseShards(call, node);
   const { divergence } = await client.status(node);
   if (divergence !== undefined)
     terminal.note(`raftctl: warning: this backup may have a wrong state: ${divergence.message}`);
   using interruption = new Interruption();
   const parts = fresh(client, node, { timeout: call.namedTimeout ?? WAIT_MS, signal: interruption.signal });
-  const saved = await saveFile(file, parts, countBytes, options.force === true, progress);
-  const line = call.json ? JSON.stringify({ node, ...saved }) : `${file}: index ${saved.index}, ${saved.size} bytes`;
+  return report(call, { node, ...(await saveFile(file, parts, readState, options.force === true, progress)) });
+}
+
+async function saveShards(call: SaveCall, file: string): Promise<number> {
+  const { connection, options, terminal, namedTimeout: timeout = WAIT_MS } = call;
+  await using shards = new ShardClient(connection);
+  using interruption = new Interruption();
+  const parts = saveBackup(shards, {
+    ...{ timeout, signal: interruption.signal },
+    onProgress: (done, all) => terminal.progress(`${done} of ${all} shards`),
+    onDivergence: (text) => terminal.note(`raftctl: warning: this backup may have a wrong state: ${text}`),
+  });
+  const saving = saveFile(file, parts, countBytes, options.force === true, () => undefined);
+  return report(call, await saving.finally(() => terminal.progress(undefined)));
+}
+
+function report({ json, terminal }: Call, saved: { node?: string; file: string; index: number; size: number }): number {
+  const { file, index, size } = saved;
+  const line = json ? JSON.stringify(saved) : `${file}: index ${index}, ${size} bytes`;
   if (file === STANDARD_OUTPUT) terminal.note(line);
   else terminal.print(line);
   return EXIT.ok;

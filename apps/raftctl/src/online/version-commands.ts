@@ -75,19 +75,29 @@ interface RaiseFlags {
   readonly expected?: string;
 }
 
+async function isConfirmed(call: OnlineCall<RaiseFlags>, from: number, to: number): Promise<boolean> {
+  const question = `raise the cluster from version ${from} to ${to}, after which older builds take no part in it any more? [y/N] `;
+  if (call.options.yes === true || (await call.confirm(question, '--yes'))) return true;
+  call.terminal.note('raftctl: not raised');
+  return false;
+}
+
 async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Promise<number> {
-  const { yes, expected } = call.options;
+  const { expected } = call.options;
+  const wanted = text === undefined ? undefined : wholeNumber(text, 'version');
+  // The index of a configuration belongs to one group.
+  if (call.namedGroup === undefined && expected === undefined) {
+    const [{ hasShards }, { raiseGroups }] = await Promise.all([
+      import('./has-shards.js'),
+      import('./raise-groups.js'),
+    ]);
+    if (await hasShards(call.connection)) return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
+  }
   const { best, highest } = await survey(call);
-  const version = text === undefined ? highest : wholeNumber(text, 'version');
+  const version = wanted ?? highest;
   if (version === undefined)
     throw new InvalidArgumentError('not every member says what it supports: start them all, or name the version');
-  if (version > best.clusterVersion && yes !== true) {
-    const question = `raise the cluster from version ${best.clusterVersion} to ${version}, after which older builds take no part in it any more? [y/N] `;
-    if (!(await call.confirm(question, '--yes'))) {
-      call.terminal.note('raftctl: not raised');
-      return EXIT.failed;
-    }
-  }
+  if (version > best.clusterVersion && !(await isConfirmed(call, best.clusterVersion, version))) return EXIT.failed;
   const { index } = await call.client.raiseClusterVersion(version, {
     ...(expected === undefined ? undefined : { expected: wholeNumber(expected, 'expected') }),
     ...(call.namedTimeout === undefined ? undefined : { timeout: call.namedTimeout }),
@@ -110,7 +120,9 @@ export function versionCommand(calls: Calls): Command {
     )
     .addCommand(
       new Command('raise')
-        .description('raise it; there is no way back, and older builds can no longer take part')
+        .description(
+          'raise it, with shards in every group; there is no way back, and older builds can no longer take part',
+        )
         .argument('[version]', 'the new version (default: the highest that every member supports)')
         .option('--yes', 'do not ask')
         .option('--expected <index>', 'only if the configuration still has this index')

@@ -1,4 +1,5 @@
-import { MemoryNetwork } from '@lolraft/raft-testkit';
+import type { MountedService } from '@lolraft/raft-core';
+import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { keyedApp, type KeyedApp, ShardHost, type ShardPolicy } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { run } from '../../src/index.js';
@@ -20,6 +21,8 @@ export class ShardService implements AsyncDisposable {
   readonly hosts = new Map<string, ShardHost>();
   /** The host that raftctl is given. */
   endpoint = 'n1';
+  /** What the hosts mount, from their next start on. */
+  services: readonly MountedService[] = [];
 
   async start(policy: Partial<ShardPolicy> = {}): Promise<this> {
     await Promise.all(
@@ -35,6 +38,8 @@ export class ShardService implements AsyncDisposable {
       ...{ id, members, initial, policy, cluster: { name: 'stock', token: '' } },
       ...{ transport: this.network.transport(`mem:${id}`), storage: new MemoryStorage() },
       ...{ app: () => keyedApp(stock), zone: `zone-${id}`, times: { interval: 20 }, clients: this.network.client() },
+      snapshots: new MemorySnapshots(),
+      services: this.services,
       log: () => undefined,
     });
     this.hosts.set(id, host);

@@ -1,5 +1,5 @@
 // A server of the declared app. It reads the settings of the runbooks, with APP_ in place of KVS_.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { RaftClient } from '@lolraft/raft-client';
 import { ShardHost } from '@lolraft/sharding';
@@ -66,6 +66,7 @@ async function serveWhole({ members }: Cluster): Promise<void> {
 }
 
 async function serveShards({ clusterId, members }: Cluster): Promise<void> {
+  const backup = setting('RESTORE');
   const host = await ShardHost.start({
     id,
     members: Object.entries(members).map(([member, at]) => ({ id: member, address: at })),
@@ -73,6 +74,7 @@ async function serveShards({ clusterId, members }: Cluster): Promise<void> {
       ? { initial: 'new', cluster: { name: 'tally', token: 'runbooks' } }
       : { initial: 'existing', cluster: { id: clusterId } }),
     app: hostShardedApp(shardedTally),
+    restore: backup === undefined ? undefined : () => createReadStream(backup),
     cuts: () => ['9', 'i', 'r'],
     transport: newTransport(),
     storage: await openStorage(folder),

@@ -142,12 +142,7 @@ const ALL_DAYS = {
     nodes: 3,
     run: (practice, blocks) => (practice.kind.hasShards ? loseHosts(practice) : loseMajority(practice, blocks)),
   },
-  restore: {
-    page: 'backup-and-restore.md',
-    section: 'The key-value server',
-    except: { 'app with shards': 'no command saves all its shards' },
-    run: restore,
-  },
+  restore: { page: 'backup-and-restore.md', section: 'The key-value server', run: restore },
   upgrade: { page: 'rolling-upgrade.md', run: asPrinted },
   certificates: { page: 'rotating-certificates.md', section: 'The steps', run: asPrinted },
   addresses: { page: 'changing-addresses.md', nodes: 3, run: changeAddresses },

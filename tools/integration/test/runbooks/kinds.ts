@@ -81,6 +81,14 @@ function forApp(commands: string): string {
     .replaceAll('KVS_', 'APP_');
 }
 
+/** There is no `raftctl init` then, and every first member gets the backup. */
+function withAutomaticBootstrap(commands: string): string {
+  const [restore = ''] = / "APP_RESTORE=.*"/.exec(commands) ?? [];
+  return commands
+    .replaceAll(/^raftctl init\b.*\n/gm, '')
+    .replaceAll(/"APP_MEMBERS=\$restored"$/gm, (members) => members + restore);
+}
+
 export const KINDS = {
   kvs: { hasShards: false, translate: (commands) => commands, open: openKvs },
   'kvs with shards': { hasShards: true, translate: (commands) => commands, open: openKvs },
@@ -96,7 +104,7 @@ export const KINDS = {
   },
   'app with shards': {
     hasShards: true,
-    translate: (commands) => forApp(commands).replaceAll(/^raftctl (init|snapshot save .*)\n/gm, ''),
+    translate: (commands) => withAutomaticBootstrap(forApp(commands)),
     open: (connection) => tallyStore(new ShardedAppClient(shardedTally, connection)),
   },
 } as const satisfies Record<string, Kind>;
