@@ -116,7 +116,7 @@ function steps(scale) {
     },
     {
       name: 'upgrade',
-      what: 'rolling upgrades of kvs and lock from the released 9881a79, under load',
+      what: 'rolling upgrades of kvs, kvs with shards and lock from the released 9881a79, under load',
       command: [
         ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'apps/lock', '--'],
         ...['--grep', 'of a released build|the comparison of replicas'],

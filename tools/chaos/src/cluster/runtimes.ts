@@ -84,15 +84,16 @@ async function buildCommit(commit: string): Promise<Executable> {
   const { stdout } = await exec('git', ['rev-parse', '--verify', `${commit}^{commit}`], { cwd: REPO });
   const hash = stdout.trim();
   const cwd = path.join(tmpdir(), `lol-released-${hash}`);
-  const built = path.join(cwd, '.built');
-  if (!existsSync(built)) {
+  const installed = path.join(cwd, '.built');
+  if (!existsSync(installed)) {
     rmSync(cwd, { recursive: true, force: true });
     mkdirSync(cwd);
     await exec('git', ['archive', '--output', path.join(cwd, 'source.tar'), hash], { cwd: REPO });
     await exec('tar', ['-xf', 'source.tar'], { cwd });
     await exec('npm', ['ci', '--no-audit', '--no-fund'], { cwd });
-    await exec('npm', ['exec', '--', 'tsc', '-b', 'apps/kvs', 'apps/lock'], { cwd });
-    writeFileSync(built, '');
+    writeFileSync(installed, '');
   }
+  // The compiler skips what it has built before.
+  await exec('npm', ['exec', '--', 'tsc', '-b', 'apps/kvs', 'apps/lock', 'apps/raftctl'], { cwd });
   return { name: `build ${hash.slice(0, 7)}`, file: path.join(cwd, KVS) };
 }
