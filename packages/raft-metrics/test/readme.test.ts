@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import ts from 'typescript';
-import { freePorts } from './support/free-ports.js';
+import { freePorts } from '@lolraft/tool-process-kit';
 
 const README = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
 /** Beside this test, so that the packages are found from there. */

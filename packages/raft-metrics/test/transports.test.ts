@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { type MetricsSample, readMetrics, watchMetrics } from '../src/client/index.js';
 import { METRICS_PROTO, METRICS_SERVICE, MetricsService } from '../src/service/index.js';
 import { CountingApp, payload } from './support/cluster.js';
-import { freePorts } from './support/free-ports.js';
+import { freePorts } from '@lolraft/tool-process-kit';
 import { until } from './support/wait.js';
 
 const folder = fileURLToPath(METRICS_PROTO.folder);

@@ -5,7 +5,7 @@ import { Registry } from 'prom-client';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, payload } from './support/cluster.js';
 import { Scrape } from './support/exposition.js';
-import { freePorts } from './support/free-ports.js';
+import { freePorts } from '@lolraft/tool-process-kit';
 
 describe('metrics of a cluster over WebSockets', function () {
   it('have the traffic with each peer, as the transport counts it', async () => {

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 // Below the range from which systems choose the ports of outgoing connections: while a node is down, no dialer may get
@@ -44,4 +45,12 @@ export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   while (ports.length < count) ports.push(await freePort());
   return ports;
+}
+
+/**
+ * A loopback address that no other listener is likely to have, so that a port which the system chooses there stays free
+ * after its listener has closed. Only Linux has more than one loopback address.
+ */
+export function privateLoopback(): string {
+  return process.platform === 'linux' ? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}` : '127.0.0.1';
 }

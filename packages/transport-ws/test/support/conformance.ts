@@ -1,10 +1,12 @@
 import type { TransportSettings } from '@lolraft/raft-testkit';
+import { privateLoopback } from '@lolraft/tool-process-kit';
 import { WsTransport } from '../../src/index.js';
 
 /** A transport as the conformance suite asks for it. */
 export function createTransport({ address, maxQueuedBytes, ...limits }: TransportSettings = {}): WsTransport {
   const bounds = maxQueuedBytes === undefined ? {} : { maxQueuedBytes, maxQueuedBackgroundBytes: maxQueuedBytes };
-  const listen = address === undefined ? {} : { listen: new URL(address).host };
+  // Some cases close a transport, and expect that nobody else gets its address.
+  const listen = address === undefined ? `${privateLoopback()}:0` : new URL(address).host;
   // Connections that nobody needs end soon enough for a test to wait for it.
-  return new WsTransport({ ...listen, limits: { ...limits, ...bounds }, timings: { idleTimeout: 100 } });
+  return new WsTransport({ listen, limits: { ...limits, ...bounds }, timings: { idleTimeout: 100 } });
 }
