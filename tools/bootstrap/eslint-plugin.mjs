@@ -38,7 +38,7 @@ export const layers = {
   'service-kit': ['raft-core', 'health-kit', 'raft-metrics'],
   app: ['raft-core', 'raft-client'],
   'app-kit': ['raft-core'],
-  sharding: ['raft-core', 'raft-client', 'app'],
+  sharding: ['raft-core', 'raft-client', 'raft-wire', 'app'],
   'cli-kit': ['raft-core', 'transport-ws', 'transport-grpc'],
   'node-kit': [
     ...[

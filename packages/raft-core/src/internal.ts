@@ -26,3 +26,4 @@ export {
   storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';
+export { Slots } from './node/snapshots/slots.js';

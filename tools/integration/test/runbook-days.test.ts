@@ -18,9 +18,7 @@ const SHORT_SEQUENCES: Record<KindName, readonly DayName[]> = {
 
 function sequence(kind: KindName, seed: number, choose: (random: Random) => readonly DayName[]): void {
   const random = new Random(seed);
-  const chosen = choose(random);
-  const days = chosen.filter((day) => DAYS[day].except?.[kind] === undefined);
-  for (const day of chosen) if (!days.includes(day)) it(`${kind}: no day "${day}": ${DAYS[day].except?.[kind] ?? ''}`);
+  const days = choose(random);
   it(`${kind}, seed ${seed}: ${days.join(', ')}`, async () => {
     const practice = await Practice.create(KINDS[kind], random, days.includes('certificates'));
     const begun = ['start'];

@@ -288,6 +288,20 @@ export const SHARDING: readonly Mutant[] = [
     'if (group === undefined) return isRetired(map, id);',
     'if (group === undefined) return map.epoch >= 0;',
   ),
+  sharding(
+    'a-relay-lends-its-role-for-the-directory',
+    'only admins change the map',
+    'relay/relayed-role',
+    'request.group === DIRECTORY || app === undefined',
+    'request.group === `${DIRECTORY}-` || app === undefined',
+  ),
+  sharding(
+    'a-relay-dials-any-address',
+    'a host relays only to hosts of its map',
+    'relay/relay-service',
+    'host.address === address',
+    'host.address.length > 0',
+  ),
   client(
     'the-last-refusal-speaks-for-all-attempts',
     'a write that may have been applied is told as unknown',

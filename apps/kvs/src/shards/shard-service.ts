@@ -42,6 +42,8 @@ export interface ShardServiceSite {
   readonly client: () => KvsClient;
   /** A query that every state answers, at no cost. */
   readonly query: Uint8Array;
+  /** Told of each lease that was renewed or asked about. A shard that this makes busy is split between leases. */
+  readonly onLeaseCall: (group: GroupId, id: number) => void;
   /** Of all shards on this node. */
   readonly quotaUse: () => QuotaUse;
   readonly onTrouble: (what: string, error: unknown) => void;
@@ -131,6 +133,7 @@ export class ShardService {
     // Only now: it has confirmed that it leads, and has applied everything that any leader has answered.
     if (!wasHome || !isHome())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
+    for (const id of ids) this.#site.onLeaseCall(group, id);
     return answer;
   }
 

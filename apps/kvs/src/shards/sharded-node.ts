@@ -1,5 +1,5 @@
 import { AnyClientTransport, readTokenFile } from '@lolraft/cli-kit';
-import { KvsClient, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { KvsClient, placeOfLease, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { Composition, Settings } from '@lolraft/node-kit';
 import {
   ClosedError,
@@ -119,12 +119,13 @@ export function composeSharded(
   const troubles = new Troubles(warn);
   const watches = new WatchService();
   let client: KvsClient | undefined;
-  const service = new ShardService({
+  const service: ShardService = new ShardService({
     client() {
       if (client === undefined) throw new ClosedError('the node');
       return client;
     },
     query: STANDING,
+    onLeaseCall: (group, id) => duties.countCall(group, placeOfLease(id)),
     quotaUse,
     onTrouble: (what, error) => troubles.add(what, error),
     historyTime,

@@ -96,4 +96,22 @@ describe('leases of a store with shards', function () {
     const failure = await client.put('z', 'lost', { lease: 1, guard }).catch((error: unknown) => error);
     expect(failure).to.be.instanceOf(KvsError).and.include({ code: 'LEASE_NOT_FOUND' });
   });
+
+  it('spread over shards if their renewals make one busy', async () => {
+    await using store = await ShardedStore.found(['n1'], 1);
+    const { admin, client, fleet } = store;
+    await store.cut(1);
+    await fleet.join('n2', ['n1']);
+    const ids = await Promise.all(Array.from({ length: 64 }, async () => (await client.leases.grant(600_000)).id));
+    const renewAll = (): Promise<number[]> => Promise.all(ids.map((id) => client.leases.renew(id)));
+    await until(async () => (await admin.map()).policy !== undefined, 'the store is automatic');
+    await admin.configure({ splitRate: 10, balanceAfter: 500 });
+    await until(async () => {
+      expect(await renewAll()).to.deep.equal(ids.map(() => 600_000));
+      return (await admin.map()).shards.length > 1;
+    }, 'the shard is split');
+    const from = (await admin.map()).shards[1]?.from ?? '';
+    expect(ids.filter((id) => placeOfLease(id) < from).length).to.be.within(1, ids.length - 1);
+    expect(await renewAll()).to.deep.equal(ids.map(() => 600_000));
+  });
 });

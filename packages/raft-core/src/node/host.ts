@@ -31,6 +31,7 @@ import {
   type NewGroupOptions,
 } from './host-options.js';
 import { HostLiveness } from './host-liveness.js';
+import type { ServiceDescription } from '../model/service-description.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from './limits.js';
 import { LogMemory } from './log-memory.js';
@@ -549,6 +550,11 @@ export class RaftHost {
   /** @internal Without a snapshot store, no log is ever compacted. */
   get hasSnapshotStore(): boolean {
     return this.#snapshots !== undefined;
+  }
+
+  /** @internal The services that are mounted. */
+  get services(): readonly ServiceDescription[] {
+    return this.#mounts.services;
   }
 
   /** What went to and came from each peer since the start; undefined where the transport does not count. */

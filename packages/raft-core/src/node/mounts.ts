@@ -209,6 +209,10 @@ class MethodCall implements MethodContext {
     return this.#context.remote;
   }
 
+  room(): Promise<void> | undefined {
+    return this.#context.room?.();
+  }
+
   abort(reason: ClosedError): void {
     this.#closed ??= reason;
     this.#controller?.abort(reason);

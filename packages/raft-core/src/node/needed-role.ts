@@ -1,7 +1,8 @@
 import { grants, roleOf, type AccessRole } from '../model/access.js';
 import type { GroupId } from '../model/ids.js';
-import type { ServiceDescription } from '../model/service-description.js';
+import { findMethod } from '../model/service-description.js';
 import type { AnyRequest } from '../model/service.js';
+import type { MountedService } from '../ports/mounted-service.js';
 import type { RaftGroup } from './group.js';
 
 /**
@@ -10,10 +11,14 @@ import type { RaftGroup } from './group.js';
  */
 export function neededRole(
   request: AnyRequest,
-  services: readonly ServiceDescription[],
+  services: readonly MountedService[],
   groups: ReadonlyMap<GroupId, Pick<RaftGroup, 'roleOfCommand'>>,
 ): AccessRole {
   const needed = roleOf(request, services);
+  if (request.type === 'invoke' || request.type === 'invokeStream') {
+    const method = findMethod(services, request, request.type === 'invoke' ? 'unary' : 'stream');
+    return method?.roleOfRequest?.(request.payload) ?? needed;
+  }
   if (request.type !== 'write') return needed;
   // Where the group is not, the call itself says so.
   const ofCommand = groups.get(request.group)?.roleOfCommand(request.payload) ?? needed;

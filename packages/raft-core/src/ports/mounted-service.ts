@@ -1,10 +1,23 @@
-import type { DuplexDescription, MethodDescription, ServiceDescription } from '../model/service-description.js';
+import type {
+  DuplexDescription,
+  MethodDescription,
+  MethodRole,
+  ServiceDescription,
+} from '../model/service-description.js';
 import type { CallContext } from './transport.js';
 
 /** What a method is told beside its request. Its `signal` also fires when the node closes. */
 export type MethodContext = CallContext;
 
-export interface UnaryMethod extends MethodDescription {
+interface RequestRole {
+  /**
+   * @internal The role that this request needs, in place of `role`. Transports that ask the host use it.
+   * @throws {RaftError} for a request that no role could make.
+   */
+  roleOfRequest?(request: Uint8Array): MethodRole;
+}
+
+export interface UnaryMethod extends MethodDescription, RequestRole {
   readonly kind: 'unary';
   /**
    * Only a leader answers. Where the method throws a `NotLeaderError`, a host that passes calls on (`HostOptions.forward`) asks the leader
@@ -19,7 +32,7 @@ export interface UnaryMethod extends MethodDescription {
   handle(request: Uint8Array, context: MethodContext): Promise<Uint8Array>;
 }
 
-export interface StreamMethod extends MethodDescription {
+export interface StreamMethod extends MethodDescription, RequestRole {
   readonly kind: 'stream';
   /**
    * Answers with a sequence. The next item is asked for when the caller has taken the last one, never before: what a method

@@ -36,6 +36,7 @@ import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
+import { RelayTransport } from '../relay/relay-transport.js';
 import { AnyHost } from './any-host.js';
 import { renewHost } from './renew-host.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
@@ -75,7 +76,8 @@ export class ShardAdmin implements AsyncDisposable {
   readonly #options: DirectoryClientOptions;
 
   /** @throws {InvalidArgumentError} */
-  constructor(options: DirectoryClientOptions) {
+  constructor(given: DirectoryClientOptions) {
+    const options = { ...given, transport: new RelayTransport(given) };
     const { transport, clock = systemClock(), credential } = options;
     this.#directory = new DirectoryClient(options);
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };

@@ -30,6 +30,8 @@ import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conduc
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { fenceLostReplicas } from '../recovery/fence.js';
 import { recoveryService } from '../recovery/recovery-service.js';
+import { type RelayCaller, relayService } from '../relay/relay-service.js';
+import { relayedRole } from '../relay/relayed-role.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { hostReport } from '../survey/host-report.js';
 import type { HostQuota, HostReport } from '../survey/reports.js';
@@ -96,6 +98,7 @@ const STATUS_TIMEOUT = 1_000;
 /** What a host does while it takes part. */
 interface Running {
   readonly host: RaftHost;
+  readonly caller: RelayCaller;
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
   readonly conductor: Conductor;
@@ -148,6 +151,10 @@ export class ShardDuties implements AsyncDisposable {
         ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
         ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
       }),
+      relayService({
+        ...{ map: () => this.#knownMap(), caller: () => this.#begun.caller },
+        roleOf: (request) => relayedRole(request, this.#begun.host.services, this.#apps.values()),
+      }),
       ...(options.app.services ?? []),
     ];
   }
@@ -160,6 +167,11 @@ export class ShardDuties implements AsyncDisposable {
   /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
   get endpoints(): readonly string[] {
     return this.#running?.endpoints ?? [];
+  }
+
+  /** @internal Counts a call of a mounted service towards the load of a shard, as commands and queries count. */
+  countCall(group: string, key: Key): void {
+    this.#apps.get(group)?.calls.add(key);
   }
 
   /** @internal As `ShardAdmin.health`. */
@@ -308,7 +320,8 @@ export class ShardDuties implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    this.#running = { host, directory, groups, conductor, steward, conversion, clock, sizes, endpoints, stopListening };
+    const parts = { directory, groups, conductor, steward, conversion, sizes };
+    this.#running = { ...parts, host, caller, clock, endpoints, stopListening };
     conversion.start();
     conductor.start();
     steward.start();

@@ -1,5 +1,5 @@
 import { UnavailableError } from '@lolraft/raft-core';
-import type { Connection, KindName } from './kinds.js';
+import type { Connection } from './kinds.js';
 import type { PracticeNode } from './pages.js';
 import type { Practice } from './practice.js';
 
@@ -10,8 +10,6 @@ interface Day {
   readonly section?: string;
   /** How many nodes the page begins with, if that matters. */
   readonly nodes?: 3 | 4;
-  /** The kinds of service that cannot have this day, each with the reason. */
-  readonly except?: Partial<Record<KindName, string>>;
   readonly run: (practice: Practice, blocks: readonly string[]) => Promise<void>;
 }
 
@@ -146,7 +144,7 @@ const ALL_DAYS = {
   upgrade: { page: 'rolling-upgrade.md', run: asPrinted },
   certificates: { page: 'rotating-certificates.md', section: 'The steps', run: asPrinted },
   addresses: { page: 'changing-addresses.md', nodes: 3, run: changeAddresses },
-  proxy: { page: 'one-proxy.md', nodes: 3, run: useProxy },
+  proxy: { page: 'one-proxy.md', run: useProxy },
 } satisfies Record<string, Day>;
 
 export type DayName = keyof typeof ALL_DAYS;

@@ -1,0 +1,181 @@
+import {
+  ACCESS_ROLES,
+  type AccessRole,
+  type DuplexMethod,
+  grants,
+  MethodNotFoundError,
+  PermissionDeniedError,
+  type AnyRequest,
+  type CallOptions,
+  type ClientConnection,
+  type ClientTransport,
+  InvalidArgumentError,
+  isStreamRequest,
+  type MethodContext,
+  type MountedService,
+  OverloadedError,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { Slots } from '@lolraft/raft-core/internal';
+import type { ShardMap } from '../directory/shard-map.js';
+import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE } from './messages.js';
+
+/** Over all clients of a host. */
+const MAX_CONNECTIONS = 1_024;
+/** Queries of one connection at a time. A small query can have a large response, which this host has to hold. */
+const MAX_QUERIES = 16;
+const DUPLEX_METHODS: Record<AccessRole, string> = { read: 'DuplexRead', write: 'DuplexWrite', admin: 'DuplexAdmin' };
+const NO_DUPLEX = 'the transport of the relay has no calls that stream both ways';
+
+export interface RelayCaller {
+  readonly transport: ClientTransport;
+  readonly credential?: string;
+}
+
+export interface RelayOptions {
+  /** Requests go only to the hosts of this map. */
+  readonly map: () => Promise<ShardMap>;
+  /** How this host calls others. @throws {UnavailableError} while it starts. */
+  readonly caller: () => RelayCaller;
+  /** The role that a request needs at any host of the service. */
+  readonly roleOf: (request: AnyRequest) => AccessRole;
+}
+
+interface Upstream {
+  readonly connection: ClientConnection;
+  readonly queries: Slots;
+}
+
+/**
+ * Relays requests to other hosts, for clients that reach only this one.
+ *
+ * The other host cannot see the client's certificate. So this host checks the role that the relayed request needs, and
+ * sends its own credential if the client has no token.
+ */
+export function relayService(options: RelayOptions): MountedService {
+  const relay = new Relay(options);
+  const roleOfRequest = (bytes: Uint8Array): AccessRole => options.roleOf(checked(decodeRequest(bytes).request));
+  const duplexMethod = (role: AccessRole): DuplexMethod => ({
+    role,
+    handle: (messages, context) => relay.duplex(role, messages, context),
+  });
+  return {
+    name: RELAY_SERVICE,
+    methods: {
+      Connect: { kind: 'stream', role: 'read', handle: (address, { signal }) => relay.connect(address, signal) },
+      Call: { kind: 'unary', role: 'admin', roleOfRequest, handle: (bytes, context) => relay.call(bytes, context) },
+      Stream: {
+        kind: 'stream',
+        role: 'admin',
+        roleOfRequest,
+        handle: (bytes, context) => relay.stream(bytes, context),
+      },
+      DuplexMethod: {
+        ...{ kind: 'unary', role: 'read' },
+        handle: async (bytes) => new TextEncoder().encode(DUPLEX_METHODS[roleOfRequest(bytes)]),
+      },
+    },
+    duplex: Object.fromEntries(ACCESS_ROLES.map((role) => [DUPLEX_METHODS[role], duplexMethod(role)])),
+  };
+}
+
+/** A nested request would hide the role that it needs. @throws {InvalidArgumentError} */
+function checked(request: AnyRequest): AnyRequest {
+  if ('service' in request && request.service === RELAY_SERVICE)
+    throw new InvalidArgumentError('a request is relayed only once');
+  return request;
+}
+
+class Relay {
+  readonly #options: RelayOptions;
+  readonly #upstreams = new Map<number, Upstream>();
+  /** With those that are being dialled. */
+  #count = 0;
+  #lastId = 0;
+
+  constructor(options: RelayOptions) {
+    this.#options = options;
+  }
+
+  async *connect(request: Uint8Array, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+    if (this.#count >= MAX_CONNECTIONS) throw new OverloadedError(`this host relays ${MAX_CONNECTIONS} connections`);
+    this.#count++;
+    const id = ++this.#lastId;
+    let connection: ClientConnection | undefined;
+    try {
+      connection = await this.#dial(new TextDecoder().decode(request), signal);
+      this.#upstreams.set(id, { connection, queries: new Slots(MAX_QUERIES) });
+      yield new TextEncoder().encode(String(id));
+      if (!signal.aborted)
+        await Promise.race([connection.closed, new Promise((end) => signal.addEventListener('abort', end))]);
+    } finally {
+      this.#upstreams.delete(id);
+      this.#count--;
+      await connection?.close();
+    }
+  }
+
+  async #dial(address: string, signal: AbortSignal): Promise<ClientConnection> {
+    const { transport } = this.#options.caller();
+    const { hosts } = await this.#options.map();
+    if (!Object.values(hosts).some((host) => host.address === address))
+      throw new UnavailableError('no host of the service has this address', 'not_applied');
+    return transport.connect(address, { signal });
+  }
+
+  async call(bytes: Uint8Array, context: MethodContext): Promise<Uint8Array> {
+    const [{ connection, queries }, request] = this.#open(bytes);
+    if (isStreamRequest(request) || request.type === 'invokeDuplex')
+      throw new InvalidArgumentError(`${request.type} is no unary request`);
+    // Writes do not wait, so they keep their order.
+    const release = request.type === 'query' ? await queries.take(context.signal) : undefined;
+    try {
+      if (release !== undefined) for (let room = context.room?.(); room; room = context.room?.()) await room;
+      return encodeResponse(await connection.call(request, this.#callOptions(context)));
+    } finally {
+      release?.();
+    }
+  }
+
+  async *stream(bytes: Uint8Array, context: MethodContext): AsyncGenerator<Uint8Array> {
+    const [{ connection }, request] = this.#open(bytes);
+    if (!isStreamRequest(request)) throw new InvalidArgumentError(`${request.type} is no request for a stream`);
+    for await (const item of connection.stream(request, this.#callOptions(context))) yield encodeItem(item);
+  }
+
+  /** @param role The role that the transport has checked. */
+  async *duplex(
+    role: AccessRole,
+    messages: AsyncIterable<Uint8Array>,
+    context: MethodContext,
+  ): AsyncGenerator<Uint8Array> {
+    const rest = messages[Symbol.asyncIterator]();
+    const first = await rest.next();
+    if (first.done === true) return;
+    const [{ connection }, request] = this.#open(first.value);
+    if (request.type !== 'invokeDuplex') throw new InvalidArgumentError(`${request.type} does not stream both ways`);
+    const needed = this.#options.roleOf(request);
+    if (!grants(role, needed)) throw new PermissionDeniedError(`${request.method} needs the role ${needed}`);
+    const items = connection.duplex?.(request, { [Symbol.asyncIterator]: () => rest }, this.#callOptions(context));
+    if (items === undefined) throw new MethodNotFoundError(request.service, request.method, NO_DUPLEX);
+    for await (const item of items) yield encodeItem(item);
+  }
+
+  #open(bytes: Uint8Array): [Upstream, AnyRequest] {
+    const { connection, request } = decodeRequest(bytes);
+    const upstream = this.#upstreams.get(connection);
+    if (upstream === undefined) throw new UnavailableError('the relayed connection has ended', 'not_applied');
+    return [upstream, checked(request)];
+  }
+
+  #callOptions(context: MethodContext): CallOptions {
+    const { signal, remaining, traceparent, tracestate, credential = this.#options.caller().credential } = context;
+    return {
+      signal,
+      ...(remaining !== undefined && { timeout: Math.max(1, remaining) }),
+      ...(traceparent !== undefined && { traceparent }),
+      ...(tracestate !== undefined && { tracestate }),
+      ...(credential !== undefined && { credential }),
+    };
+  }
+}

@@ -1,0 +1,112 @@
+import {
+  type AnyRequest,
+  type InvokeItem,
+  type CallOptions,
+  type ClientConnection,
+  ProtocolError,
+  type ServiceRequest,
+  type ServiceResponse,
+  type StreamItem,
+  type StreamRequest,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { decodeItem, decodeResponse, encodeRequest, RELAY_SERVICE } from './messages.js';
+
+type Duplex = NonNullable<ClientConnection['duplex']>;
+
+/** A connection to a host through another host, the relay. It ends if either of them closes its side. */
+export class RelayedConnection implements ClientConnection {
+  readonly closed: Promise<void>;
+  readonly duplex?: Duplex;
+  readonly #relay: ClientConnection;
+  readonly #id: number;
+
+  private constructor(relay: ClientConnection, id: number, end: Promise<unknown>) {
+    this.#relay = relay;
+    this.#id = id;
+    const close = (): Promise<void> => relay.close();
+    this.closed = end.then(close, close);
+    const duplex = relay.duplex?.bind(relay);
+    if (duplex !== undefined) this.duplex = (...call) => this.#duplex(duplex, ...call);
+  }
+
+  /**
+   * Takes over the connection to the relay, and closes it on failure.
+   * @throws {RaftError} if the relay cannot reach the address, or has an older build.
+   */
+  static async open(
+    relay: ClientConnection,
+    address: string,
+    { signal, credential }: { readonly signal: AbortSignal; readonly credential: string | undefined },
+  ): Promise<RelayedConnection> {
+    // The signal is for the dial alone, and the stream outlives it.
+    const abort = (): void => void relay.close();
+    signal.addEventListener('abort', abort);
+    try {
+      signal.throwIfAborted();
+      const payload = new TextEncoder().encode(address);
+      const request = { type: 'invokeStream', service: RELAY_SERVICE, method: 'Connect', payload } as const;
+      const items = relay.stream(request, credential === undefined ? {} : { credential })[Symbol.asyncIterator]();
+      const first = await items.next();
+      if (first.done === true) throw new UnavailableError(`the relay has lost ${address}`, 'not_applied');
+      return new RelayedConnection(relay, Number(new TextDecoder().decode(bytesOf(first.value))), items.next());
+    } catch (error) {
+      await relay.close();
+      throw error;
+    } finally {
+      signal.removeEventListener('abort', abort);
+    }
+  }
+
+  async call(request: ServiceRequest, options?: CallOptions): Promise<ServiceResponse> {
+    return decodeResponse(await this.#invoke('Call', request, options));
+  }
+
+  async *stream(request: StreamRequest, options?: CallOptions): AsyncGenerator<StreamItem> {
+    for await (const item of this.#relay.stream({ type: 'invokeStream', ...this.#wrap('Stream', request) }, options))
+      yield decodeItem(bytesOf(item));
+  }
+
+  async *#duplex(duplex: Duplex, ...[request, messages, options]: Parameters<Duplex>): AsyncGenerator<InvokeItem> {
+    const method = new TextDecoder().decode(await this.#invoke('DuplexMethod', request, options));
+    const { service, payload } = this.#wrap(method, request);
+    for await (const wrapped of duplex({ type: 'invokeDuplex', service, method }, after(payload, messages), options))
+      yield { type: 'invokeItem', bytes: bytesOf(decodeItem(wrapped.bytes)) };
+  }
+
+  async #invoke(method: string, request: AnyRequest, options: CallOptions | undefined): Promise<Uint8Array> {
+    const response = await this.#relay.call({ type: 'invoke', ...this.#wrap(method, request) }, options);
+    if (response.type !== 'invoke') throw new ProtocolError(`a relay has responded with ${response.type}`);
+    return response.value;
+  }
+
+  #wrap(method: string, request: AnyRequest): { service: string; method: string; payload: Uint8Array } {
+    return { service: RELAY_SERVICE, method, payload: encodeRequest({ connection: this.#id, request }) };
+  }
+
+  close(): Promise<void> {
+    return this.#relay.close();
+  }
+}
+
+function bytesOf(item: StreamItem): Uint8Array {
+  if (item.type !== 'invokeItem') throw new ProtocolError(`a relay has responded with ${item.type}`);
+  return item.bytes;
+}
+
+/** Not a generator, whose `return` would wait for the next message. */
+function after(first: Uint8Array, messages: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  return {
+    [Symbol.asyncIterator]() {
+      const rest = messages[Symbol.asyncIterator]();
+      const unsent = [first];
+      return {
+        next: async () => {
+          const value = unsent.pop();
+          return value === undefined ? await rest.next() : { value };
+        },
+        return: async () => (await rest.return?.()) ?? { done: true, value: undefined },
+      };
+    },
+  };
+}

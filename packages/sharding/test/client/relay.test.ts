@@ -1,0 +1,127 @@
+import { RaftClient } from '@lolraft/raft-client';
+import {
+  type ClientTransport,
+  type DuplexMethod,
+  groupId,
+  InvalidArgumentError,
+  PermissionDeniedError,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { freePorts } from '@lolraft/tool-process-kit';
+import { createToken, WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { directoryCodec, encodeOrder, ShardAdmin, ShardClient, ShardHost } from '../../src/index.js';
+import { encodeRequest, RELAY_SERVICE } from '../../src/relay/messages.js';
+import { RelayedConnection } from '../../src/relay/relayed-connection.js';
+import { Hosts, until } from '../support/hosts.js';
+import { mapApp, mapCodec } from '../support/map-app.js';
+
+const put = (key: string, value: string): Uint8Array => mapCodec.command.encode({ op: 'put', key, value });
+const echo = (role: 'write' | 'admin'): DuplexMethod => ({ role, handle: (messages) => messages });
+const failureOf = (promise: Promise<unknown>): Promise<unknown> => promise.catch((error: unknown) => error);
+
+/** A client outside the network: only `tunnel` leads anywhere. A firewall refuses other dials, or drops them. */
+function outside(inside: ClientTransport, host: string, firewall: 'refuses' | 'drops'): ClientTransport {
+  return {
+    connect: (address, options) => {
+      if (address === 'tunnel') return inside.connect(host, options);
+      return new Promise((_, reject) => {
+        const fail = (): void => reject(new UnavailableError(`no route to ${address}`, 'not_applied'));
+        if (firewall === 'refuses') fail();
+        else options?.signal?.addEventListener('abort', fail);
+      });
+    },
+  };
+}
+
+describe('a client that reaches one host', function () {
+  this.timeout(90_000);
+
+  for (const firewall of ['refuses', 'drops'] as const)
+    it(`uses shards that have no replica there, behind a firewall that ${firewall}`, async () => {
+      await using hosts = new Hosts(['h1', 'h2', 'h3'], { policy: { balanceAfter: 3_600_000 } });
+      await hosts.start(['h1', 'h2', 'h3', 'h4']);
+      await hosts.untilMap('has h4', (map) => 'h4' in map.hosts);
+      const transport = outside(hosts.network.client(), 'mem:h4', firewall);
+      await using admin = new ShardAdmin({ transport, endpoints: ['tunnel'], timeout: 30_000 });
+      await using client = new ShardClient({ transport, endpoints: ['tunnel'], timeout: 30_000 });
+
+      await Promise.all(Array.from({ length: 50 }, (_, i) => client.write('z', put('z', String(i)))));
+      await admin.split('m', { hosts: ['h1', 'h2', 'h3'] });
+      expect(hosts.host('h4')?.groups.size).to.equal(0);
+      const { value } = await client.read('z', mapCodec.query.encode({ key: 'z' }));
+      expect(mapCodec.answer.decode(value)).to.deep.equal(await hosts.get('z'));
+
+      await client.write('a', put('a', 'before'));
+      const leads = (id: string): boolean => hosts.replica(id, 'main')?.consensusState.role === 'leader';
+      await hosts.stop(await until('main has a leader', () => ['h1', 'h2', 'h3'].find(leads)));
+      await client.write('a', put('a', 'after'));
+      expect(JSON.stringify(await hosts.get('a'))).to.include('after');
+    });
+
+  it('gets streams, and loses its connection when the other host stops', async () => {
+    await using hosts = new Hosts(['h1', 'h2', 'h3']);
+    await hosts.start(['h1', 'h2', 'h3']);
+    await hosts.untilHealthy();
+    const open = async (address: string): Promise<RelayedConnection> => {
+      const options = { signal: new AbortController().signal, credential: undefined };
+      return RelayedConnection.open(await hosts.network.client().connect('mem:h1'), address, options);
+    };
+    const connection = await open('mem:h2');
+    for await (const item of connection.stream({ type: 'watchStatus', group: groupId('main'), interval: 50 })) {
+      expect(item).to.have.nested.property('status.id', 'h2');
+      break;
+    }
+    await hosts.stop('h2');
+    await connection.closed;
+    expect(await failureOf(open('mem:h2'))).to.be.instanceOf(UnavailableError);
+    expect(String(await failureOf(open('mem:other')))).to.include('no host of the service has this address');
+  });
+
+  it('has only its own role there, although the host calls with the role admin', async () => {
+    const { token, record } = createToken('hosts', 'admin', Infinity);
+    const [port] = await freePorts(1);
+    const address = `ws://127.0.0.1:${port}`;
+    const clients = new WsClientTransport();
+    const access = { tokens: [record], certificates: [], anonymous: 'write' } as const;
+    await using _host = await ShardHost.start({
+      ...{ id: 'h1', initial: 'new', cluster: { name: 'relay', token: '' }, members: [{ id: 'h1', address }] },
+      ...{ clients, credential: token, storage: new MemoryStorage(), app: mapApp, log: () => undefined },
+      services: [{ name: 'test.Echo', methods: {}, duplex: { Any: echo('write'), Secret: echo('admin') } }],
+      transport: new WsTransport({ listen: `127.0.0.1:${port}`, access }),
+    });
+    await using shards = new ShardClient({ transport: clients, endpoints: [address] });
+    await shards.write('k', put('k', 'v'));
+    const transport: ClientTransport = {
+      connect: async (to, { signal = new AbortController().signal } = {}) =>
+        RelayedConnection.open(await clients.connect(to), to, { signal, credential: undefined }),
+    };
+    const caller = { transport, endpoints: [address] };
+    await using main = new RaftClient(caller);
+    await using directory = new RaftClient({ ...caller, group: 'directory' });
+    await using admin = new RaftClient({ ...caller, credential: token });
+
+    await main.write(put('k', 'relayed'));
+    const echoed = await main.duplex('test.Echo', 'Any', [Uint8Array.of(7)]).next();
+    expect([...(echoed.value ?? [])]).to.deep.equal([7]);
+    const secret = { type: 'invokeDuplex', service: 'test.Echo', method: 'Secret' } as const;
+    // The first connection is that of `main`.
+    const asReader = [encodeRequest({ connection: 1, request: secret })];
+    await using direct = new RaftClient({ transport: clients, endpoints: [address] });
+    for (const refused of [
+      () => main.duplex('test.Echo', 'Secret', [Uint8Array.of(7)]).next(),
+      () => direct.duplex(RELAY_SERVICE, 'DuplexRead', asReader).next(),
+      () => main.write(encodeOrder({ type: 'leave', move: 1, range: { from: 'a' } })),
+      () => directory.write(directoryCodec.command.encode({ type: 'drain', id: 'h1', isLeaving: true })),
+      () => main.raiseClusterVersion(2),
+      () => main.call('lol.sharding.v1.Map', 'SplitKey', new TextEncoder().encode('calls main')),
+    ])
+      expect(await failureOf(refused())).to.be.instanceOf(PermissionDeniedError);
+    await admin.call('lol.sharding.v1.Map', 'SplitKey', new TextEncoder().encode('calls main'));
+
+    const inner = encodeRequest({ connection: 1, request: { type: 'status', group: groupId('main') } });
+    expect(await failureOf(main.call(RELAY_SERVICE, 'Call', inner))).to.be.instanceOf(InvalidArgumentError);
+  });
+});
