@@ -37,12 +37,17 @@ export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promi
     () => result,
   );
   const isLeft = result.unavailable.some((each) => (group ?? each.group) === each.group);
-  if (!isLeft && (allowEmpty || result.missing.length === 0)) return EXIT.ok;
-  terminal.note('raftctl: some keys have no replica left. To serve them again without their data, add --allow-empty');
+  const isMissing = isLeft || (!allowEmpty && result.missing.length > 0);
+  if (!isMissing && result.waiting.length === 0) return EXIT.ok;
+  terminal.note(
+    isMissing
+      ? 'raftctl: some keys have no replica left. To serve them again without their data, add --allow-empty'
+      : 'raftctl: some groups wait for others. Run the command again without --group',
+  );
   return EXIT.failed;
 }
 
-function linesOf({ recovered, unavailable, missing, map }: RecoveryResult, allowEmpty: boolean): string[] {
+function linesOf({ recovered, unavailable, waiting, missing, map }: RecoveryResult, allowEmpty: boolean): string[] {
   const rows = recovered.map(({ group, host, lastIndex }) => [
     ...[group, host],
     lastIndex === 0 ? 'no replica has survived' : `writes after entry ${lastIndex}`,
@@ -53,8 +58,15 @@ function linesOf({ recovered, unavailable, missing, map }: RecoveryResult, allow
     ...unavailable.map(
       ({ group, hasSurvivor }) => `UNAVAILABLE: ${group} has ${hasSurvivor ? 'no majority' : 'no surviving replica'}`,
     ),
+    ...waiting.map((group) => `WAITING: ${group} serves no key until the rest is recovered`),
     ...missing.map((range) => `LOST: no group has all keys from ${describeRange(range)} (${range.group}, ${state})`),
-    ...(map === undefined ? ['The directory has no majority: recover it too, so that moves go on.'] : []),
+    ...Object.entries(map?.hosts ?? {})
+      .filter(([, { isLost }]) => isLost === true)
+      .map(
+        ([id]) =>
+          `DRAINED: ${id} is still a member of groups. It gets replicas again if it joins with an empty directory`,
+      ),
+    ...(map === undefined ? ['The directory has no majority: recover it too.'] : []),
     ...(rows.length === 0 ? [] : ['Each recovered group has one replica. "raftctl shards apply" adds the others now.']),
   ];
 }

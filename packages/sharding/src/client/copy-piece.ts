@@ -63,6 +63,6 @@ async function giveFragments(orders: Orders, target: string, move: number, put: 
   }
 }
 
-function isTooLarge(error: unknown): boolean {
+export function isTooLarge(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'ENTRY_TOO_LARGE';
 }

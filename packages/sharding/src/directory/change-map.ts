@@ -4,10 +4,12 @@ import { describeRange, isEmptyRange, type Key, type KeyRange, sameRange } from 
 import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js';
 import { sameIds, withMembers, withWanted } from './group-records.js';
 import { MAX_BOUNDARY, MAX_FORGOTTEN, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
+import { amended } from './map-edits.js';
 import {
   groupOf,
   groupOfEpoch,
   hostsOf,
+  hostWithStore,
   isLaterGroup,
   type Move,
   type ShardGroup,
@@ -46,6 +48,10 @@ export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
     // The log of a recovered directory may have a policy that no host has seen.
     return { map: { ...change.map, policy: change.map.policy ?? map.policy, epoch }, result: { epoch } };
   }
+  if (change.type === 'amend') {
+    const next = amended(map, change);
+    return { map: next, result: { epoch: next.epoch } };
+  }
   const { type } = change.type === 'withStores' ? change.change : change;
   if (map.epoch === 0 && type !== 'found') throw new AppError(BUSY, 'the map of shards is not founded yet');
   const made = make(map, change);
@@ -54,7 +60,7 @@ export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   return { map: next, result: { epoch: next.epoch, ...(move === undefined ? undefined : { move: move.id }) } };
 }
 
-function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' }>): ShardMap {
+function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' | 'amend' }>): ShardMap {
   switch (change.type) {
     case 'found':
       return found(map, change);
@@ -148,7 +154,7 @@ function withStore(map: ShardMap, [id, store]: readonly [string, string]): Shard
   const host = Object.hasOwn(map.hosts, id) ? map.hosts[id] : undefined;
   if (host === undefined) return refuse(`there is no host ${id}`);
   checked(() => storeId(store));
-  return host.store === store ? map : { ...map, hosts: { ...map.hosts, [id]: { ...host, store } } };
+  return host.store === store ? map : { ...map, hosts: { ...map.hosts, [id]: hostWithStore(host, store) } };
 }
 
 function forget(map: ShardMap, host: string): ShardMap {
@@ -163,8 +169,9 @@ function forget(map: ShardMap, host: string): ShardMap {
 function drain(map: ShardMap, { id, isLeaving }: Extract<MapChange, { type: 'drain' }>): ShardMap {
   const host = Object.hasOwn(map.hosts, id) ? map.hosts[id] : undefined;
   if (host === undefined) return refuse(`there is no host ${id}`);
-  if ((host.isLeaving ?? false) === isLeaving) return map;
-  return { ...map, hosts: { ...map.hosts, [id]: { ...host, isLeaving } } };
+  const { isLost, ...record } = host;
+  if ((host.isLeaving ?? false) === isLeaving && isLost !== true) return map;
+  return { ...map, hosts: { ...map.hosts, [id]: { ...record, isLeaving } } };
 }
 
 function checkPlaces({ hosts }: ShardMap, places: readonly string[], left: readonly string[] = []): string[] {

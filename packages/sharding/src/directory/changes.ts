@@ -1,6 +1,6 @@
 import type { Key, KeyRange } from '../keys/key-range.js';
 import type { ShardPolicy } from './policy.js';
-import type { MovePhase, ShardMap } from './shard-map.js';
+import type { MovePhase, ShardGroup, ShardHostRecord, ShardMap } from './shard-map.js';
 
 /** A wish about the map. One that is fulfilled already changes nothing, so a wish can be told again. */
 export type MapChange =
@@ -40,10 +40,27 @@ export type ReconcilerChange =
       readonly members: readonly SeenMember[];
       readonly expected: number;
     }
-  /** Replaces the map after a recovery. Its epoch may jump. */
+  /** Replaces the map of a recovered directory. Its epoch may jump. */
   | ({ readonly type: 'recover'; readonly map: ShardMap } & Expecting)
+  /** Corrects the map after a recovery of shards. The whole map may be larger than an entry. */
+  | {
+      readonly type: 'amend';
+      readonly expected: number;
+      /** The least epoch from now on. */
+      readonly epoch: number;
+      readonly fields: Pick<ShardMap, 'id' | 'first' | 'directory' | 'replicas' | 'moves'>;
+      readonly edits: readonly MapEdit[];
+    }
   /** As `move` to a new group, but the service may undo it by itself. */
   | { readonly type: 'split'; readonly range: KeyRange; readonly to: readonly string[]; readonly expected: number };
+
+/** Sets one row of a table of the map. Without a value, it deletes the row. The key of a shard is its first key. */
+export type MapEdit = { readonly key: string } & (
+  | { readonly table: 'hosts'; readonly value?: ShardHostRecord }
+  | { readonly table: 'groups'; readonly value?: ShardGroup }
+  | { readonly table: 'lostMembers'; readonly value?: readonly string[] }
+  | { readonly table: 'shards'; readonly value?: string }
+);
 
 export interface SeenMember {
   /** Of the replica, such as `n1` or `n1.17`. */

@@ -39,12 +39,18 @@ const recordOf =
   (check: Check): Check =>
   (value) =>
     isObject(value) && Object.values(value).every(check);
+const isHostRecord = objectOf({ address: isText });
+const isGroup = objectOf({ founders: listOf(objectOf(HOST)), hosts: isTexts, left: isTexts });
+const isMoves = listOf(objectOf({ id: isWhole, range: isRange, source: isText, target: isText, phase: isText }));
 const isMap = objectOf({
-  ...{ epoch: isWhole, first: isText, replicas: isWhole, hosts: recordOf(objectOf({ address: isText })) },
-  groups: recordOf(objectOf({ founders: listOf(objectOf(HOST)), hosts: isTexts, left: isTexts })),
-  shards: listOf(objectOf({ from: isText, group: isText })),
-  moves: listOf(objectOf({ id: isWhole, range: isRange, source: isText, target: isText, phase: isText })),
+  ...{ epoch: isWhole, first: isText, replicas: isWhole, hosts: recordOf(isHostRecord), groups: recordOf(isGroup) },
+  ...{ shards: listOf(objectOf({ from: isText, group: isText })), moves: isMoves },
 });
+const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isTexts, shards: isText };
+const isEdit: Check = (edit) =>
+  Object.entries(ROWS).some(([name, isRow]) =>
+    objectOf({ table: (table) => table === name, key: isText, value: optional(isRow) })(edit),
+  );
 const expected = optional(isWhole);
 
 const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
@@ -67,6 +73,16 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   configure: { policy: isObject, replicas: optional(isWhole), unlessSet: optional(isFlag) },
   members: { group: isText, members: listOf(objectOf({ ...HOST, isVoter: isFlag })), expected: isWhole },
   recover: { map: isMap, expected },
+  amend: {
+    ...{ expected: isWhole, epoch: isWhole, edits: listOf(isEdit) },
+    fields: objectOf({
+      id: optional(isText),
+      first: isText,
+      directory: optional(isText),
+      replicas: isWhole,
+      moves: isMoves,
+    }),
+  },
   split: { range: isRange, to: isTexts, expected: isWhole },
 };
 
@@ -76,6 +92,7 @@ const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: numbe
   configure: [MAP_ID_SINCE, 'a policy'],
   members: [MAP_ID_SINCE, 'a record of the members of a group'],
   recover: [MAP_ID_SINCE, 'a recovery'],
+  amend: [MAP_ID_SINCE, 'a recovery'],
   split: [MAP_ID_SINCE, 'an automatic split'],
 };
 

@@ -10,6 +10,8 @@ export interface ShardHostRecord {
   readonly zone?: string | undefined;
   /** Nothing new is placed on it, and what it has moves away. */
   readonly isLeaving?: boolean | undefined;
+  /** A recovery has set `isLeaving`. That ends when the host joins with another data directory. */
+  readonly isLost?: boolean | undefined;
   /** The id of the data directory that it ran with last. Absent until the directory has cluster version 4. */
   readonly store?: string | undefined;
 }
@@ -156,6 +158,12 @@ export function isRetired(map: ShardMap, group: string): boolean {
   if (map.epoch === 0 || Object.hasOwn(map.groups, group)) return false;
   const epoch = LATER_GROUP.exec(group)?.[1];
   return group === map.first || (epoch !== undefined && Number(epoch) <= map.epoch);
+}
+
+/** The record of a host that runs with this data directory. */
+export function hostWithStore(host: ShardHostRecord, store: string): ShardHostRecord {
+  const { isLost, ...record } = host;
+  return isLost === true && host.store !== store ? { ...record, isLeaving: false, store } : { ...host, store };
 }
 
 /** Whom a group may be on, now or soon. */

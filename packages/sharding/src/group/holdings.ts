@@ -47,6 +47,8 @@ export interface StoredHoldings {
   /** See `Serving`. Absent: none. */
   readonly stays?: readonly Stay[] | undefined;
   readonly isHalted?: true | undefined;
+  /** See the order `halt`. */
+  readonly isForced?: true | undefined;
 }
 
 /** Where an order stands in the log. */
@@ -67,8 +69,10 @@ export class Holdings {
   #unswept: KeyRange | undefined;
   #stays: readonly Stay[];
   #isHalted: boolean;
+  #isForced: boolean;
 
-  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted }: StoredHoldings) {
+  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced }: StoredHoldings) {
+    this.#isForced = isForced === true;
     this.#isHalted = isHalted === true;
     this.#held = new KeySet(held);
     this.#last = last;
@@ -88,12 +92,13 @@ export class Holdings {
       unswept: this.#unswept,
       ...(this.#stays.length === 0 ? undefined : { stays: this.#stays }),
       ...(this.#isHalted && { isHalted: true }),
+      ...(this.#isForced && { isForced: true }),
     };
   }
 
   serving(): Serving {
     return {
-      held: this.#held.ranges,
+      held: this.#isForced ? [] : this.#held.ranges,
       stays: this.#stays,
       settled: this.#coming === undefined ? this.#last : this.#last - 1,
     };
@@ -111,12 +116,14 @@ export class Holdings {
       coming: coming === undefined ? undefined : { round: coming.round, next: coming.next },
       isUnswept: this.#unswept !== undefined,
       held: this.#held.ranges,
-      ...(this.#isHalted && { halted: { range: (leaving ?? coming)?.range } }),
+      ...(this.#isHalted && {
+        halted: { range: (leaving ?? coming)?.range, ...(this.#isForced && { isForced: true }) },
+      }),
     };
   }
 
   serves(keys: Keys): boolean {
-    return rangesOf(keys).every((range) => this.#held.covers(range));
+    return rangesOf(keys).every((range) => !this.#isForced && this.#held.covers(range));
   }
 
   /** A command for these keys is applied: if they are being copied, they are copied again. */
@@ -166,6 +173,7 @@ export class Holdings {
         return;
       case 'halt':
         this.#isHalted = true;
+        this.#isForced ||= order.isForced === true;
         for (const range of order.drop) this.#held.delete(range);
         return;
       case 'settle':
@@ -186,6 +194,7 @@ export class Holdings {
     }
     this.#last = move;
     this.#isHalted = false;
+    this.#isForced = false;
     [this.#leaving, this.#coming, this.#unswept] = [undefined, undefined, undefined];
   }
 

@@ -58,9 +58,10 @@ export type Order =
   | { readonly type: 'sweep'; readonly move: number }
   /**
    * A recovery begins, unless the group has heard of `move`: only `settle` has an effect from now on. The group stops
-   * to serve `drop`, and deletes nothing.
+   * to hold `drop`, and deletes nothing. With `isForced`, it serves no key until `settle`: its log may lack the end of
+   * a move, so its ranges may belong to other groups.
    */
-  | { readonly type: 'halt'; readonly move: number; readonly drop: readonly KeyRange[] }
+  | { readonly type: 'halt'; readonly move: number; readonly drop: readonly KeyRange[]; readonly isForced?: true }
   /**
    * A recovery ends: the group serves `held`, deletes all other keys, and takes part in no move. The bytes, if any, are
    * the app's `commandAfterRestore`.
@@ -90,10 +91,10 @@ export interface Standing {
   readonly coming?: ComingStanding | undefined;
   /** Whether a copy is left that has to be swept. */
   readonly isUnswept: boolean;
-  /** What it serves. */
+  /** What it serves, unless `halted.isForced`: then it only claims these ranges. */
   readonly held: readonly KeyRange[];
   /** Only between `halt` and `settle`: the range of the move that it has stopped in, if any. */
-  readonly halted?: { readonly range?: KeyRange | undefined } | undefined;
+  readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
 }
 
 export interface LeavingStanding {

@@ -11,7 +11,8 @@ export interface StoredShard {
 /** The snapshot of the app, behind what the library keeps. */
 export function shardSnapshot(shard: StoredShard, app: SnapshotSource): SnapshotSource {
   // Until its first move, the first group may have members that run without shards. They read only the app's state.
-  if (shard.holdings.last === 0 && shard.holdings.held.length > 0) return app;
+  const { last, held, isHalted } = shard.holdings;
+  if (last === 0 && held.length > 0 && isHalted !== true) return app;
   return {
     read: async function* () {
       yield encodeFrame(shard);

@@ -40,11 +40,7 @@ export function assessLosses(hosts: readonly HostState[], lost: readonly string[
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.filter((id) => !isRetired(map, id))]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
   const responds = (id: string): boolean => hosts.some((host) => host.id === id);
-  const used = groups.flatMap(({ id, newest }) =>
-    newest === undefined
-      ? (groupOf(map, id)?.hosts ?? [])
-      : membersOf(newest.configuration).map((member) => hostOfReplica(member.id) as string),
-  );
+  const used = groups.flatMap((loss) => possibleHosts(loss, map));
   const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
   if (silent.length > 0)
     refuse(`no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`);
@@ -53,6 +49,16 @@ export function assessLosses(hosts: readonly HostState[], lost: readonly string[
     if (witness !== undefined) refuse(`${id} is not lost: it is connected to ${witness.id}`);
   }
   return { hosts, lost, map, groups };
+}
+
+/** The hosts that may have data of a group. A survivor may be a former member, and the map may be stale. */
+function possibleHosts({ id, hasMajority, newest }: GroupLoss, map: ShardMap): string[] {
+  const members = newest === undefined ? [] : membersOf(newest.configuration).map((member) => hostOfReplica(member.id));
+  if (hasMajority) return members;
+  // Without the directory, any host may have a group that no known map has.
+  if (id === DIRECTORY) return [...members, ...Object.keys(map.hosts)];
+  const record = groupOf(map, id);
+  return [...members, ...(record === undefined ? [] : hostsOf(record))];
 }
 
 function hasData({ lastIndex, failure }: ReplicaState): boolean {

@@ -4,6 +4,7 @@ import { DIRECTORY } from '../directory/directory-app.js';
 import {
   groupOf,
   hostsOf,
+  hostWithStore,
   isLaterGroup,
   type ShardGroup,
   type ShardHostRecord,
@@ -21,7 +22,8 @@ export function withRealMembers(losses: Losses, isStale: (group: string) => bool
   for (const { newest } of losses.groups)
     for (const { id, address } of newest === undefined ? [] : membersOf(newest.configuration))
       hosts[hostOfReplica(id)] ??= { address };
-  for (const { id, address, zone, store } of losses.hosts) hosts[id] = { ...hosts[id], address, zone, store };
+  for (const { id, address, zone, store } of losses.hosts)
+    hosts[id] = hostWithStore({ ...hosts[id], address, zone }, store);
   const everyHost = [...new Set([...Object.keys(hosts), ...losses.lost])];
   const groups = { ...map.groups };
   for (const loss of losses.groups) {
@@ -59,12 +61,13 @@ export function recordOf(
   };
 }
 
-/** Lost hosts that do not run again are forgotten, or drained if groups still count them as members. */
+/** Lost hosts that do not run again are forgotten, or drained until they return if groups still have them. */
 export function withoutLostHosts(map: ShardMap, { lost, hosts: states }: Losses): ShardMap {
   const used = new Set(Object.values(map.groups).flatMap(hostsOf));
   const hosts = Object.entries(map.hosts).flatMap(([id, host]): [string, ShardHostRecord][] => {
     if (!lost.includes(id) || states.some((state) => state.id === id)) return [[id, host]];
-    return used.has(id) ? [[id, { ...host, isLeaving: true }]] : [];
+    if (!used.has(id)) return [];
+    return [[id, host.isLeaving === true ? host : { ...host, isLeaving: true, isLost: true }]];
   });
   return { ...map, hosts: Object.fromEntries(hosts) };
 }

@@ -6,10 +6,11 @@ import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import { isLaterGroup, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import { groupOf, isLaterGroup, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { encodeOrder, RECOVERY_SINCE, type Standing } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
+import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
 import { assessLosses, type GroupLoss, type Losses, refuse } from './losses.js';
@@ -45,6 +46,8 @@ export interface RecoveryResult {
   readonly recovered: readonly RecoveredGroup[];
   /** Groups that still have no majority, and whether a replica of them has survived. */
   readonly unavailable: readonly { readonly group: string; readonly hasSurvivor: boolean }[];
+  /** Recovered groups that serve no key yet, because their ranges depend on an unavailable group or a missing range. */
+  readonly waiting: readonly string[];
   /** Ranges of which no group had a complete copy. They are served only with `allowEmpty`. */
   readonly missing: readonly ShardRange[];
   /** The map from now on. Undefined if the directory still has no majority. */
@@ -78,9 +81,10 @@ interface Site {
  * It keeps no state of its own, so it can be repeated after a crash at any step:
  *
  * 1. Groups in a move are halted, so that no source deletes what a recovered target lacks.
- * 2. Each lost shard goes on from its newest replica. It is halted by the same write.
- * 3. The map is made from the logs of the groups. A lost directory goes on with it, again by one write.
- * 4. Each halted group is told what it serves.
+ * 2. Each lost shard goes on from its newest replica. The same write halts it: it keeps its keys, and serves none.
+ * 3. Once no survivor is left without a majority, the map is made from the logs of the groups, and committed. A lost
+ *    directory goes on with it, again by one write.
+ * 4. Each halted group is told what it serves. Only this step deletes keys.
  */
 class Recovery {
   readonly #site: Site;
@@ -105,14 +109,16 @@ class Recovery {
   async #recoverShards(isFirstAttempt: boolean): Promise<void> {
     const losses = await this.#assess();
     const standings = await this.#standings(losses);
-    const due = losses.groups.filter((loss) => this.#isDue(loss));
+    const due = losses.groups.filter((loss) => this.#isDue(losses, loss));
     if (isFirstAttempt) this.#checkNeed(losses, due, standings);
+    this.#checkGroup(losses);
     const shards = due.filter(({ id }) => id !== DIRECTORY);
     if (shards.length > 0) await this.#haltMoves(losses, standings, shards);
     for (const loss of shards) {
-      const served = [...standings.values()].flatMap(({ held }) => held);
-      const drop = loss.newest === undefined ? [ALL_KEYS] : served;
-      await this.#force(losses, loss, () => encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop }));
+      // A survivor keeps all its claims for `assignRanges`. An empty replica of the first group would claim all keys.
+      const drop = loss.newest === undefined ? [ALL_KEYS] : [];
+      const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop, isForced: true });
+      await this.#force(losses, loss, () => halt);
     }
   }
 
@@ -134,9 +140,24 @@ class Recovery {
     return withRealMembers(losses, () => true);
   }
 
-  #isDue({ id, hasMajority, newest }: GroupLoss): boolean {
+  #isDue(losses: Losses, { id, hasMajority, newest }: GroupLoss): boolean {
     const { group = id, allowEmpty = false } = this.#options;
-    return !hasMajority && group === id && (newest !== undefined || id === DIRECTORY || allowEmpty);
+    return (
+      !hasMajority &&
+      group === id &&
+      (newest !== undefined || id === DIRECTORY || allowEmpty || isLostTarget(losses, id))
+    );
+  }
+
+  /** No range can be assigned without the claims of all survivors, and only a group with a majority reports them. */
+  #checkGroup(losses: Losses): void {
+    const { group } = this.#options;
+    const others = unreadShards(losses).filter((id) => id !== group);
+    if (group !== undefined && others.length > 0)
+      refuse(
+        `group ${group} cannot be recovered alone: ${others.join(', ')} also lost the majority, and a survivor may ` +
+          'have newer data of its keys. Recover all groups together',
+      );
   }
 
   #checkNeed({ groups, hosts, lost, map }: Losses, due: readonly GroupLoss[], standings: Map<string, Standing>): void {
@@ -151,7 +172,11 @@ class Recovery {
     if (due.length > 0 || isUnfinished || isMapWrong) return;
     if (groups.some(({ id, hasMajority }) => !hasMajority && (group ?? id) === id)) return;
     const running = hosts.find(({ id, replicas }) => lost.includes(id) && replicas.some((each) => each.lastIndex > 0));
-    const cause = running === undefined ? '' : `${running.id} responds with its data, and `;
+    const unknown = lost.filter((id) => !Object.hasOwn(map.hosts, id));
+    const cause = [
+      ...(unknown.length === 0 ? [] : [`the map has no host ${unknown.join(', ')}, and `]),
+      ...(running === undefined ? [] : [`${running.id} responds with its data, and `]),
+    ].join('');
     refuse(
       `${cause}${group === undefined ? 'each group' : `group ${group}`} has a majority: there is nothing to recover`,
     );
@@ -219,13 +244,17 @@ class Recovery {
 
   async #finish(): Promise<RecoveryResult> {
     const losses = await this.#assess();
+    const [unread] = unreadShards(losses);
+    if (unread !== undefined) throw new AppError(STALE, `group ${unread} has lost its majority meanwhile: try again`);
     const directory = directoryOf(losses);
     const unavailable = losses.groups
-      .filter((loss) => !loss.hasMajority && (loss !== directory || !this.#isDue(loss)))
+      .filter((loss) => !loss.hasMajority && (loss !== directory || !this.#isDue(losses, loss)))
       .map(({ id, newest }) => ({ group: id, hasSurvivor: newest !== undefined }));
     const result = { recovered: this.#recovered, unavailable };
-    if (unavailable.some(({ group }) => group === DIRECTORY)) return { ...result, missing: [], map: undefined };
     const standings = await this.#standings(losses);
+    const forced = [...standings].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
+    if (unavailable.some(({ group }) => group === DIRECTORY))
+      return { ...result, waiting: forced, missing: [], map: undefined };
     await this.#haltMoves(losses, standings, []);
     const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
     const map = await this.#writeMap(losses, standings, assignment);
@@ -233,7 +262,8 @@ class Recovery {
     await Promise.all(losses.hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
     for (const [id, held] of assignment.held) await this.#settle(losses, id, standings.get(id), held, map.epoch);
     const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
-    return { ...result, unavailable: left, missing: assignment.missing, map };
+    const waiting = forced.filter((id) => !assignment.held.has(id));
+    return { ...result, unavailable: left, waiting, missing: assignment.missing, map };
   }
 
   async #writeMap(losses: Losses, standings: Map<string, Standing>, { shards, moves }: Assignment): Promise<ShardMap> {
@@ -252,9 +282,7 @@ class Recovery {
       // Later replicas get epochs as their numbers, which must be above that of an empty replica.
       map = completed({ ...map, epoch: highestEpoch(losses) + 1 });
       await this.#raiseVersion(losses, DIRECTORY);
-      const command = directoryCodec.command.encode({ type: 'recover', map, expected: losses.map.epoch });
-      await this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => client.write(command));
-      return map;
+      return this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
     }
     await this.#force(losses, directory, (member) => {
       const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
@@ -281,13 +309,30 @@ class Recovery {
     }
     const address = losses.groups.find((loss) => loss.id === id)?.newest?.host.address ?? '';
     const command = isGaining ? await askHost(client, address, 'RestoreCommand', id, timeout) : '';
-    const order = encodeOrder({ type: 'settle', move, held }, Buffer.from(command, 'base64'));
-    await groups.call(id, this.#routes(losses), (group) => group.write(order));
+    const orders = new GroupOrders(groups, this.#routes(losses));
+    const { halted } = await orders.give(id, { type: 'settle', move, held }, Buffer.from(command, 'base64'));
+    if (halted !== undefined) throw new AppError(STALE, `group ${id} knows of a later map: try again`);
   }
 }
 
 function directoryOf({ groups }: Losses): GroupLoss {
   return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
+}
+
+/** The shards that have a survivor but no majority. */
+function unreadShards({ groups }: Losses): string[] {
+  return groups
+    .filter(({ id, hasMajority, newest }) => !hasMajority && newest !== undefined && id !== DIRECTORY)
+    .map(({ id }) => id);
+}
+
+/** Whether the group was on a lost host, and had no keys but those of a move that its source still serves. */
+function isLostTarget({ map, lost }: Losses, id: string): boolean {
+  return (
+    map.moves.some(({ target, phase }) => target === id && (phase === 'copy' || phase === 'cancel')) &&
+    !map.shards.some(({ group }) => group === id) &&
+    groupOf(map, id)?.hosts.some((host) => lost.includes(host)) === true
+  );
 }
 
 /** Numbers of moves, of groups and of replicas are epochs too. */

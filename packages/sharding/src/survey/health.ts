@@ -93,6 +93,7 @@ function isServed(view: ServiceView, shard: ShardRange): boolean {
   if (!view.isAvailable(shard.group)) return false;
   const standing = view.leader(shard.group)?.standing;
   if (standing === undefined) return true;
+  if (standing.halted?.isForced === true) return false;
   const moves = view.map.moves.filter(({ source, target }) => source === shard.group || target === shard.group);
   const moving = moves.filter(({ source, target }) => view.isAvailable(source) && view.isAvailable(target));
   const served = new KeySet(standing.held);

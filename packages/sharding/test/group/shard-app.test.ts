@@ -101,6 +101,18 @@ describe('the app of a shard', () => {
     }
   });
 
+  it('serves no key between a forced recovery and its end, also after a snapshot', async () => {
+    const forced = new ShardApp(mapApp(), { begins: 'with everything' });
+    await forced.apply(entries(put('a'), encodeOrder({ type: 'halt', move: 9, drop: [], isForced: true })));
+    const told: unknown[] = [];
+    const app = new ShardApp({ ...mapApp(), onServing: ({ held }) => told.push(held) }, { begins: 'with everything' });
+    await app.install(await stored(forced.snapshot!()));
+    const held = [{ from: '', to: 'm' }];
+    const answers = await app.apply(entries(put('b'), encodeOrder({ type: 'settle', move: 9, held }), put('b')));
+    expect(answers.map(codeOf)).to.deep.equal([NOT_HERE, 'none', 'none']);
+    expect(told).to.deep.equal([[], held]);
+  });
+
   it('goes on from the state of an app that was not sharded', async () => {
     const former = mapApp();
     void former.apply(entries(put('a')));

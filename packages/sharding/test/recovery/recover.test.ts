@@ -1,35 +1,11 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { type RaftError, type RaftGroup, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
+import { type RaftGroup, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { DirectoryClient, EMPTY_MAP, encodeOrder } from '../../src/index.js';
 import { assignRanges } from '../../src/recovery/assign-ranges.js';
-import { Hosts, until } from '../support/hosts.js';
-
-const THREE = ['h1', 'h2', 'h3'];
-const refusalOf = (call: Promise<unknown>): Promise<string> =>
-  call.then(
-    () => expect.fail('it succeeded'),
-    (error: unknown) => (error as RaftError).message,
-  );
-
-/** The directory and `main` are on h1 to h3. The keys from "m" on are in a group on the given hosts. */
-async function started(on: readonly string[], spare = ['h4', 'h5']): Promise<[Hosts, string]> {
-  const hosts = new Hosts(THREE, { policy: { automatic: false, balanceAfter: 50 } });
-  await hosts.start([...THREE, ...spare]);
-  await hosts.untilHealthy();
-  const group = await hosts.split('m', on);
-  await Promise.all([hosts.put('a', 'first'), hosts.put('z', 'second')]);
-  const { id } = await hosts.admin.map();
-  await until(
-    'all replicas and notes are current',
-    () =>
-      [...THREE, ...spare].every((host) => hosts.host(host)?.note?.includes(id ?? '?') === true) &&
-      new Set(on.map((host) => hosts.replica(host, group)?.status().appliedIndex)).size === 1 &&
-      new Set(THREE.map((host) => hosts.replica(host, 'main')?.status().appliedIndex)).size === 1,
-  );
-  return [hosts, group];
-}
+import { type Hosts, until } from '../support/hosts.js';
+import { refusalOf, started, THREE } from '../support/recovery.js';
 
 async function openSession(...replicas: readonly (RaftGroup | undefined)[]): Promise<number> {
   const leader = await until('one leads', () => replicas.find((each) => each?.consensusState.role === 'leader'));
@@ -57,6 +33,7 @@ describe('ShardAdmin.recover', function () {
   it('refuses hosts that are not lost, and hosts that are not accounted for', async () => {
     const [service] = await started(['h3', 'h4', 'h5']);
     await using hosts = service;
+    expect(await refusalOf(hosts.admin.recover({ hosts: ['n9'] }))).to.include('the map has no host n9');
     expect(await refusalOf(hosts.admin.recover({ hosts: ['h4', 'h5'] }))).to.include('h4 responds with its data');
     await hosts.stop('h4', 'h5');
     expect(await refusalOf(hosts.admin.recover({ hosts: ['h4'] }))).to.include('no response from h5');
@@ -237,6 +214,29 @@ describe('ShardAdmin.recover', function () {
     await hosts.start(['h3']);
     await hosts.start(['h4']);
     await until('h4 is told', () => hosts.replica('h4', group)?.failure?.code === 'REMOVED');
+  });
+
+  it('ends a split whose new group has no data yet, without permission to lose keys', async () => {
+    const [service] = await started(THREE);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await hosts.directory('h1').change({ type: 'move', range: { from: 'x' }, to: ['h3', 'h4', 'h5'] });
+    const { unavailable, waiting, missing, map } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
+    expect([unavailable, waiting, missing, map?.moves]).to.deep.equal([[], [], [], []]);
+    await hosts.admin.merge('m');
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+  });
+
+  it('drains a lost host that a group still has, until it joins with an empty directory', async () => {
+    const [service] = await started(['h3', 'h4']);
+    await using hosts = service;
+    await hosts.wipe('h3');
+    const { map } = await hosts.admin.recover({ hosts: ['h3'] });
+    expect(map?.hosts['h3']).to.include({ isLeaving: true, isLost: true });
+    await hosts.start(['h3'], { initial: 'existing' });
+    const store = await hosts.storeOf('h3');
+    const joined = await hosts.untilMap('has the new store', (each) => each.hosts['h3']?.store === store);
+    expect(joined.hosts['h3']).to.deep.equal({ address: 'mem:h3', isLeaving: false, store });
   });
 
   it('ends a move whose source is lost', async () => {

@@ -34,6 +34,7 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly redialTime?: number;
   /** Runs only the first group, as a service does that has no shards yet. */
   readonly withoutShards?: boolean;
+  readonly maxEntryBytes?: number;
   /** Called before the duties begin. */
   readonly prepare?: (host: RaftHost) => void;
 }
@@ -66,7 +67,7 @@ export class Hosts implements AsyncDisposable {
   }
 
   async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
-    const { withoutShards = false, ...given } = options;
+    const { withoutShards = false, maxEntryBytes, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
     const duties = new ShardDuties({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
@@ -84,6 +85,7 @@ export class Hosts implements AsyncDisposable {
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
         consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
         storedGroups: duties.storedGroups,
+        ...(maxEntryBytes !== undefined && { limits: { maxEntryBytes } }),
         services: withoutShards ? [] : duties.services,
         ...(withoutShards && { groups: { main: duties.storedGroups('main') } }),
       },
