@@ -1,4 +1,4 @@
-import type { RaftClient } from '@lolraft/raft-client';
+import type { Answer } from '@lolraft/raft-client';
 import { isTooLarge } from '../client/copy-piece.js';
 import type { MapEdit } from '../directory/changes.js';
 import { directoryCodec } from '../directory/directory-app.js';
@@ -11,7 +11,7 @@ import type { ShardMap } from '../directory/shard-map.js';
  * @throws {AppError} with `appCode` `STALE` if the directory has another map than `before`, or gets one meanwhile.
  */
 export async function amendMap(
-  client: Pick<RaftClient, 'write'>,
+  client: { write(command: Uint8Array): Promise<Answer> },
   before: ShardMap,
   after: ShardMap,
 ): Promise<ShardMap> {

@@ -60,9 +60,10 @@ describe('amendMap', function () {
     await hosts.stop('h4', 'h5');
     await refusalOf(hosts.admin.move({ from: 'x' }, 'main', { timeout: 1 }));
     let isChanged = false;
+    const calls: { write(command: Uint8Array, options?: object): Promise<unknown> } = RaftClient.prototype;
     // eslint-disable-next-line @typescript-eslint/unbound-method -- it is called with its `this` below
-    const { write } = RaftClient.prototype;
-    RaftClient.prototype.write = async function (command, options) {
+    const { write } = calls;
+    calls.write = async function (command, options) {
       if (!isChanged && Buffer.from(command).includes('"type":"amend"')) {
         isChanged = true;
         await hosts.admin.drain('h5');
@@ -70,7 +71,7 @@ describe('amendMap', function () {
       return write.call(this, command, options);
     };
     const { map } = await hosts.admin.recover({ hosts: ['h4', 'h5'] }).finally(() => {
-      RaftClient.prototype.write = write;
+      calls.write = write;
     });
     expect(isChanged).to.equal(true);
     expect(JSON.stringify(map).length).to.be.above(2_048);
