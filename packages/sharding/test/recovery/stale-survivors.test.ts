@@ -91,6 +91,11 @@ describe('ShardAdmin.recover with stale survivors', function () {
     await hosts.start(['h3']);
     const { unavailable, waiting } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
     expect([unavailable, waiting]).to.deep.equal([[{ group: target, hasSurvivor: false }], [source]]);
+    const { unserved } = await until('it has a leader', async () => {
+      const health = await hosts.admin.health();
+      return health.groups.some(({ id, state }) => id === source && state !== 'unavailable') && health;
+    });
+    expect(unserved.map(({ group }) => group)).to.deep.equal([source, target]);
     expect((await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true })).waiting).to.deep.equal([]);
     expect(await hosts.get('z')).to.equal('second');
   });
