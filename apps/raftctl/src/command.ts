@@ -3,6 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
 import type { Command } from 'commander';
 import type { Context } from './context.js';
+import { atGroupHosts } from './online/group-hosts.js';
 
 /** Options that every command has. */
 export interface GlobalOptions extends ConnectionOptions {
@@ -73,15 +74,16 @@ export class Calls {
     return (...given) => {
       const command = given.at(-1) as Command;
       const isNamed = command.getOptionValueSourceWithGlobals('timeout') !== 'default';
-      const action = this.offline<Options, Args>(async (call, ...args) => {
-        const connection = this.#context.connect(call.options);
-        await using client = new RaftClient(connection);
-        const { endpoints, timeout } = connection;
-        const runs = (): Promise<number> =>
-          run({ ...call, client, connection, endpoints, namedTimeout: isNamed ? timeout : undefined }, ...args);
-        if (showsNodes || call.json) return await runs();
-        return await tellingWaits(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
-      });
+      const action = this.offline<Options, Args>((call, ...args) =>
+        atGroupHosts(this.#context.connect(call.options), async (connection) => {
+          await using client = new RaftClient(connection);
+          const { endpoints, timeout } = connection;
+          const runs = (): Promise<number> =>
+            run({ ...call, client, connection, endpoints, namedTimeout: isNamed ? timeout : undefined }, ...args);
+          if (showsNodes || call.json) return await runs();
+          return await tellingWaits(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
+        }),
+      );
       return action(...given);
     };
   }

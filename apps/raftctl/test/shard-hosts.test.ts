@@ -24,6 +24,10 @@ describe('raftctl with the hosts of a sharded service', function () {
     await using service = await started();
     service.endpoint = 'n4';
     expect(await succeeds(service, 'status')).to.match(/\nn1 +mem:n1 +voter[^]*"m" +shard-\d+ +n1, n2, n3 +n\d +3\/3/);
+    expect(await succeeds(service, 'members')).to.match(/\nn1 +voter/);
+    expect(await succeeds(service, 'status', '--group', 'directory')).to.match(/\nn1 +mem:n1 +voter/);
+    await succeeds(service, 'prioritize', 'n1', '1');
+    expect((await service.raftctl(['members', '--group', 'none'])).err).to.include('runs no group "none"');
     await service.stop('n3');
     const degraded = await service.raftctl(['status']);
     expect(degraded.code).to.equal(1);
@@ -33,6 +37,9 @@ describe('raftctl with the hosts of a sharded service', function () {
     const { code, out } = await service.shards(['ls']);
     expect(code).to.equal(1);
     expect(out).to.include('the keys from "m" to the end are not served').and.include('the directory is unavailable');
+    const removal = await service.raftctl(['remove', 'n3'], undefined, 1_000);
+    expect(removal.code).to.equal(1);
+    expect(removal.err).to.include('raftctl recover --host n2 --host n3');
   });
 
   it('renews and replaces a host in all its groups', async () => {
@@ -43,6 +50,9 @@ describe('raftctl with the hosts of a sharded service', function () {
     expect(await succeeds(service, 'renew', 'n3')).to.include('done');
     await succeeds(service, 'status');
     await service.stop('n2');
+    const mistaken = await service.raftctl(['replace', 'n2', '--with', 'n4', '--address', 'mem:n3']);
+    expect(mistaken.code).to.equal(2);
+    expect(mistaken.err).to.include('n4 is at mem:n4, not at mem:n3');
     await succeeds(service, 'replace', 'n2', '--with', 'n4', '--address', 'mem:n4');
     expect((await succeeds(service, 'status')).match(/n1, n3, n4 +n\d +3\/3/g)).to.have.length(3);
   });
@@ -64,7 +74,8 @@ describe('raftctl with the hosts of a sharded service', function () {
     await using service = await started();
     expect(await succeeds(service, 'shards', 'resume')).to.match(/automatic +true/);
     expect(await succeeds(service, 'shards', 'pause')).to.match(/automatic +false/);
-    for (const setting of ['colour=1', 'maxChanges=0', 'replaceAfter', 'automatic=yes'])
+    for (const setting of ['colour=1', 'maxChanges=0', 'replaceAfter', 'replaceAfter=10', 'automatic=yes'])
       expect((await service.shards(['policy', setting])).code, setting).to.equal(2);
+    for (const action of ['drain', 'undrain']) expect((await service.shards([action, 'n9'])).code, action).to.equal(2);
   });
 });

@@ -4,7 +4,6 @@ import { RaftClient } from '@lolraft/raft-client';
 import {
   AbortedError,
   type ClusterId,
-  clusterId,
   DEFAULT_GROUP,
   IdentityMismatchError,
   RaftError,
@@ -14,6 +13,7 @@ import {
 } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
+import { askIdentity } from './node-identity.js';
 import type { Settings } from './settings.js';
 
 /** What one member may take to answer. */
@@ -91,8 +91,8 @@ export async function askMembers(options: JoinOptions): Promise<Answer> {
 }
 
 async function ask(client: RaftClient, address: string, timeout: number, signal: AbortSignal): Promise<Answer> {
-  const status = await client.status(address, { timeout, signal });
-  return { cluster: clusterId(status.clusterId), address };
+  const { cluster } = await askIdentity(client, address, { timeout, signal });
+  return { cluster, address };
 }
 
 /** Why each of them has not answered. @throws what was no failure of a call. */

@@ -3,6 +3,7 @@ import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import type { NodeId, RaftHost } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
+import { askIdentity } from './node-identity.js';
 
 /** Milliseconds between two looks, and that a member may take to answer. */
 const LOOK_MS = 1_000;
@@ -63,13 +64,13 @@ export class MovedMembers {
     await using client = new RaftClient({ transport: this.#transport, endpoints: addresses, group });
     const options = { timeout: LOOK_MS, signal: this.#end.signal };
     const answers = await Promise.allSettled(
-      addresses.map(async (address) => ({ address, status: await client.status(address, options) })),
+      addresses.map(async (address) => ({ address, ...(await askIdentity(client, address, options)) })),
     );
     return new Map(
       answers.flatMap((answer) => {
         // Whoever does not answer is asked again.
-        if (answer.status === 'rejected' || answer.value.status.clusterId !== this.#host.clusterId) return [];
-        return [[answer.value.status.id, answer.value.address] as const];
+        if (answer.status === 'rejected' || answer.value.cluster !== this.#host.clusterId) return [];
+        return [[answer.value.id, answer.value.address] as const];
       }),
     );
   }

@@ -29,6 +29,7 @@ import { Operations } from './operations.js';
 import { HttpAccess } from './http-access.js';
 import { HttpPassOn } from './http-pass-on.js';
 import type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
+import { identityService } from './node-identity.js';
 import { NodeMetrics } from './node-metrics.js';
 import { checkNotRemoved } from './removed-mark.js';
 import { ignoredRestore, restoreSource } from './backup/restore-source.js';
@@ -242,7 +243,11 @@ async function startHost(
     // An app that places groups here may place many, of which most have nothing to do at a time.
     consensus: { heartbeatInterval, electionTimeoutMin, electionTimeoutMax, rest: placed !== undefined },
     ...(maxEntryBytes === undefined ? undefined : { limits: { maxEntryBytes } }),
-    services: (host) => [...(composition.services?.(host) ?? []), metrics.mount(host, composition.metrics?.() ?? [])],
+    services: (host) => [
+      ...(composition.services?.(host) ?? []),
+      metrics.mount(host, composition.metrics?.() ?? []),
+      ...(placed === undefined ? [] : [identityService(host)]),
+    ],
   });
 }
 

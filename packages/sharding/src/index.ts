@@ -59,6 +59,6 @@ export { ShardAdmin, type AdminCallOptions } from './admin/shard-admin.js';
 export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js';
 export type { RecoveredGroup, RecoveryOptions, RecoveryResult } from './recovery/recover.js';
 /** @internal */
-export { serviceLines } from './admin/health-text.js';
+export { recoveryAdvice, serviceLines } from './admin/health-text.js';
 /** @internal */
 export { shardsStatus } from './admin/shards-status.js';

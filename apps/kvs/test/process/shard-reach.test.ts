@@ -2,8 +2,23 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { mapAt } from '@lolraft/sharding/client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { ShardedStore } from './support/sharded-store.js';
+
+describe('a new node of a store with shards', function () {
+  this.timeout(120_000);
+
+  it('joins by a host that has no replica', async () => {
+    const fleet = await Fleet.found(['n1'], 3, ['--shards', '1', '--replicas', '1']);
+    await using store = new ShardedStore(fleet, ['n1']);
+    await store.cut(1);
+    await fleet.join('n2', ['n1']);
+    await fleet.join('n3', ['n2']);
+    await until(async () => 'n3' in (await store.admin.map()).hosts, 'the map has n3');
+    expect((await store.admin.map()).groups['directory']?.hosts).to.deep.equal(['n1']);
+  });
+});
 
 describe('a new client of a store with shards', function () {
   this.timeout(120_000);

@@ -44,7 +44,7 @@ function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
   if (voter === true)
     throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
   const change = { type: 'replace', id: memberId(id), by: { id: memberId(by), address } } as const;
-  return forHost(call, { type: 'replace', id, by }, () => makeChangeAsked(call, [change]));
+  return forHost(call, { type: 'replace', id, by, address }, () => makeChangeAsked(call, [change]));
 }
 
 export function changeCommands(calls: Calls): Command[] {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli-kit';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
-import { hostsOf, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
+import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import type { ChangeFlags } from './change.js';
 import { applyPlans, isAgreed, timeoutOf } from './shard-plans.js';
@@ -13,7 +13,7 @@ const INTERVAL = 250;
 /** A change of all replicas of a host. */
 export type HostChange =
   | { readonly type: 'renew' | 'remove'; readonly id: string }
-  | { readonly type: 'replace'; readonly id: string; readonly by: string };
+  | { readonly type: 'replace'; readonly id: string; readonly by: string; readonly address: string };
 
 type HostCall = OnlineCall<ChangeFlags>;
 
@@ -27,14 +27,33 @@ export async function changeHost(call: HostCall, change: HostChange): Promise<nu
   if (call.options.expected !== undefined || call.options.force === true)
     throw new InvalidArgumentError('with shards, --expected and --force are for one group: name it with --group');
   const count = groupsOn(health.map, id).length;
+  if (change.type === 'replace') checkAddress(health.map, change);
   if (change.type === 'renew') {
     const line = `${id} loses its votes in ${count} groups, and gets them back with an empty data directory`;
     return (await isAgreed(call, [line])) ? await renew(admin, call, id) : EXIT.failed;
   }
-  if (!(await isAgreed(call, [`the ${count} replicas of ${id} go to other hosts, and ${id} is forgotten`])))
-    return EXIT.failed;
-  if (change.type === 'replace') await untilUp(admin, call, change.by);
-  return await remove(admin, call, id, health);
+  const learnerOf = health.hosts.find((host) => host.id === id)?.learnerOf ?? [];
+  const lines = [
+    ...learnerOf.map((group) => `${id} stops being a learner of ${group}`),
+    `the ${count} replicas of ${id} go to other hosts, and ${id} is forgotten`,
+  ];
+  if (!(await isAgreed(call, lines))) return EXIT.failed;
+  if (change.type === 'replace') checkAddress(await untilUp(admin, call, change.by), change);
+  let code: number = EXIT.failed;
+  try {
+    code = await remove(admin, call, id, health);
+    return code;
+  } finally {
+    if (code !== EXIT.ok && !call.json)
+      for (const line of recoveryAdvice(health)) call.terminal.note(`raftctl: ${line}`);
+  }
+}
+
+/** Hosts register their own addresses. @throws {InvalidArgumentError} if the map contradicts the given one. */
+function checkAddress({ hosts }: ShardMap, { by, address }: Extract<HostChange, { type: 'replace' }>): void {
+  const own = Object.hasOwn(hosts, by) ? hosts[by]?.address : undefined;
+  if (own !== undefined && own !== address)
+    throw new InvalidArgumentError(`${by} is at ${own}, not at ${address}: correct --with or --address`);
 }
 
 function groupsOn({ groups }: ShardMap, host: string): string[] {
@@ -50,10 +69,14 @@ async function renew(admin: ShardAdmin, call: HostCall, id: string): Promise<num
   return EXIT.ok;
 }
 
-async function untilUp(admin: ShardAdmin, { namedTimeout = NEW_HOST_TIMEOUT }: HostCall, id: string): Promise<void> {
+async function untilUp(
+  admin: ShardAdmin,
+  { namedTimeout = NEW_HOST_TIMEOUT }: HostCall,
+  id: string,
+): Promise<ShardMap> {
   for (const deadline = performance.now() + namedTimeout; ; ) {
-    const { hosts } = await admin.health();
-    if (hosts.some((host) => host.id === id && host.problem === undefined)) return;
+    const { map, hosts } = await admin.health();
+    if (hosts.some((host) => host.id === id && host.problem === undefined)) return map;
     if (performance.now() >= deadline)
       throw new DeadlineExceededError(
         'not_applied',

@@ -8,6 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import { memberId, resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
+import { isGroupElsewhere } from './group-hosts.js';
 
 /**
  * What the nodes say, and the account to go by.
@@ -27,7 +28,8 @@ export function requireAnswer({ answers, best }: Survey): Survey & { readonly be
       `${stranger.endpoint} wants to know who asks (--token-file): ${stranger.error.message}`,
     );
   const reasons = answers.map((answer) => ('error' in answer ? answer.error.message : '')).join('; ');
-  throw new UnavailableError(`no node answers: ${reasons}`, 'not_applied');
+  const cause = answers.flatMap((answer) => ('error' in answer ? [answer.error] : [])).find(isGroupElsewhere);
+  throw new UnavailableError(`no node answers: ${reasons}`, 'not_applied', cause);
 }
 
 /** The member of that id. @throws {InvalidArgumentError} */

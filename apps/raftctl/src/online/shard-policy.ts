@@ -8,11 +8,19 @@ type Settings = Parameters<ShardAdmin['configure']>[0];
 
 const TIMES: ReadonlySet<string> = new Set(['replaceAfter', 'balanceAfter', 'mergeAfter']);
 
+/** A unit is required: `replaceAfter=10` as milliseconds would rebuild the replicas of every host that restarts. */
+function duration(text: string, name: string): number {
+  const value = milliseconds(text, name, 0);
+  if (value > 0 && /\d$/.test(text))
+    throw new InvalidArgumentError(`${name} needs a unit (ms, s, m or h), as in ${name}=${text}m`);
+  return value;
+}
+
 function parse(text: string): [string, number | boolean] {
   const [, name, value] = /^(\w+)=(.*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined)
     throw new InvalidArgumentError(`write a setting as NAME=VALUE, not as ${JSON.stringify(text)}`);
-  if (name !== 'automatic') return [name, TIMES.has(name) ? milliseconds(value, name, 0) : wholeNumber(value, name)];
+  if (name !== 'automatic') return [name, TIMES.has(name) ? duration(value, name) : wholeNumber(value, name)];
   if (value !== 'true' && value !== 'false') throw new InvalidArgumentError('automatic must be true or false');
   return [name, value === 'true'];
 }

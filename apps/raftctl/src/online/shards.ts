@@ -102,6 +102,13 @@ async function move(admin: ShardAdmin, call: OnlineCall<ShardFlags>, at = '', gr
   return done(call, await admin.move(range, group, timeoutOf(call)));
 }
 
+async function drain(admin: ShardAdmin, call: OnlineCall, host: string, isLeaving: boolean): Promise<number> {
+  const { hosts } = await admin.founded(timeoutOf(call));
+  if (!Object.hasOwn(hosts, host)) throw new InvalidArgumentError(`there is no host ${host}`);
+  await admin.drain(host, isLeaving);
+  return plan(admin, call);
+}
+
 const ACTIONS: Readonly<
   Record<ShardAction, (admin: ShardAdmin, call: OnlineCall<ShardFlags>, ...args: string[]) => Promise<number>>
 > = {
@@ -114,14 +121,8 @@ const ACTIONS: Readonly<
   merge: async (admin, call, at = '') => done(call, await admin.merge(at, timeoutOf(call))),
   cancel: async (admin, call, id = '') =>
     done(call, await admin.cancel(wholeNumber(id, 'the number of the move'), timeoutOf(call))),
-  drain: async (admin, call, host = '') => {
-    await admin.drain(host);
-    return plan(admin, call);
-  },
-  undrain: async (admin, call, host = '') => {
-    await admin.drain(host, false);
-    return plan(admin, call);
-  },
+  drain: (admin, call, host = '') => drain(admin, call, host, true),
+  undrain: (admin, call, host = '') => drain(admin, call, host, false),
   forget: async (admin, call, host = '') => {
     await admin.forget(host);
     return done(call, await admin.map());

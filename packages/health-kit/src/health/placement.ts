@@ -1,12 +1,14 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { type CheckResult, isPassed } from './check.js';
 
-/** For a host whose groups change while it runs, such as one of a sharded service. Both methods must be quick. */
+/** For a host whose groups change while it runs, such as one of a sharded service. All methods must be quick. */
 export interface Placement {
   /** The groups in which this host should have a working voter. Undefined while that is not known. */
   groups(): readonly string[] | undefined;
   /** Whether the group is known to have too few working voters, though their hosts may be connected. */
   hasLostMajority(group: string): boolean;
+  /** Why the host is no part of the service, as after its removal. Such a host is not ready. */
+  problem?(): string | undefined;
 }
 
 /** A group that runs on the host. */
@@ -27,9 +29,8 @@ export function placedResults(placement: Placement, running: ReadonlyMap<string,
   const required = new Set(placed);
   // If no group works here, this host may be the one that is cut off.
   const isAnyWorking = [...running].some(([id, { own, shared }]) => required.has(id) && isPassed([...own, ...shared]));
-  const results: CheckResult[] = [
-    { name: 'placement', problem: placed === undefined ? 'the node does not know yet which groups it has' : undefined },
-  ];
+  const unknown = placed === undefined ? 'the node does not know yet which groups it has' : undefined;
+  const results: CheckResult[] = [{ name: 'placement', problem: placement.problem?.() ?? unknown }];
   for (const id of required)
     results.push({ name: `group/${id}/voter`, problem: voterProblem(running.get(id)?.status) });
   for (const [id, { status, own, shared }] of running)

@@ -39,6 +39,11 @@ describe('the readiness of a host with a placement', () => {
     expect(problems([], {})).to.deep.equal([]);
   });
 
+  it('fails if the host is no part of the service', () => {
+    const placement = { groups: () => [], hasLostMajority: () => false, problem: () => 'n1 was removed' };
+    expect(placedResults(placement, new Map())).to.deep.equal([{ name: 'placement', problem: 'n1 was removed' }]);
+  });
+
   it('only notes a group that has lost its majority elsewhere', () => {
     expect(problems(['a', 'b'], { a: {}, b: ALONE })).to.deep.equal(['!group/b/leader']);
     expect(problems(['a', 'b'], { a: {}, b: { hasLeader: false } }, ['b'])).to.deep.equal(['!group/b/leader']);

@@ -29,7 +29,10 @@ export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, t
   if (health !== undefined && map.directory !== undefined) shardRows.push(groupRow('-', map.directory, true));
   const hostRows = Object.entries(map.hosts).map(([id, { address, zone, isLeaving }]) => [
     id,
-    String(Object.values(map.groups).filter((group) => group.hosts.includes(id)).length),
+    String(
+      Object.values(map.groups).filter((group) => group.hosts.includes(id)).length +
+        (hosts.get(id)?.learnerOf.length ?? 0),
+    ),
     zone ?? '-',
     `${address}${isLeaving === true ? ' (drained)' : ''}`,
     ...hostCells(hosts.get(id)),
@@ -44,7 +47,7 @@ export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, t
         `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})` +
         progressText(moves[i]),
     ),
-    ...(health === undefined ? [] : [...policyLines(map), ...problemsOf(health)]),
+    ...(health === undefined ? [] : [...noteLines(health), ...policyLines(map), ...problemsOf(health)]),
   ];
 }
 
@@ -67,6 +70,17 @@ function progressText({ round, next, targetBytes = 0 }: Partial<MoveProgress> = 
   return `: round ${round + 1}${at}, the target has ${sizeText(targetBytes)}`;
 }
 
+/** What is worth knowing, but no problem. */
+function noteLines({ map, hosts }: ServiceHealth): string[] {
+  const learners = hosts.filter(({ learnerOf }) => learnerOf.length > 0);
+  return [
+    ...learners.map(({ id, learnerOf }) => `${id} is a learner of ${namesText(learnerOf)}`),
+    ...(hosts.length === 1 && map.replicas > 1
+      ? [`the service has one host, so each group has 1 of ${map.replicas} replicas`]
+      : []),
+  ];
+}
+
 function policyLines(map: ShardMap): string[] {
   if (policyOf(map).automatic) return [];
   const how = map.id === undefined ? 'see docs/upgrade.md' : '"raftctl shards resume" switches it on';
@@ -74,9 +88,9 @@ function policyLines(map: ShardMap): string[] {
 }
 
 /** @internal What an operator has to know or do, for people. Empty if all hosts and all replicas of shards work. */
-export function problemsOf({ map, hosts, groups, unserved }: ServiceHealth): string[] {
-  // A group without keys is new, or about to be removed.
-  const used = groups.filter(({ id }) => id === map.directory || map.shards.some(({ group }) => group === id));
+export function problemsOf(health: ServiceHealth): string[] {
+  const { map, hosts, unserved } = health;
+  const used = usedGroups(health);
   const down = hosts.filter(({ problem }) => problem !== undefined);
   const missing = new Map<string, string[]>();
   for (const { id, missing: replicas } of used)
@@ -91,6 +105,42 @@ export function problemsOf({ map, hosts, groups, unserved }: ServiceHealth): str
     ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
     ...down.map(({ id, problem = '' }) => `${id} is down (${problem}): start it, or "raftctl remove ${id}"`),
     ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
+    ...shortageLines(health),
+    ...recoveryAdvice(health),
+  ];
+}
+
+/** A group without keys is new, or about to be removed. */
+function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
+  return groups.filter(({ id }) => id === map.directory || map.shards.some(({ group }) => group === id));
+}
+
+/** For groups that have too few members, even if all of those work. */
+function shortageLines(health: ServiceHealth): string[] {
+  const { map } = health;
+  const short = usedGroups(health).filter(({ live, missing, wanted }) => live.length + missing.length < wanted);
+  if (short.length === 0) return [];
+  const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
+  const advice =
+    usable < map.replicas
+      ? `only ${usable} hosts can have one. Add a host, or run "raftctl shards policy replicas=${usable}"`
+      : '"raftctl shards apply" adds the others';
+  return [`fewer than ${map.replicas} replicas of ${namesText(short.map(({ id }) => id))}: ${advice}`];
+}
+
+/** @internal What to do about groups that have lost their majority with hosts that are down. Empty if there are none. */
+export function recoveryAdvice(health: ServiceHealth): string[] {
+  const lost = usedGroups(health).filter(({ live, missing }) => live.length <= missing.length);
+  const down = health.hosts
+    .filter(
+      ({ id, problem }) => problem !== undefined && lost.some(({ missing }) => missing.some(({ host }) => host === id)),
+    )
+    .map(({ id }) => id);
+  if (down.length === 0) return [];
+  const command = `raftctl recover ${down.map((id) => `--host ${id}`).join(' ')}`;
+  return [
+    `no majority of ${namesText(lost.map(({ id }) => id))}: start ${down.join(', ')}. Only for hosts that are lost ` +
+      `for good: "${command}" (unsafe: read docs/runbooks/losing-a-majority.md)`,
   ];
 }
 

@@ -28,6 +28,18 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
   const abort = (): void => end.abort();
   const timer = clock.setTimer(timeout, abort);
   signal?.addEventListener('abort', abort, { once: true });
+  /** Why the last attempt for each group has failed. */
+  const failures = new Map<string, string>();
+  const attempt = async (id: string, step: Promise<unknown>): Promise<void> => {
+    try {
+      await step;
+      failures.delete(id);
+    } catch (error) {
+      if (!isRemoteFailure(error)) throw error;
+      // The end of the waiting says nothing about the group.
+      if (!end.signal.aborted) failures.set(id, error.message);
+    }
+  };
   try {
     for (let round = 0, hopefulAt = start; ; round++) {
       signal?.throwIfAborted();
@@ -36,18 +48,23 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
       const groups = groupsToRenew(view, host);
       if (groups.length === 0) return round > 0;
       if (end.signal.aborted)
-        throw new DeadlineExceededError('unknown', `not within ${timeout} ms: ${describe(view, host, groups)}`);
+        throw new DeadlineExceededError(
+          'unknown',
+          `not within ${timeout} ms: ${describe(view, host, groups, failures)}`,
+        );
       const repairable = groups.filter((id) => view.isAvailable(id) && !hasStoppedWithData(view, id, host));
       if (repairable.length > 0) hopefulAt = clock.now();
       else if (clock.now() - hopefulAt >= UNAVAILABLE_AFTER)
-        throw new RaftError('UNAVAILABLE', describe(view, host, groups));
+        throw new RaftError('UNAVAILABLE', describe(view, host, groups, failures));
       const { maxChanges } = policyOf(view.map);
       const isOwn = (each: string): boolean => each === host;
       if (view.host(host) !== undefined)
-        await forEach(repairable, maxChanges, end.signal, (id) => reconcileGroup(view, id, site, isOwn, end.signal));
+        await forEach(repairable, maxChanges, end.signal, (id) =>
+          attempt(id, reconcileGroup(view, id, site, isOwn, end.signal)),
+        );
       // Later, a host that is down may have its new directory already.
       else if (round === 0)
-        await forEach(repairable, Infinity, end.signal, (id) => unbind(view, id, host, site, end.signal));
+        await forEach(repairable, Infinity, end.signal, (id) => attempt(id, unbind(view, id, host, site, end.signal)));
       await waitFor(clock, INTERVAL, end.signal);
     }
   } finally {
@@ -92,21 +109,21 @@ async function forEach(
   run: (group: string) => Promise<unknown>,
 ): Promise<void> {
   const work = async (): Promise<void> => {
-    for (let id = groups.shift(); id !== undefined && !signal.aborted; id = groups.shift())
-      try {
-        await run(id);
-      } catch (error) {
-        // The next survey shows what is left, and why.
-        if (!isRemoteFailure(error)) throw error;
-      }
+    for (let id = groups.shift(); id !== undefined && !signal.aborted; id = groups.shift()) await run(id);
   };
   await Promise.all(Array.from({ length: Math.min(groups.length, atOnce) }, work));
 }
 
-function describe(view: ServiceView, host: string, groups: readonly string[]): string {
+function describe(
+  view: ServiceView,
+  host: string,
+  groups: readonly string[],
+  failures: ReadonlyMap<string, string>,
+): string {
   const reasons = groups.slice(0, SHOWN).map((id) => {
     if (!view.isAvailable(id)) return `${id} has no majority (docs/runbooks/losing-a-majority.md)`;
-    return `${id}: ${view.replicaProblem(id, host) ?? 'it has no vote yet'}`;
+    const failure = failures.has(id) ? `, and the last attempt failed: ${failures.get(id) ?? ''}` : '';
+    return `${id}: ${view.replicaProblem(id, host) ?? 'it has no vote yet'}${failure}`;
   });
   const advice = view.host(host) === undefined ? ` Start ${host} with an empty data directory.` : '';
   return `${host} lacks a working replica of ${groups.length} groups (${reasons.join('; ')}).${advice}`;

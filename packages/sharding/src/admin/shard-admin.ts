@@ -19,8 +19,16 @@ import type { MapChange, MapChanged } from '../directory/changes.js';
 import { BUSY, REFUSED, STALE } from '../directory/change-map.js';
 import { sameIds } from '../directory/group-records.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
-import { EMPTY_MAP, groupOf, groupOfEpoch, type ShardMap, shardsOf } from '../directory/shard-map.js';
-import { describeRange, type Key, type KeyRange } from '../keys/key-range.js';
+import {
+  EMPTY_MAP,
+  groupOf,
+  groupOfEpoch,
+  hostsOf,
+  type Move,
+  type ShardMap,
+  shardsOf,
+} from '../directory/shard-map.js';
+import { describeRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
 import type { GroupWeights } from '../planner/placement.js';
 import { conditionsOf } from '../planner/conditions.js';
 import {
@@ -31,12 +39,14 @@ import {
   type PlannedLeader,
   planWith,
 } from '../planner/plan.js';
+import { reconcileGroup } from '../reconcile/reconcile-group.js';
 import { transferLeader } from '../reconcile/spread-leaders.js';
 import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/recover.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
 import { AnyHost } from './any-host.js';
+import { checkNoLearner, hasLearner, planLearners } from './learners.js';
 import { renewHost } from './renew-host.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
 
@@ -97,9 +107,14 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** @internal As `health`. Undefined if the service has no shards, or not yet. */
   async healthIfSharded(): Promise<ServiceHealth | undefined> {
+    const view = await this.#viewIfSharded();
+    return view && healthOf(view);
+  }
+
+  async #viewIfSharded(): Promise<ServiceView | undefined> {
     try {
-      const health = await this.health();
-      return health.map.epoch === 0 ? undefined : health;
+      const view = await this.#view();
+      return view.map.epoch === 0 ? undefined : view;
     } catch (error) {
       if (error instanceof MethodNotFoundError) return undefined;
       throw error;
@@ -162,8 +177,15 @@ export class ShardAdmin implements AsyncDisposable {
     { hosts, ...options }: AdminCallOptions & { readonly hosts?: readonly string[] } = {},
   ): Promise<ShardMap> {
     checkKey(at);
+    if ((await this.founded(options)).automaticSplits?.includes(at) === true)
+      await this.#directory.change({ type: 'keepSplit', at });
     return this.#moveBy(options, async (map) => {
-      if (map.shards.some(({ from }) => from === at)) return undefined;
+      if (map.shards.some(({ from }) => from === at)) {
+        // A merge may be about to remove the boundary.
+        const move = map.moves.find(({ range, phase }) => range.from === at && phase === 'copy');
+        if (move !== undefined) throw busyWith(move);
+        return undefined;
+      }
       const to = map.shards.find(({ from }) => from > at)?.from;
       return { range: { from: at, to }, to: hosts ?? (await this.#hostsForSplit(map, at)) };
     });
@@ -192,11 +214,12 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * Moves a range that is in one shard to another group, or to a new one on these hosts.
+   * Moves a range that is in one shard to another group, or to a new one on these hosts. If the range is moving
+   * elsewhere, it waits for the end of that move first.
    * @throws {AppError} `appCode` says why it cannot be.
    */
   async move(range: KeyRange, to: string | readonly string[], options: AdminCallOptions = {}): Promise<ShardMap> {
-    return this.#follow({ range, to }, await this.#change(options, () => ({ type: 'move', range, to })), options);
+    return this.#moveBy(options, () => ({ range, to }));
   }
 
   /** Moves what is to move by the map as of when the move begins: others may change it meanwhile. Undefined: nothing is to. */
@@ -209,7 +232,9 @@ export class ShardAdmin implements AsyncDisposable {
     const changed = await this.#change(options, async () => {
       const map = await this.map();
       wish = await wishOf(map);
-      return wish === undefined ? undefined : { type: 'move', ...wish, expected: map.epoch };
+      if (wish === undefined) return undefined;
+      checkSameGoal(map, wish);
+      return { type: 'move', ...wish, expected: map.epoch };
     });
     return wish === undefined ? this.map() : this.#follow(wish, changed, options);
   }
@@ -244,15 +269,17 @@ export class ShardAdmin implements AsyncDisposable {
     await this.#directory.change({ type: 'drain', id: host, isLeaving });
   }
 
-  /** Forgets a host that has no groups any more. */
+  /** Forgets a host that has no groups any more, not even as a learner. */
   async forget(host: string): Promise<void> {
+    const view = await this.#viewIfSharded();
+    if (view !== undefined) await checkNoLearner(view, host, this.#groups);
     await this.#directory.change({ type: 'forget', id: host });
   }
 
   /** What has to change so that replicas are where they should be. See `plan`. It uses no host that is down or full. */
   async plan(weights?: GroupWeights): Promise<PlannedChange[]> {
     const view = await this.#currentView();
-    return planWith(view.map, conditionsOf(view), weights);
+    return [...planLearners(view), ...planWith(view.map, conditionsOf(view), weights)];
   }
 
   /** What would still be wrong after the plan, and why, for people. Empty if the plan reaches its goal. */
@@ -270,6 +297,7 @@ export class ShardAdmin implements AsyncDisposable {
     for (const [i, change] of changes.entries()) {
       const { group, hosts } = change;
       try {
+        await this.#removeLearner(change, options);
         await this.#change(options, async () => {
           const found = groupOf(await this.map(), group);
           if (found === undefined) return undefined;
@@ -287,6 +315,25 @@ export class ShardAdmin implements AsyncDisposable {
         );
       }
     }
+  }
+
+  /** If the change is one of `planLearners`. It takes the same steps as the reconciling loop, so both may work at a time. */
+  async #removeLearner({ group, from, to }: PlannedChange, options: AdminCallOptions): Promise<void> {
+    if (from === undefined || to !== undefined) return;
+    const clients = { groups: this.#groups, directory: this.#directory };
+    const { signal = new AbortController().signal } = options;
+    await this.#until(`the learner ${from} has left group ${group}`, options, async (map) => {
+      const record = groupOf(map, group);
+      if (record === undefined || hostsOf(record).includes(from)) return true;
+      if (!(await hasLearner(map, group, from, this.#groups))) return true;
+      if (map.hosts[from]?.isLeaving !== true) throw new AppError(REFUSED, `${from} is not drained any more`);
+      try {
+        await reconcileGroup(new ServiceView(map, {}), group, clients, (host) => host === from, signal);
+      } catch (error) {
+        if (!isOvertaken(error)) throw error;
+      }
+      return false;
+    });
   }
 
   /** Waits for the end of a placement. @throws {AppError} with `appCode` `REFUSED` if it was cancelled or replaced. */
@@ -369,10 +416,9 @@ export class ShardAdmin implements AsyncDisposable {
     const deadline = this.#clock.now() + (options.timeout ?? TIMEOUT);
     let busy: unknown;
     for (;;) {
-      const change = await changeOf();
-      if (change === undefined) return undefined;
       try {
-        return await this.#directory.change(change);
+        const change = await changeOf();
+        return change === undefined ? undefined : await this.#directory.change(change);
       } catch (error) {
         const why = error instanceof AppError ? error.appCode : undefined;
         if (why !== BUSY && why !== STALE) throw error;
@@ -388,13 +434,13 @@ export class ShardAdmin implements AsyncDisposable {
   async #until(
     what: string,
     { timeout = TIMEOUT, signal }: AdminCallOptions,
-    holds: (map: ShardMap) => boolean,
+    holds: (map: ShardMap) => MaybePromise<boolean>,
     { outcome, hint }: { readonly outcome: Outcome; readonly hint: string } = UNDER_WAY,
   ): Promise<ShardMap> {
     const deadline = this.#clock.now() + timeout;
     for (;;) {
       const map = await this.#mapOrNone();
-      if (holds(map)) return map;
+      if (await holds(map)) return map;
       if (this.#clock.now() >= deadline)
         throw new DeadlineExceededError(outcome, `not within ${timeout} ms: ${what}; ${hint}`);
       await waitFor(this.#clock, LOOK_EVERY, signal);
@@ -431,8 +477,33 @@ function mapOfAnyHost(host: AnyHost): Promise<ShardMap | undefined> {
   });
 }
 
+/**
+ * The directory responds with any move of the same range, whatever its target. It has to go on doing so, because
+ * released builds apply the same log.
+ * @throws {AppError} with `appCode` `BUSY` if the range is moving with another goal.
+ */
+function checkSameGoal(map: ShardMap, { range, to }: Wish): void {
+  const move = map.moves.find((each) => sameRange(each.range, range));
+  if (move === undefined) return;
+  const { hosts = [], wanted = hosts } = groupOf(map, move.target) ?? {};
+  const isSame =
+    typeof to === 'string' ? move.target === to : move.target === groupOfEpoch(move.id) && sameIds(wanted, to);
+  if (!isSame || move.phase === 'cancel') throw busyWith(move);
+}
+
+function busyWith({ id, range, target }: Move): AppError {
+  const message = `move ${id} takes the keys from ${describeRange(range)} to ${target}: wait for its end`;
+  return new AppError(BUSY, message, { retryable: true });
+}
+
 function checkKey(key: unknown): void {
   if (typeof key !== 'string') throw new InvalidArgumentError(`a shard begins at a string, not at ${String(key)}`);
+}
+
+/** Whether another change of the map or of the members came first. */
+function isOvertaken(error: unknown): boolean {
+  if (error instanceof AppError) return error.appCode === STALE;
+  return error instanceof RaftError && ['CHANGE_IN_PROGRESS', 'CONFIGURATION_CHANGED'].includes(error.code);
 }
 
 /** Not one that every other group would meet too. */

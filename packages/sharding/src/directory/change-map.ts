@@ -82,6 +82,10 @@ function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' }>): S
       return recordMembers(map, change);
     case 'split':
       return withAutomaticSplits(beginMove(map, change.range, change.to), [change.range.from]);
+    case 'tombstone':
+      return withTombstone(map, change);
+    case 'keepSplit':
+      return keepSplit(map, change.at);
     default:
       // Of a newer build. To skip it would make members differ (rule 20).
       throw new UnknownEntryError(`this build does not know the change ${JSON.stringify(change satisfies never)}`);
@@ -217,6 +221,13 @@ function recordMembers(map: ShardMap, { group: id, members }: Extract<MapChange,
   return { ...all, groups: { ...map.groups, [id]: group } };
 }
 
+function withTombstone(map: ShardMap, { group: id, host }: Extract<MapChange, { type: 'tombstone' }>): ShardMap {
+  const group = groupIn(map, id);
+  if (hostsOf(group).includes(host)) refuse(`group ${id} is on host ${host}: place it elsewhere`);
+  if (group.left.includes(host)) return map;
+  return { ...map, groups: { ...map.groups, [id]: { ...group, left: [...group.left, host] } } };
+}
+
 /** Steps that come late, or twice, find that it is not their turn. */
 function step(map: ShardMap, change: StepChange): ShardMap {
   if (change.type === 'step') return stepMove(map, change.move, change.phase);
@@ -301,6 +312,11 @@ function withAutomaticSplits(map: ShardMap, added: readonly Key[] = []): ShardMa
   if (keys.length === 0) return map;
   const used = new Set([...map.shards.map(({ from }) => from), ...map.moves.map(({ range }) => range.from)]);
   return { ...map, automaticSplits: keys.filter((key) => used.has(key)) };
+}
+
+function keepSplit(map: ShardMap, at: Key): ShardMap {
+  const { automaticSplits = [] } = map;
+  return automaticSplits.includes(at) ? { ...map, automaticSplits: automaticSplits.filter((key) => key !== at) } : map;
 }
 
 // ---- aids ----

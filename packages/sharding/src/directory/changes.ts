@@ -40,6 +40,10 @@ export type ReconcilerChange =
       readonly members: readonly SeenMember[];
       readonly expected: number;
     }
+  /** A learner that the map does not have as a member of the group is to leave it: the host gets a tombstone. */
+  | { readonly type: 'tombstone'; readonly group: string; readonly host: string; readonly expected: number }
+  /** An automatic split at this key counts as a manual one from now on, so the service does not undo it. */
+  | { readonly type: 'keepSplit'; readonly at: Key }
   /** Replaces the map after a recovery. Its epoch may jump. */
   | ({ readonly type: 'recover'; readonly map: ShardMap } & Expecting)
   /** As `move` to a new group, but the service may undo it by itself. */

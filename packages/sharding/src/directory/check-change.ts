@@ -66,6 +66,8 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   identify: { id: isText },
   configure: { policy: isObject, replicas: optional(isWhole), unlessSet: optional(isFlag) },
   members: { group: isText, members: listOf(objectOf({ ...HOST, isVoter: isFlag })), expected: isWhole },
+  tombstone: { group: isText, host: isText, expected: isWhole },
+  keepSplit: { at: isText },
   recover: { map: isMap, expected },
   split: { range: isRange, to: isTexts, expected: isWhole },
 };
@@ -75,6 +77,8 @@ const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: numbe
   identify: [MAP_ID_SINCE, 'the id of the map'],
   configure: [MAP_ID_SINCE, 'a policy'],
   members: [MAP_ID_SINCE, 'a record of the members of a group'],
+  tombstone: [MAP_ID_SINCE, 'the tombstone of a learner'],
+  keepSplit: [MAP_ID_SINCE, 'keeping an automatic split'],
   recover: [MAP_ID_SINCE, 'a recovery'],
   split: [MAP_ID_SINCE, 'an automatic split'],
 };

@@ -13,7 +13,9 @@ import {
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
 import { askForMap } from '../directory/map-service.js';
+import { isLaterGroup } from '../directory/shard-map.js';
 import { decodeAnswer, encodeQuestion, type Standing } from '../group/orders.js';
+import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
 
 /** Milliseconds that another host may take to respond. */
@@ -125,6 +127,18 @@ export class Conversion {
     this.#end.abort();
     await Promise.all([this.#closeClients(), this.#running]);
   }
+}
+
+/**
+ * The groups in which a host should vote while its service has no map yet: the first group serves all keys until then.
+ * Undefined if the host is no member of that group, or if there is a map that it has not read since its start.
+ */
+export function groupsBeforeMap(host: RaftHost, first: string): string[] | undefined {
+  if (new HostNote(host).hasSeenMap || host.listGroups().some(({ id }) => isLaterGroup(id))) return undefined;
+  const status = host.groups.get(groupId(first))?.status();
+  const role = status?.membership.members.find(({ id }) => id === status.id)?.role;
+  if (role === undefined) return undefined;
+  return role === 'learner' ? [] : [first];
 }
 
 function votersOf({ members }: MembershipStatus): MemberOption[] {

@@ -35,8 +35,8 @@ import type { HostQuota, HostReport } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
-import { survey } from '../survey/survey.js';
-import { Conversion } from './conversion.js';
+import { survey, surveyHost } from '../survey/survey.js';
+import { Conversion, groupsBeforeMap } from './conversion.js';
 import { HostNote } from './host-note.js';
 import { InitialGroups } from './initial-groups.js';
 import { LocalReplicas } from './local-replicas.js';
@@ -171,7 +171,8 @@ export class ShardDuties implements AsyncDisposable {
   monitor(): ShardMonitor {
     const { clock = systemClock(), times, onTrouble } = this.#options;
     const intervalPerHost = 2 * (times?.interval ?? CONDUCTOR_TIMES.interval);
-    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups() };
+    const refusal = (): string | undefined => this.#running?.steward.refusal;
+    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups(), refusal };
     this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
     if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
     return this.#monitor;
@@ -181,7 +182,8 @@ export class ShardDuties implements AsyncDisposable {
     if (this.#running === undefined) return undefined;
     const { host, directory, steward } = this.#running;
     // A host that does not follow the map goes on with the groups that it has.
-    return steward.problem === undefined ? settledGroups(directory.recent, host.id) : [...host.groups.keys()];
+    if (steward.problem !== undefined) return [...host.groups.keys()];
+    return settledGroups(directory.recent, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');
   }
 
   get #begun(): Running {
@@ -295,6 +297,8 @@ export class ShardDuties implements AsyncDisposable {
     const steward = new Steward({
       ...{ ...common, host, note, policy, replicas: localReplicas },
       onMap: (map) => groups.retain(map),
+      askRegistered: (map) => surveyHost(host.id, map, groups),
+      warn,
       raiseVersion: (map, version) => groups.call(DIRECTORY, map, (client) => client.raiseClusterVersion(version)),
       founding: {
         ...{

@@ -14,8 +14,10 @@ import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import type { ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
+import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
+import type { Reports } from '../survey/reports.js';
 import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
@@ -27,6 +29,9 @@ export interface StewardOptions {
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
   /** Gets each map of this service that the host reads. */
   readonly onMap: (map: ShardMap) => void;
+  /** Asks the process at the address that the map has for this host. */
+  readonly askRegistered: (map: ShardMap) => Promise<Reports[string]>;
+  readonly warn: Warn;
   /** Asks the leader of the directory to raise its cluster version. */
   readonly raiseVersion: (map: ShardMap, version: number) => Promise<unknown>;
   /** What the map begins with. */
@@ -49,7 +54,10 @@ export interface StewardOptions {
 export class Steward {
   readonly #options: StewardOptions;
   readonly #end = new AbortController();
-  #problem: string | undefined;
+  #conflict: string | undefined;
+  #removal: string | undefined;
+  /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
+  #duplicate: string | undefined;
   #running: Promise<void> | undefined;
 
   constructor(options: StewardOptions) {
@@ -58,7 +66,12 @@ export class Steward {
 
   /** Why the host does not follow the map, for people. */
   get problem(): string | undefined {
-    return this.#problem;
+    return this.#conflict ?? this.refusal;
+  }
+
+  /** Why the host is no part of the service, for people. */
+  get refusal(): string | undefined {
+    return this.#duplicate ?? this.#removal;
   }
 
   start(): void {
@@ -79,8 +92,13 @@ export class Steward {
 
   async #look(map: ShardMap): Promise<void> {
     const { host, note, replicas } = this.#options;
-    this.#problem = note.conflictWith(map);
-    if (this.#problem !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#problem);
+    this.#conflict = note.conflictWith(map);
+    if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
+    this.#removal =
+      map.forgotten?.includes(host.storeId) === true
+        ? `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`
+        : undefined;
+    if (this.#removal === undefined) await this.#refuseDuplicate(map);
     await note.record(map);
     if (map.epoch === 0) {
       if (this.#ledDirectory !== undefined) await this.#raiseVersion(map);
@@ -89,13 +107,32 @@ export class Steward {
     }
     this.#options.onMap(map);
     replicas.follow(map);
-    if (map.forgotten?.includes(host.storeId) === true) {
-      this.#problem = `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`;
-      throw new RaftError('REMOVED', this.#problem);
-    }
+    if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
     await this.#register(map);
     await this.#completeMap(map);
     await raiseGroupVersions(host, map);
+  }
+
+  /** @throws {RaftError} if another process runs with the id of this host and with the store that the map has for it. */
+  async #refuseDuplicate(map: ShardMap): Promise<void> {
+    this.#duplicate ??= await this.#findOriginal(map);
+    if (this.#duplicate === undefined) return;
+    this.#options.warn('duplicate', this.#duplicate);
+    throw new RaftError('IDENTITY_MISMATCH', this.#duplicate);
+  }
+
+  async #findOriginal(map: ShardMap): Promise<string | undefined> {
+    const { host, askRegistered } = this.#options;
+    const known = Object.hasOwn(map.hosts, host.id) ? map.hosts[host.id] : undefined;
+    if (known === undefined || known.store === host.storeId) return undefined;
+    if (known.store === undefined && known.address === host.address) return undefined;
+    const report = await askRegistered(map);
+    if ('failure' in report || report.store === host.storeId || report.store !== (known.store ?? report.store))
+      return undefined;
+    return (
+      `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this process is ` +
+      'refused. Stop it, and give it another id. To replace the other one, stop that and restart this one'
+    );
   }
 
   /**

@@ -11,13 +11,16 @@ export interface ShardMonitor {
   readonly placement: {
     groups(): readonly string[] | undefined;
     hasLostMajority(group: string): boolean;
+    problem(): string | undefined;
   };
 }
 
 export interface MonitorDeps {
   readonly health: () => Promise<ServiceHealth>;
-  /** The groups in which this host should have a working voter. Undefined while it has no map. */
+  /** The groups in which this host should have a working voter. Undefined while that is not known. */
   readonly ownGroups: () => readonly string[] | undefined;
+  /** Why this host is no part of the service. */
+  readonly refusal: () => string | undefined;
   readonly clock: Clock;
   /** Milliseconds between two surveys, for each host of the service. So a larger service costs a host no more. */
   readonly intervalPerHost: number;
@@ -37,6 +40,7 @@ export class SurveyMonitor implements ShardMonitor {
     this.#deps = deps;
     this.placement = {
       groups: deps.ownGroups,
+      problem: deps.refusal,
       hasLostMajority: (id) => {
         const group = this.#latest?.groups.find((each) => each.id === id);
         return group?.state === 'unavailable' && group.live.length <= group.missing.length;

@@ -15,10 +15,10 @@ export type GroupStep =
  * The next step for a group; undefined if there is none, or the group is in the middle of a change.
  *
  * - The group's configuration is right about its members, and the map about where they should be.
- * - A member that the map does not know is never removed.
+ * - A member that the map does not know is removed only if it is a learner on a drained host.
  * - A working voter is removed only together with its replacement, which has caught up by then.
  * @param state As the leader of the group has it. Act only on one that was read after the map, and is not stale.
- * @param mayRepair Whether a replica on this host may be rebuilt in place.
+ * @param mayRepair Whether a replica on this host may be rebuilt in place, or a learner on it be removed.
  */
 export function nextGroupStep(
   view: ServiceView,
@@ -37,6 +37,18 @@ export function nextGroupStep(
   }
   const obsolete = members.filter((member) => member.role === 'learner' && hasTombstone(group, member));
   if (obsolete.length > 0) return removing(obsolete);
+  const drained = members.find(({ id: member, role }) => {
+    const host = hostOfReplica(member);
+    return (
+      role === 'learner' && map.hosts[host]?.isLeaving === true && !hostsOf(group).includes(host) && mayRepair(host)
+    );
+  });
+  if (drained !== undefined) {
+    if (map.id === undefined) return removing([drained]);
+    // With a tombstone, the host deletes its replica, and the group can return to it under a new member id.
+    const host = hostOfReplica(drained.id);
+    return { type: 'map', change: { type: 'tombstone', group: id, host, expected: map.epoch } };
+  }
   const repairs = repairsOf(view, id, group, members, mayRepair);
   if (repairs.length > 0) return { type: 'members', changes: repairs };
   return group.wanted === undefined ? undefined : placementStep(view, id, group, state);

@@ -14,6 +14,8 @@ export interface HostHealth {
   /** How many working voters it has, and how many of them lead. */
   readonly replicas: number;
   readonly leaders: number;
+  /** The groups in which it has a learner that the map does not have as a member. */
+  readonly learnerOf: readonly string[];
 }
 
 export interface GroupHealth {
@@ -55,12 +57,16 @@ export interface ServiceHealth {
 export function healthOf(view: ServiceView): ServiceHealth {
   const { map } = view;
   const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
-  const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, Math.min(map.replicas, usable)));
+  // A service on one host is not meant to have redundancy, whatever the default number of replicas says.
+  const replicas = usable > 1 ? map.replicas : usable;
+  const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, replicas));
+  const learners = groups.flatMap(({ id }) => view.learners(id).map((host) => ({ group: id, host })));
   const hosts = Object.keys(map.hosts).map((id) => ({
     ...{ id, problem: view.hostProblem(id) },
     ...{ isDiskFull: view.host(id)?.isDiskFull ?? false, quota: view.host(id)?.quota },
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
+    learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),
   }));
   const moves = map.moves.map((move) => {
     const { round, next } = view.leader(move.target)?.standing?.coming ?? {};

@@ -1,5 +1,5 @@
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { groupOf, type ShardMap } from '../directory/shard-map.js';
+import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 import type { HostReport, ReplicaReport, Reports } from './reports.js';
 
 /** The map beside the reports of the hosts: what should be, and what is. */
@@ -54,6 +54,21 @@ export class ServiceView {
     if (members === undefined) return [...(groupOf(this.map, group)?.hosts ?? [])];
     const voters = members.filter(({ role }) => role === 'voter' || role === 'outgoing');
     return voters.map(({ id }) => hostOfReplica(id) as string).sort();
+  }
+
+  /**
+   * The hosts with a learner that the map does not have as a member, such as one from before the service had shards.
+   * Without a leader, those that run a replica which the map does not know.
+   */
+  learners(group: string): string[] {
+    const record = groupOf(this.map, group);
+    if (record === undefined) return [];
+    const members = this.leader(group)?.leadership?.membership.members;
+    const running = [...(this.#replicas.get(group) ?? [])].flatMap(([host, { failure, lastIndex }]) =>
+      failure === undefined && lastIndex > 0 && !record.left.includes(host) ? [host] : [],
+    );
+    const hosts = members?.flatMap(({ id, role }) => (role === 'learner' ? [hostOfReplica(id)] : [])) ?? running;
+    return hosts.filter((host) => !hostsOf(record).includes(host));
   }
 
   /** Why the host has no working voter of the group; undefined if it has one. */

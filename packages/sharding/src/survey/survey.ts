@@ -11,16 +11,23 @@ const TIMEOUT = 3_000;
 
 /** Asks all hosts of the map at once. @throws {RaftError} only if the caller is closed, or has no right to ask. */
 export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<Reports> {
-  const ask = async (id: string): Promise<[string, Reports[string]]> => {
-    try {
-      const report = await reportOf(id, map, groups);
-      return [id, report.id === id ? report : { failure: `${report.id} responds at its address` }];
-    } catch (error) {
-      if (!isRemoteFailure(error)) throw error;
-      return [id, { failure: error.message }];
-    }
-  };
+  const ask = async (id: string): Promise<[string, Reports[string]]> => [id, await surveyHost(id, map, groups)];
   return Object.fromEntries(await Promise.all(Object.keys(map.hosts).map(ask)));
+}
+
+/** Asks one host, at its address in the map. @throws as `survey` */
+export async function surveyHost(
+  id: string,
+  map: ShardMap,
+  groups: Pick<GroupClients, 'call'>,
+): Promise<Reports[string]> {
+  try {
+    const report = await reportOf(id, map, groups);
+    return report.id === id ? report : { failure: `${report.id} responds at its address` };
+  } catch (error) {
+    if (!isRemoteFailure(error)) throw error;
+    return { failure: error.message };
+  }
 }
 
 async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<HostReport> {

@@ -45,6 +45,10 @@ describe('the conversion of a service without shards', function () {
     await restart(hosts, ['h1', 'h2']);
     await until('a host waits for h3', () => has('h3 still runs without shards') || hosts.replica('h1', 'directory'));
     for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
+    expect(hosts.duties('h2')?.monitor().placement.groups(), 'what h2 needs to be ready').to.deep.equal(['main']);
+    await hosts.start(['h4']);
+    expect(hosts.duties('h4')?.monitor().placement.groups(), 'h4 is no member').to.equal(undefined);
+    await hosts.stop('h4');
     await restart(hosts, ['h3']);
     const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
     expect(Object.values(groups).map((group) => group.hosts)).to.deep.equal([THREE, THREE, THREE]);
@@ -64,6 +68,29 @@ describe('the conversion of a service without shards', function () {
     const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
     expect(groups['directory']?.hosts).to.deep.equal(['h2', 'h3']);
   });
+
+  for (const automatic of [false, true])
+    it(`takes a learner off a drained host ${automatic ? 'by itself' : 'with the plan'}, and can return there`, async () => {
+      await using hosts = new Hosts(['h1'], { policy: { automatic, balanceAfter: 600_000 }, replicas: 1 });
+      const { admin } = hosts;
+      await grow(hosts, ['h1', 'h2'], [add('h2', 'learner')]);
+      await restart(hosts, ['h1', 'h2']);
+      await admin.founded();
+      await hosts.untilHealthy(1, (health) => health.hosts[1]?.learnerOf.includes('main') === true);
+      expect(await admin.forget('h2').catch(String)).to.include('h2 is a learner of group main');
+      await admin.drain('h2');
+      if (!automatic) {
+        const plan = await admin.plan();
+        expect(plan).to.deep.equal([{ group: 'main', from: 'h2', hosts: ['h1'], reason: 'host leaves' }]);
+        await admin.apply(plan);
+      }
+      await until('h2 has deleted its replica', () => hosts.replica('h2', 'main') === undefined);
+      expect(hosts.replica('h1', 'main')?.status().membership.members).to.have.lengthOf(1);
+      await admin.configure({ automatic: false });
+      await admin.drain('h2', false);
+      await hosts.place('main', ['h2']);
+      expect((await admin.map()).groups['main']?.hosts).to.deep.equal(['h2']);
+    });
 
   it('does not happen on a sharded host that has only the first group, while the directory is down', async () => {
     await using hosts = new Hosts(['h1']);

@@ -1,7 +1,9 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { problemsOf } from '../../src/admin/health-text.js';
+import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
 import { healthOf } from '../../src/survey/health.js';
-import { type Facts, mapOf, stateOf, viewOf } from '../support/reports.js';
+import { changed, type Facts, mapOf, stateOf, viewOf } from '../support/reports.js';
 
 describe('the health of a group', () => {
   const statesOf = (facts: Facts): string[] => healthOf(viewOf(mapOf(3), facts)).groups.map(({ state }) => state);
@@ -10,6 +12,27 @@ describe('the health of a group', () => {
     expect(statesOf({})).to.deep.equal(['healthy', 'healthy']);
     expect(statesOf({ down: ['h3'] })).to.deep.equal(['under-replicated', 'under-replicated']);
     expect(statesOf({ down: ['h2', 'h3'] })).to.deep.equal(['unavailable', 'unavailable']);
+  });
+
+  it('is under-replicated with fewer members than the map asks for, unless the service has one host', () => {
+    const onHosts = (...ids: string[]): ShardMap => {
+      const hosts = ids.map((id) => ({ id, address: `mem:${id}` }));
+      return changed(EMPTY_MAP, { type: 'found', group: 'main', directory: 'directory', hosts, replicas: 3 });
+    };
+    const five = healthOf(viewOf({ ...mapOf(5), replicas: 5 }));
+    expect(problemsOf(five).join()).to.match(/^fewer than 5 replicas of main, directory: "raftctl shards apply"/);
+    const two = healthOf(viewOf(onHosts('h1', 'h2')));
+    expect(two.groups[0]).to.include({ state: 'under-replicated', wanted: 3 });
+    expect(problemsOf(two).join()).to.include('Add a host, or run "raftctl shards policy replicas=2"');
+    const one = healthOf(viewOf(onHosts('h1')));
+    expect(one.groups[0]).to.include({ state: 'healthy', wanted: 1 });
+    expect(problemsOf(one)).to.deep.equal([]);
+  });
+
+  it('names the recovery only if a majority is down', () => {
+    const textOf = (...down: string[]): string => problemsOf(healthOf(viewOf(mapOf(4), { down }))).join();
+    expect(textOf('h3', 'h4')).to.not.include('recover');
+    expect(textOf('h2', 'h3', 'h4')).to.include('"raftctl recover --host h2 --host h3"');
   });
 
   it('is not complete before the change that gives a member its vote is committed', () => {

@@ -34,6 +34,8 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly redialTime?: number;
   /** Runs only the first group, as a service does that has no shards yet. */
   readonly withoutShards?: boolean;
+  /** The id that the host runs with, if that is not the name of its address and its directory. */
+  readonly id?: string;
   /** Called before the duties begin. */
   readonly prepare?: (host: RaftHost) => void;
 }
@@ -66,7 +68,7 @@ export class Hosts implements AsyncDisposable {
   }
 
   async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
-    const { withoutShards = false, ...given } = options;
+    const { withoutShards = false, id: hostId = id, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
     const duties = new ShardDuties({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
@@ -79,7 +81,7 @@ export class Hosts implements AsyncDisposable {
     Object.assign(transport, { capabilities: { ...transport.capabilities, redialTime } });
     const host = await RaftHost.start(
       {
-        ...{ id, initial, members, cluster: { name: 'map', token: '' }, transport, groups: {} },
+        ...{ id: hostId, initial, members, cluster: { name: 'map', token: '' }, transport, groups: {} },
         storage: this.#storageOf(id),
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
         consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
