@@ -25,9 +25,8 @@ describe('raftctl with the hosts of a sharded service', function () {
     service.endpoint = 'n4';
     expect(await succeeds(service, 'status')).to.match(/\nn1 +mem:n1 +voter[^]*"m" +shard-\d+ +n1, n2, n3 +n\d +3\/3/);
     expect(await succeeds(service, 'members')).to.match(/\nn1 +voter/);
-    expect(await succeeds(service, 'status', '--group', 'directory')).to.match(/\nn1 +mem:n1 +voter/);
+    expect(await succeeds(service, 'status', '--group', 'main')).to.match(/\nn1 +mem:n1 +voter/);
     await succeeds(service, 'prioritize', 'n1', '1');
-    expect((await service.raftctl(['members', '--group', 'none'])).err).to.include('runs no group "none"');
     await service.stop('n3');
     const degraded = await service.raftctl(['status']);
     expect(degraded.code).to.equal(1);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { type Survey, survey } from './survey.js';
@@ -21,6 +22,8 @@ export async function tellingWaits<T>(
   run: () => Promise<T>,
 ): Promise<T> {
   const done = new AbortController();
+  // The request to each node listens to it.
+  setMaxListeners(0, done.signal);
   const telling = tellUntil(client, endpoints, tell, done.signal);
   try {
     return await run();

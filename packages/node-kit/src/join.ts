@@ -1,4 +1,5 @@
 import { AnyClientTransport } from '@lolraft/cli-kit';
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import {
@@ -69,6 +70,8 @@ export async function askMembers(options: JoinOptions): Promise<Answer> {
   const { members, group, timeout, tls, log, signal } = options;
   const transport = new AnyClientTransport(tls);
   await using client = new RaftClient({ transport, endpoints: members, group });
+  // The request to each member listens to it.
+  setMaxListeners(0, signal);
   const end = performance.now() + timeout;
   let told = performance.now();
   log.info({ members }, 'asks for the cluster to join');

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
@@ -31,6 +32,8 @@ export class MovedMembers {
     this.#host = host;
     this.#options = options;
     this.#transport = new AnyClientTransport(options.tls);
+    // The request to each address listens to it.
+    setMaxListeners(0, this.#end.signal);
     this.#ended = this.#run();
   }
 

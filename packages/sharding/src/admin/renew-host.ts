@@ -30,9 +30,10 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
   signal?.addEventListener('abort', abort, { once: true });
   /** Why the last attempt for each group has failed. */
   const failures = new Map<string, string>();
-  const attempt = async (id: string, step: Promise<unknown>): Promise<void> => {
+  const attempt = async (id: string, step: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
     try {
-      await step;
+      // Each step gets a signal of its own, because Node.js warns of more than ten listeners on one.
+      await step(AbortSignal.any([end.signal]));
       failures.delete(id);
     } catch (error) {
       if (!isRemoteFailure(error)) throw error;
@@ -60,11 +61,13 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
       const isOwn = (each: string): boolean => each === host;
       if (view.host(host) !== undefined)
         await forEach(repairable, maxChanges, end.signal, (id) =>
-          attempt(id, reconcileGroup(view, id, site, isOwn, end.signal)),
+          attempt(id, (ended) => reconcileGroup(view, id, site, isOwn, ended)),
         );
       // Later, a host that is down may have its new directory already.
       else if (round === 0)
-        await forEach(repairable, Infinity, end.signal, (id) => attempt(id, unbind(view, id, host, site, end.signal)));
+        await forEach(repairable, Infinity, end.signal, (id) =>
+          attempt(id, (ended) => unbind(view, id, host, site, ended)),
+        );
       await waitFor(clock, INTERVAL, end.signal);
     }
   } finally {

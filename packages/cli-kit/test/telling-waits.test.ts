@@ -1,0 +1,34 @@
+import process from 'node:process';
+import { UnavailableError } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { tellingWaits, type WaitingClient } from '../src/waits.js';
+
+describe('a command that says what it waits for', function () {
+  this.timeout(30_000);
+
+  it('asks many nodes at once without a warning of Node.js', async () => {
+    const warnings: string[] = [];
+    const onWarning = ({ name }: Error): void => void warnings.push(name);
+    const client: WaitingClient = {
+      status(_, { signal }) {
+        signal.addEventListener('abort', () => undefined);
+        return Promise.reject(new UnavailableError('refused', 'not_applied'));
+      },
+    };
+    const endpoints = Array.from({ length: 20 }, (_, i) => `mem:n${i}`);
+    let tell: (line: string) => void = () => undefined;
+    const told = new Promise<string>((resolve) => {
+      tell = resolve;
+    });
+    process.on('warning', onWarning);
+    try {
+      expect(await tellingWaits(client, endpoints, tell, () => told)).to.include('no node answers');
+      // Node.js emits a warning in the next tick.
+      await new Promise(setImmediate);
+    } finally {
+      process.off('warning', onWarning);
+    }
+    expect(warnings).to.not.include('MaxListenersExceededWarning');
+  });
+});
