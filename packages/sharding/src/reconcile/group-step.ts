@@ -39,9 +39,8 @@ export function nextGroupStep(
   if (obsolete.length > 0) return removing(obsolete);
   const drained = members.find(({ id: member, role }) => {
     const host = hostOfReplica(member);
-    return (
-      role === 'learner' && map.hosts[host]?.isLeaving === true && !hostsOf(group).includes(host) && mayRepair(host)
-    );
+    if (role !== 'learner' || hostsOf(group).includes(host)) return false;
+    return map.hosts[host]?.isLeaving === true && mayRepair(host);
   });
   if (drained !== undefined) {
     if (map.id === undefined) return removing([drained]);
