@@ -11,7 +11,7 @@ export function isGroupElsewhere(error: unknown): boolean {
   return error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED' || isGroupElsewhere(error.cause);
 }
 
-/** With shards, any host will do as an endpoint: if it lacks the group, the command runs at the hosts that its map names. */
+/** With shards, an endpoint may lack the group. The command then runs at the hosts that the endpoint's map names. */
 export async function atGroupHosts<T>(connection: Connection, run: (connection: Connection) => Promise<T>): Promise<T> {
   try {
     return await run(connection);

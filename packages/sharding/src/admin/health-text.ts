@@ -128,7 +128,7 @@ function shortageLines(health: ServiceHealth): string[] {
   return [`fewer than ${map.replicas} replicas of ${namesText(short.map(({ id }) => id))}: ${advice}`];
 }
 
-/** @internal What to do about groups that have lost their majority with hosts that are down. Empty if there are none. */
+/** @internal What to do about groups whose majority is down. Empty if there are none. */
 export function recoveryAdvice(health: ServiceHealth): string[] {
   const lost = usedGroups(health).filter(({ live, missing }) => live.length <= missing.length);
   const down = health.hosts

@@ -317,7 +317,7 @@ export class ShardAdmin implements AsyncDisposable {
     }
   }
 
-  /** If the change is one of `planLearners`. It takes the same steps as the reconciling loop, so both may work at a time. */
+  /** Makes a change of `planLearners`, by the steps of the reconciling loop. So both may work at a time. */
   async #removeLearner({ group, from, to }: PlannedChange, options: AdminCallOptions): Promise<void> {
     if (from === undefined || to !== undefined) return;
     const clients = { groups: this.#groups, directory: this.#directory };

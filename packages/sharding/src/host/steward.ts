@@ -113,7 +113,7 @@ export class Steward {
     await raiseGroupVersions(host, map);
   }
 
-  /** @throws {RaftError} if another process runs with the id of this host and with the store that the map has for it. */
+  /** @throws {RaftError} if another process runs with this host's id, and with the store that the map has for it. */
   async #refuseDuplicate(map: ShardMap): Promise<void> {
     this.#duplicate ??= await this.#findOriginal(map);
     if (this.#duplicate === undefined) return;
@@ -130,8 +130,8 @@ export class Steward {
     if ('failure' in report || report.store === host.storeId || report.store !== (known.store ?? report.store))
       return undefined;
     return (
-      `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this process is ` +
-      'refused. Stop it, and give it another id. To replace the other one, stop that and restart this one'
+      `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this one is ` +
+      'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one'
     );
   }
 

@@ -70,7 +70,7 @@ describe('the conversion of a service without shards', function () {
   });
 
   for (const automatic of [false, true])
-    it(`takes a learner off a drained host ${automatic ? 'by itself' : 'with the plan'}, and can return there`, async () => {
+    it(`removes a drained learner ${automatic ? 'by itself' : 'with the plan'}, and can return there`, async () => {
       await using hosts = new Hosts(['h1'], { policy: { automatic, balanceAfter: 600_000 }, replicas: 1 });
       const { admin } = hosts;
       await grow(hosts, ['h1', 'h2'], [add('h2', 'learner')]);

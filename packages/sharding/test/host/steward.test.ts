@@ -13,7 +13,7 @@ describe('the record of a host in the map', function () {
   }
   const refusal = (hosts: Hosts, id: string): string | undefined => hosts.duties(id)?.monitor().placement.problem();
 
-  it('is not taken over by a second process with its id, until the original has stopped and that one restarts', async () => {
+  it('is not taken over by a second process with its id, unless the original has stopped before', async () => {
     await using hosts = await started();
     const { epoch } = await hosts.admin.map();
     let attempts = 0;
