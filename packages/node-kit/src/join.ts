@@ -1,10 +1,10 @@
 import { AnyClientTransport } from '@lolraft/cli-kit';
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   AbortedError,
   type ClusterId,
-  clusterId,
   DEFAULT_GROUP,
   IdentityMismatchError,
   RaftError,
@@ -14,6 +14,7 @@ import {
 } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
+import { askIdentity } from './node-identity.js';
 import type { Settings } from './settings.js';
 
 /** What one member may take to answer. */
@@ -69,6 +70,8 @@ export async function askMembers(options: JoinOptions): Promise<Answer> {
   const { members, group, timeout, tls, log, signal } = options;
   const transport = new AnyClientTransport(tls);
   await using client = new RaftClient({ transport, endpoints: members, group });
+  // The request to each member listens to it.
+  setMaxListeners(0, signal);
   const end = performance.now() + timeout;
   let told = performance.now();
   log.info({ members }, 'asks for the cluster to join');
@@ -91,8 +94,8 @@ export async function askMembers(options: JoinOptions): Promise<Answer> {
 }
 
 async function ask(client: RaftClient, address: string, timeout: number, signal: AbortSignal): Promise<Answer> {
-  const status = await client.status(address, { timeout, signal });
-  return { cluster: clusterId(status.clusterId), address };
+  const { cluster } = await askIdentity(client, address, { timeout, signal });
+  return { cluster, address };
 }
 
 /** Why each of them has not answered. @throws what was no failure of a call. */
