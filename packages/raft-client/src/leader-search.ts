@@ -123,6 +123,8 @@ export class LeaderSearch {
     this.#standIn.begin(addresses.all);
     for (let round = 1; this.#goesOn || round <= least; round++) {
       this.#asked.clear();
+      // The group may have moved to a node that did not have it before.
+      if (round === 1 || this.#asking.size === 0) this.#useless.clear();
       if (this.#goesOn && clock.now() - this.#soughtAt >= LEADERLESS_AFTER) this.#options.onLeaderless();
       for (const address of addresses.all) void this.#ask(address);
       await this.#wait(backoff(this.#options.backoff, round, () => clock.random()));
@@ -186,7 +188,6 @@ export class LeaderSearch {
 
   #failed(address: string, error: RaftError): void {
     this.#trouble = error;
-    // A search that begins anew asks it again.
     if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#useless.set(address, error);
     else this.#useless.delete(address);
     const { addresses, onHopeless } = this.#options;

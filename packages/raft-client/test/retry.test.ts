@@ -218,6 +218,25 @@ describe('what is tried again', () => {
     expect(said(write)).to.equal('b answers x');
   });
 
+  it('if the group has moved to a node that lacked it before', async () => {
+    const { clock, cluster, client } = start({ endpoints: ['b', 'c', 'a'] });
+    const notFound = (): never => {
+      throw new GroupNotFoundError('main');
+    };
+    for (const id of ['b', 'c']) cluster.node(id).script = notFound;
+    await client.write(payload('warm'));
+    await clock.settle();
+    cluster.elect('c');
+    cluster.node('a').script = notFound;
+    cluster.node('c').script = undefined;
+    cluster.node('c').paused = true;
+    const write = watch(client.write(payload('x')));
+    await clock.advance(100);
+    cluster.node('c').paused = false;
+    await clock.advance(1_000);
+    expect(said(write)).to.equal('c answers x');
+  });
+
   it('in its place before later calls', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));

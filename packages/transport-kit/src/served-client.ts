@@ -244,7 +244,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       this.#stream(new ServedStream(message, now, this.connection.remote), request);
     } else {
       const call = new ServedCall(message, now, this.connection.remote);
-      if (request.type === 'query') call.room = () => this.#room(call);
+      if (request.type === 'query' || request.type === 'invoke') call.room = () => this.#room(call);
       this.#begin(call);
       if (request.type === 'write') this.#write(call, request);
       else this.#handle(call, request);

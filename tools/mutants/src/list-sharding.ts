@@ -355,8 +355,8 @@ export const SHARDING: readonly Mutant[] = [
     'a-relay-lends-its-role-for-the-directory',
     'only admins change the map',
     'relay/relayed-role',
-    'request.group === DIRECTORY || app === undefined',
-    'request.group === `${DIRECTORY}-` || app === undefined',
+    'request.group === DIRECTORY',
+    'request.group === DIRECTORY.toUpperCase()',
   ),
   sharding(
     'a-relay-dials-any-address',

@@ -14,19 +14,21 @@ export const RELAY_SERVICE = 'lol.sharding.v1.Relay';
 export interface RelayedRequest {
   readonly connection: number;
   readonly request: AnyRequest;
+  /** The client's token. The relay sends the request with it, so the other host checks the role too. */
+  readonly credential?: string | undefined;
 }
 
-/** The timeout, the credential and the trace context are those of the call that carries the request. */
-export function encodeRequest({ connection, request }: RelayedRequest): Uint8Array {
-  const unset = { timeout: undefined, traceparent: undefined, credential: undefined };
-  return encodeClientFrame([{ type: 'call', id: connection, request, ...unset }]);
+/** The timeout and the trace context are those of the call that carries the request. */
+export function encodeRequest({ connection, request, credential }: RelayedRequest): Uint8Array {
+  const unset = { timeout: undefined, traceparent: undefined };
+  return encodeClientFrame([{ type: 'call', id: connection, request, credential, ...unset }]);
 }
 
 /** @throws {ProtocolError} */
 export function decodeRequest(bytes: Uint8Array): RelayedRequest {
   const [message, ...others] = decodeClientFrame(bytes);
   if (message?.type !== 'call' || others.length > 0) throw new ProtocolError('a relay takes exactly one request');
-  return { connection: message.id, request: message.request };
+  return { connection: message.id, request: message.request, credential: message.credential };
 }
 
 export function encodeResponse(response: ServiceResponse): Uint8Array {

@@ -5,7 +5,7 @@ import {
   grants,
   MethodNotFoundError,
   PermissionDeniedError,
-  type AnyRequest,
+  AbortedError,
   type CallOptions,
   type ClientConnection,
   type ClientTransport,
@@ -14,11 +14,12 @@ import {
   type MethodContext,
   type MountedService,
   OverloadedError,
+  type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { Slots } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
-import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE } from './messages.js';
+import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 
 /** Over all clients of a host. */
 const MAX_CONNECTIONS = 1_024;
@@ -38,7 +39,7 @@ export interface RelayOptions {
   /** How this host calls others. @throws {UnavailableError} while it starts. */
   readonly caller: () => RelayCaller;
   /** The role that a request needs at any host of the service. */
-  readonly roleOf: (request: AnyRequest) => AccessRole;
+  readonly roleOf: (relayed: RelayedRequest) => AccessRole;
 }
 
 interface Upstream {
@@ -54,7 +55,7 @@ interface Upstream {
  */
 export function relayService(options: RelayOptions): MountedService {
   const relay = new Relay(options);
-  const roleOfRequest = (bytes: Uint8Array): AccessRole => options.roleOf(checked(decodeRequest(bytes).request));
+  const roleOfRequest = (bytes: Uint8Array): AccessRole => options.roleOf(decode(bytes));
   const duplexMethod = (role: AccessRole): DuplexMethod => ({
     role,
     handle: (messages, context) => relay.duplex(role, messages, context),
@@ -80,10 +81,24 @@ export function relayService(options: RelayOptions): MountedService {
 }
 
 /** A nested request would hide the role that it needs. @throws {InvalidArgumentError} */
-function checked(request: AnyRequest): AnyRequest {
-  if ('service' in request && request.service === RELAY_SERVICE)
+function decode(bytes: Uint8Array): RelayedRequest {
+  const relayed = decodeRequest(bytes);
+  if ('service' in relayed.request && relayed.request.service === RELAY_SERVICE)
     throw new InvalidArgumentError('a request is relayed only once');
-  return request;
+  return relayed;
+}
+
+/** The signal of a call also fires if this host closes. The client has not given up then, and may retry. */
+function forClient(error: unknown): unknown {
+  return error instanceof AbortedError ? new UnavailableError('the relay closes', error.outcome, error) : error;
+}
+
+async function* encodeItems(items: AsyncIterable<StreamItem>): AsyncGenerator<Uint8Array> {
+  try {
+    for await (const item of items) yield encodeItem(item);
+  } catch (error) {
+    throw forClient(error);
+  }
 }
 
 class Relay {
@@ -124,23 +139,31 @@ class Relay {
   }
 
   async call(bytes: Uint8Array, context: MethodContext): Promise<Uint8Array> {
-    const [{ connection, queries }, request] = this.#open(bytes);
+    const [{ connection, queries }, { request, credential }] = this.#open(bytes);
     if (isStreamRequest(request) || request.type === 'invokeDuplex')
       throw new InvalidArgumentError(`${request.type} is no unary request`);
-    // Writes do not wait, so they keep their order.
-    const release = request.type === 'query' ? await queries.take(context.signal) : undefined;
+    let release: (() => void) | undefined;
     try {
-      if (release !== undefined) for (let room = context.room?.(); room; room = context.room?.()) await room;
-      return encodeResponse(await connection.call(request, this.#callOptions(context)));
+      // Writes do not wait, so they keep their order.
+      if (request.type === 'query') {
+        release = await queries.take(context.signal);
+        // The transport never resumes a call that has ended.
+        context.signal.addEventListener('abort', release);
+        if (context.signal.aborted) throw new AbortedError('not_applied', context.signal.reason);
+        for (let room = context.room?.(); room !== undefined; room = context.room?.()) await room;
+      }
+      return encodeResponse(await connection.call(request, this.#callOptions(context, credential)));
+    } catch (error) {
+      throw forClient(error);
     } finally {
       release?.();
     }
   }
 
   async *stream(bytes: Uint8Array, context: MethodContext): AsyncGenerator<Uint8Array> {
-    const [{ connection }, request] = this.#open(bytes);
+    const [{ connection }, { request, credential }] = this.#open(bytes);
     if (!isStreamRequest(request)) throw new InvalidArgumentError(`${request.type} is no request for a stream`);
-    for await (const item of connection.stream(request, this.#callOptions(context))) yield encodeItem(item);
+    yield* encodeItems(connection.stream(request, this.#callOptions(context, credential)));
   }
 
   /** @param role The role that the transport has checked. */
@@ -152,24 +175,29 @@ class Relay {
     const rest = messages[Symbol.asyncIterator]();
     const first = await rest.next();
     if (first.done === true) return;
-    const [{ connection }, request] = this.#open(first.value);
+    const [{ connection }, relayed] = this.#open(first.value);
+    const { request, credential } = relayed;
     if (request.type !== 'invokeDuplex') throw new InvalidArgumentError(`${request.type} does not stream both ways`);
-    const needed = this.#options.roleOf(request);
+    const needed = this.#options.roleOf(relayed);
     if (!grants(role, needed)) throw new PermissionDeniedError(`${request.method} needs the role ${needed}`);
-    const items = connection.duplex?.(request, { [Symbol.asyncIterator]: () => rest }, this.#callOptions(context));
+    const items = connection.duplex?.(
+      request,
+      { [Symbol.asyncIterator]: () => rest },
+      this.#callOptions(context, credential),
+    );
     if (items === undefined) throw new MethodNotFoundError(request.service, request.method, NO_DUPLEX);
-    for await (const item of items) yield encodeItem(item);
+    yield* encodeItems(items);
   }
 
-  #open(bytes: Uint8Array): [Upstream, AnyRequest] {
-    const { connection, request } = decodeRequest(bytes);
-    const upstream = this.#upstreams.get(connection);
+  #open(bytes: Uint8Array): [Upstream, RelayedRequest] {
+    const relayed = decode(bytes);
+    const upstream = this.#upstreams.get(relayed.connection);
     if (upstream === undefined) throw new UnavailableError('the relayed connection has ended', 'not_applied');
-    return [upstream, checked(request)];
+    return [upstream, relayed];
   }
 
-  #callOptions(context: MethodContext): CallOptions {
-    const { signal, remaining, traceparent, tracestate, credential = this.#options.caller().credential } = context;
+  #callOptions(context: MethodContext, credential = this.#options.caller().credential): CallOptions {
+    const { signal, remaining, traceparent, tracestate } = context;
     return {
       signal,
       ...(remaining !== undefined && { timeout: Math.max(1, remaining) }),

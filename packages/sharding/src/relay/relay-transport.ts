@@ -8,13 +8,15 @@ import {
 } from '@lolraft/raft-core';
 import { RelayedConnection } from './relayed-connection.js';
 
-/** Milliseconds for which a direct dial is the only one. A firewall may drop it without a response. */
-const RELAY_DELAY = 500;
+/** Of `RaftClient`, in milliseconds. */
+const CONNECT_TIMEOUT = 2_000;
 
 export interface RelayTransportOptions {
   readonly transport: ClientTransport;
   readonly credential?: string | undefined;
   readonly clock?: Clock | undefined;
+  /** Milliseconds. A firewall may drop a dial without a response, so a relay is tried after half of this time. */
+  readonly connectTimeout?: number | undefined;
 }
 
 /** A transport that connects through a host that it has reached before, if it cannot dial an address itself. */
@@ -22,13 +24,20 @@ export class RelayTransport implements ClientTransport {
   readonly #transport: ClientTransport;
   readonly #credential: string | undefined;
   readonly #clock: Clock;
+  readonly #connectTimeout: number;
   /** Addresses whose last direct dial has succeeded. They take turns as the relay. */
   readonly #reachable = new Set<string>();
 
-  constructor({ transport, credential, clock = systemClock() }: RelayTransportOptions) {
+  constructor({
+    transport,
+    credential,
+    clock = systemClock(),
+    connectTimeout = CONNECT_TIMEOUT,
+  }: RelayTransportOptions) {
     this.#transport = transport;
     this.#credential = credential;
     this.#clock = clock;
+    this.#connectTimeout = connectTimeout;
   }
 
   checkAddress(address: string): void {
@@ -47,15 +56,29 @@ export class RelayTransport implements ClientTransport {
     const relayed = this.#dialRelay(address, direct, relayEnd.signal);
     try {
       const first = await Promise.any([direct, relayed].map(async (dial) => ({ dial, connection: await dial })));
-      const [other, otherEnd] = first.dial === direct ? [relayed, relayEnd] : [direct, directEnd];
-      otherEnd.abort();
-      other.then((connection) => connection.close()).catch(ignoreError);
+      if (first.dial === direct) {
+        relayEnd.abort();
+        relayed.then((connection) => connection.close()).catch(ignoreError);
+      } else this.#preferDirect(first.connection, direct, directEnd).catch(ignoreError);
       return first.connection;
     } catch {
       return await direct;
     } finally {
       signal?.removeEventListener('abort', abort);
     }
+  }
+
+  /** Ends a relayed connection if the direct dial was only slow. The caller's next dial then waits for a direct one. */
+  async #preferDirect(
+    relayed: ClientConnection,
+    direct: Promise<ClientConnection>,
+    end: AbortController,
+  ): Promise<void> {
+    const abort = (): void => end.abort();
+    const timer = this.#clock.setTimer(this.#connectTimeout / 2, abort);
+    relayed.closed.then(abort, abort);
+    const connection = await direct.finally(() => timer.cancel());
+    await Promise.all([relayed.close(), connection.close()]);
   }
 
   async #dial(address: string, signal: AbortSignal): Promise<ClientConnection> {
@@ -75,7 +98,10 @@ export class RelayTransport implements ClientTransport {
       () => true,
     );
     const delay = new AbortController();
-    const isNeeded = await Promise.race([hasFailed, waitFor(this.#clock, RELAY_DELAY, delay.signal).then(() => true)]);
+    const waits = this.#reachable.has(address)
+      ? []
+      : [waitFor(this.#clock, this.#connectTimeout / 2, delay.signal).then(() => true)];
+    const isNeeded = await Promise.race([hasFailed, ...waits]);
     delay.abort();
     const relay = [...this.#reachable].find((other) => other !== address);
     if (!isNeeded || relay === undefined || signal.aborted) throw new UnavailableError('no relay', 'not_applied');

@@ -1,6 +1,7 @@
 import {
   type AnyRequest,
   type InvokeItem,
+  type InvokeRequest,
   type CallOptions,
   type ClientConnection,
   ProtocolError,
@@ -63,25 +64,33 @@ export class RelayedConnection implements ClientConnection {
   }
 
   async *stream(request: StreamRequest, options?: CallOptions): AsyncGenerator<StreamItem> {
-    for await (const item of this.#relay.stream({ type: 'invokeStream', ...this.#wrap('Stream', request) }, options))
+    for await (const item of this.#relay.stream(
+      { type: 'invokeStream', ...this.#wrap('Stream', request, options) },
+      options,
+    ))
       yield decodeItem(bytesOf(item));
   }
 
   async *#duplex(duplex: Duplex, ...[request, messages, options]: Parameters<Duplex>): AsyncGenerator<InvokeItem> {
     const method = new TextDecoder().decode(await this.#invoke('DuplexMethod', request, options));
-    const { service, payload } = this.#wrap(method, request);
+    const { service, payload } = this.#wrap(method, request, options);
     for await (const wrapped of duplex({ type: 'invokeDuplex', service, method }, after(payload, messages), options))
       yield { type: 'invokeItem', bytes: bytesOf(decodeItem(wrapped.bytes)) };
   }
 
   async #invoke(method: string, request: AnyRequest, options: CallOptions | undefined): Promise<Uint8Array> {
-    const response = await this.#relay.call({ type: 'invoke', ...this.#wrap(method, request) }, options);
+    const response = await this.#relay.call({ type: 'invoke', ...this.#wrap(method, request, options) }, options);
     if (response.type !== 'invoke') throw new ProtocolError(`a relay has responded with ${response.type}`);
     return response.value;
   }
 
-  #wrap(method: string, request: AnyRequest): { service: string; method: string; payload: Uint8Array } {
-    return { service: RELAY_SERVICE, method, payload: encodeRequest({ connection: this.#id, request }) };
+  #wrap(method: string, request: AnyRequest, { credential }: CallOptions = {}): Omit<InvokeRequest, 'type'> {
+    return { service: RELAY_SERVICE, method, payload: encodeRequest({ connection: this.#id, request, credential }) };
+  }
+
+  /** A large response takes its time on a slow link. Undefined too if the transport does not know. */
+  get received(): number {
+    return this.#relay.received as number;
   }
 
   close(): Promise<void> {

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   type ClientTransport,
@@ -5,6 +6,7 @@ import {
   groupId,
   InvalidArgumentError,
   PermissionDeniedError,
+  type UnaryMethod,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
@@ -14,6 +16,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { directoryCodec, encodeOrder, ShardAdmin, ShardClient, ShardHost } from '../../src/index.js';
 import { encodeRequest, RELAY_SERVICE } from '../../src/relay/messages.js';
+import { RelayTransport } from '../../src/relay/relay-transport.js';
+import { relayedRole } from '../../src/relay/relayed-role.js';
 import { RelayedConnection } from '../../src/relay/relayed-connection.js';
 import { Hosts, until } from '../support/hosts.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
@@ -60,6 +64,56 @@ describe('a client that reaches one host', function () {
       await client.write('a', put('a', 'after'));
       expect(JSON.stringify(await hosts.get('a'))).to.include('after');
     });
+
+  it('goes back to a direct connection if its dial was only slow', async () => {
+    await using hosts = new Hosts(['h1', 'h2', 'h3']);
+    await hosts.start(['h1', 'h2', 'h3']);
+    await hosts.untilHealthy();
+    const inside = hosts.network.client();
+    let openFirewall = (): void => undefined;
+    const firewall = new Promise<void>((resolve) => (openFirewall = resolve));
+    const connect: ClientTransport['connect'] = async (address) => {
+      if (address !== 'mem:h1') await firewall;
+      return inside.connect(address);
+    };
+    const transport = new RelayTransport({ transport: { connect } });
+    await (await transport.connect('mem:h1')).close();
+    const relayed = await transport.connect('mem:h2');
+    expect(relayed).to.be.instanceOf(RelayedConnection);
+    openFirewall();
+    await relayed.closed;
+    const direct = await transport.connect('mem:h2');
+    expect(direct).not.to.be.instanceOf(RelayedConnection);
+    await direct.close();
+  });
+
+  it('may retry a call that was under way when the relay closed', async () => {
+    let isWaiting = false;
+    const handle: UnaryMethod['handle'] = (request, { signal }) => {
+      isWaiting = true;
+      return once(signal, 'abort').then(() => request);
+    };
+    const services = [{ name: 'test.Slow', methods: { Wait: { kind: 'unary', role: 'read', handle } } }] as const;
+    await using hosts = new Hosts(['h1', 'h2'], { app: Object.assign(() => mapApp(), { services }) });
+    await hosts.start(['h1', 'h2']);
+    await until('h1 has the map', () => 'h2' in hosts.directory('h1').known.hosts);
+    const relay = await hosts.network.client().connect('mem:h1');
+    const options = { signal: new AbortController().signal, credential: undefined };
+    const connection = await RelayedConnection.open(relay, 'mem:h2', options);
+    expect(connection.received).to.equal(relay.received);
+    const wait = { type: 'invoke', service: 'test.Slow', method: 'Wait', payload: new Uint8Array() } as const;
+    const failure = failureOf(connection.call(wait));
+    await until('the call has arrived', () => isWaiting);
+    await hosts.stop('h1');
+    expect(await failure).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
+  });
+
+  it('needs a token for writes through a host without shards, or the role admin', () => {
+    const write = { type: 'write', group: groupId('main'), session: 0, sequence: 0, window: 0 } as const;
+    const relayed = { connection: 1, request: { ...write, payload: put('k', 'v') } };
+    expect(relayedRole(relayed, [], [])).to.equal('admin');
+    expect(relayedRole({ ...relayed, credential: 'token' }, [], [])).to.equal('write');
+  });
 
   it('gets streams, and loses its connection when the other host stops', async () => {
     await using hosts = new Hosts(['h1', 'h2', 'h3']);
