@@ -365,6 +365,13 @@ export const SHARDING: readonly Mutant[] = [
     'host.address === address',
     'host.address.length > 0',
   ),
+  sharding(
+    'a-waiting-group-is-removed',
+    'rule 24',
+    'moves/conductor',
+    'if (due.length === 0 || healthOf(view).unserved.length > 0) return;\n    for (const [id] of due)\n      if (view.leader(id)?.standing?.halted === undefined)',
+    'if (healthOf(view).unserved.length < 0) return;\n    for (const [id] of due)\n      if (id.length > 0)',
+  ),
   client(
     'the-last-refusal-speaks-for-all-attempts',
     'a write that may have been applied is told as unknown',

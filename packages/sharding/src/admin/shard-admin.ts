@@ -245,11 +245,16 @@ export class ShardAdmin implements AsyncDisposable {
   async #follow({ range, to }: Wish, changed: MapChanged | undefined, options: AdminCallOptions): Promise<ShardMap> {
     const move = changed?.move;
     const target = typeof to === 'string' ? to : groupOfEpoch(move ?? 0);
-    let hasSwitched = move === undefined;
+    /** The move as it was seen last. */
+    let last: Move | undefined;
     return this.#until(`the keys from ${describeRange(range)} have moved`, options, (map) => {
       const now = map.moves.find(({ id }) => id === move);
-      hasSwitched ||= now?.phase === 'clean' || shardsOf(map, range).some(({ group }) => group === target);
-      if (now?.phase === 'cancel' || (now === undefined && !hasSwitched))
+      last = now ?? last;
+      const owners = shardsOf(map, range).map(({ group }) => group);
+      // The keys may have moved on since. But a recovery can give them back to the source after the switch.
+      const hasLeftSource = last?.phase === 'clean' || (last?.phase === 'switch' && !owners.includes(last.source));
+      const hasMoved = move === undefined || hasLeftSource || owners.includes(target);
+      if (now?.phase === 'cancel' || (now === undefined && !hasMoved))
         throw new AppError('SHARD_MOVE_CANCELLED', `move ${move ?? 0} was given up`);
       return now === undefined;
     });

@@ -124,11 +124,12 @@ export class Steward {
   async #findOriginal(map: ShardMap): Promise<string | undefined> {
     const { host, askRegistered } = this.#options;
     const known = Object.hasOwn(map.hosts, host.id) ? map.hosts[host.id] : undefined;
-    if (known === undefined || known.store === host.storeId) return undefined;
-    if (known.store === undefined && known.address === host.address) return undefined;
+    if (known === undefined) return undefined;
+    if ((known.store ?? host.storeId) === host.storeId && known.address === host.address) return undefined;
     const report = await askRegistered(map);
-    if ('failure' in report || report.store === host.storeId || report.store !== (known.store ?? report.store))
-      return undefined;
+    if ('failure' in report || report.store !== (known.store ?? report.store)) return undefined;
+    // The former address may still lead to this process. A copy of the data directory has the same store.
+    if (report.store === host.storeId && (report.address ?? host.address) === host.address) return undefined;
     return (
       `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this one is ` +
       'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one'

@@ -12,6 +12,7 @@ import { Scheduler } from '../reconcile/scheduler.js';
 import { spreadLeaders } from '../reconcile/spread-leaders.js';
 import { Tasks } from '../reconcile/tasks.js';
 import type { Reports } from '../survey/reports.js';
+import { healthOf } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
 import { advanceMove, endCancelledMove, hasCopy, standingFor } from './advance-move.js';
@@ -132,7 +133,7 @@ export class Conductor {
     const range = nextCut(map);
     if (range !== undefined && this.#conditions !== undefined)
       this.#tasks.run('shards to begin with', () => this.#cut(map, range));
-    this.#removeEmpty(map);
+    this.#removeEmpty(view);
     const now = clock.now();
     const scaled = SURVEY_INTERVAL.perGroup * Object.keys(map.groups).length;
     if (now - this.#surveyAt >= Math.max(SURVEY_INTERVAL.least, scaled, this.#times.interval))
@@ -204,7 +205,8 @@ export class Conductor {
     await this.#options.directory.change({ type: 'move', range, to });
   }
 
-  #removeEmpty({ groups, shards, moves, directory: own }: ShardMap): void {
+  #removeEmpty(view: ServiceView): void {
+    const { groups, shards, moves, directory: own } = view.map;
     const { clock, directory } = this.#options;
     const used = new Set([
       ...shards.map(({ group }) => group),
@@ -212,13 +214,15 @@ export class Conductor {
     ]);
     for (const id of this.#emptySince.keys())
       if (used.has(id) || !Object.hasOwn(groups, id)) this.#emptySince.delete(id);
-    for (const id of Object.keys(groups)) {
-      if (used.has(id) || id === own) continue;
-      const since = this.#emptySince.get(id) ?? clock.now();
-      this.#emptySince.set(id, since);
-      if (clock.now() - since >= this.#times.removeAfter)
+    const now = clock.now();
+    for (const id of Object.keys(groups))
+      if (!used.has(id) && id !== own && !this.#emptySince.has(id)) this.#emptySince.set(id, now);
+    const due = [...this.#emptySince].filter(([, since]) => now - since >= this.#times.removeAfter);
+    // During a recovery, a group without a shard may have the only copy of a range that nobody serves.
+    if (due.length === 0 || healthOf(view).unserved.length > 0) return;
+    for (const [id] of due)
+      if (view.leader(id)?.standing?.halted === undefined)
         this.#tasks.run(`the removal of group ${id}`, () => directory.change({ type: 'remove', group: id }));
-    }
   }
 
   #isOver(): boolean {

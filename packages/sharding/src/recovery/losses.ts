@@ -24,7 +24,7 @@ export interface GroupLoss {
 
 /** What is left of a service. */
 export interface Losses {
-  /** Those that respond. */
+  /** Those that respond, and were not removed from the service. */
   readonly hosts: readonly HostState[];
   /** The hosts that are declared lost. One that has lost only its disk may respond. */
   readonly lost: readonly string[];
@@ -34,12 +34,14 @@ export interface Losses {
 }
 
 /** @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for. */
-export function assessLosses(hosts: readonly HostState[], lost: readonly string[]): Losses {
-  const map = newestMap(hosts, lost);
+export function assessLosses(responding: readonly HostState[], lost: readonly string[]): Losses {
+  const map = newestMap(responding, lost);
+  // A removed host may still run, but its directory is about to be deleted.
+  const hosts = responding.filter(({ store }) => map.forgotten?.includes(store) !== true);
   const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).map(({ group }) => group));
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.filter((id) => !isRetired(map, id))]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
-  const responds = (id: string): boolean => hosts.some((host) => host.id === id);
+  const responds = (id: string): boolean => responding.some((host) => host.id === id);
   const used = groups.flatMap((loss) => possibleHosts(loss, map));
   const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
   if (silent.length > 0)

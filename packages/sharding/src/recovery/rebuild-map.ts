@@ -62,8 +62,12 @@ export function recordOf(
 }
 
 /** Lost hosts that do not run again are forgotten, or drained until they return if groups still have them. */
-export function withoutLostHosts(map: ShardMap, { lost, hosts: states }: Losses): ShardMap {
-  const used = new Set(Object.values(map.groups).flatMap(hostsOf));
+export function withoutLostHosts(map: ShardMap, { lost, hosts: states, groups }: Losses): ShardMap {
+  // The map does not have all learners.
+  const members = groups.flatMap(({ hasMajority, newest }) =>
+    hasMajority && newest !== undefined ? membersOf(newest.configuration) : [],
+  );
+  const used = new Set([...Object.values(map.groups).flatMap(hostsOf), ...members.map(({ id }) => hostOfReplica(id))]);
   const hosts = Object.entries(map.hosts).flatMap(([id, host]): [string, ShardHostRecord][] => {
     if (!lost.includes(id) || states.some((state) => state.id === id)) return [[id, host]];
     if (!used.has(id)) return [];

@@ -349,11 +349,12 @@ function epochOfGroup(group: string): number {
 }
 
 /** The surviving host with the fewest replicas, and without data of the group. */
-function hostForEmpty({ hosts, lost }: Losses, group: string): HostState {
+function hostForEmpty({ hosts, lost, map }: Losses, group: string): HostState {
+  const drained = ({ id }: HostState): number => Number(map.hosts[id]?.isLeaving === true);
   const hasData = ({ replicas }: HostState): boolean =>
     replicas.some((each) => each.group === group && each.lastIndex > 0);
   const [host] = hosts
     .filter((each) => !lost.includes(each.id) && !hasData(each))
-    .sort((a, b) => a.replicas.length - b.replicas.length);
+    .sort((a, b) => drained(a) - drained(b) || a.replicas.length - b.replicas.length);
   return host ?? refuse(`no host can take an empty replica of group ${group}: start a new one`);
 }

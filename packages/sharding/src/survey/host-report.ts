@@ -26,5 +26,6 @@ export async function hostReport({ host, clock, appOf, sizes, quota, problem }: 
     replicas.push({ ...report, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
-  return { id: host.id, store: host.storeId, problem, isDiskFull: host.diskFull, quota, replicas };
+  const { id, storeId: store, address, diskFull: isDiskFull } = host;
+  return { id, store, address, problem, isDiskFull, quota, replicas };
 }

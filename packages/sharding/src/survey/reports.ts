@@ -13,6 +13,8 @@ export interface HostReport {
   readonly id: string;
   /** The id of its data directory. Undefined if the host has an older build, and no replica. */
   readonly store: string | undefined;
+  /** The address that the process states as its own. Absent if the host has an older build. */
+  readonly address?: string | undefined;
   /** Why it does not follow the map, for people. */
   readonly problem?: string | undefined;
   readonly isDiskFull: boolean;

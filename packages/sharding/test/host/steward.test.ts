@@ -32,6 +32,14 @@ describe('the record of a host in the map', function () {
     await hosts.untilMap('has the new address', (map) => map.hosts['h2']?.address === 'mem:h3');
   });
 
+  it('is not taken over by a copy of its data directory', async () => {
+    await using hosts = await started();
+    const value = await hosts.storeOf('h2');
+    await hosts.start(['h3'], { id: 'h2', prepare: (host) => void Object.defineProperty(host, 'storeId', { value }) });
+    expect(await until('the copy is refused', () => refusal(hosts, 'h3'))).to.include('another h2 runs at mem:h2');
+    expect((await hosts.admin.map()).hosts['h2']?.address).to.equal('mem:h2');
+  });
+
   it('is gone after `forget`, and the host is not ready then', async () => {
     await using hosts = await started();
     await hosts.admin.forget('h2');

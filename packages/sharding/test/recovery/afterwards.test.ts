@@ -1,0 +1,73 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { nodeId } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { until } from '../support/hosts.js';
+import { refusalOf, started } from '../support/recovery.js';
+
+describe('after a recovery', function () {
+  this.timeout(120_000);
+
+  it('a waiting group without a shard keeps its keys until the operator decides', async () => {
+    const [service] = await started(['h2', 'h3', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h1');
+    const group = await hosts.split('t', ['h2', 'h3', 'h4']);
+    await hosts.put('z', 'third');
+    const lastIndexOn = (id: string): number => hosts.replica(id, group)?.status().lastIndex ?? 0;
+    await until('h4 has the write', () => lastIndexOn('h4') >= Math.max(lastIndexOn('h2'), lastIndexOn('h3')));
+    await hosts.stop('h2', 'h3', 'h5', 'h4');
+    await hosts.start(['h1', 'h4']);
+    const lost = { hosts: ['h2', 'h3', 'h5'] };
+    expect((await hosts.admin.recover(lost)).waiting).to.include(group);
+    const begun = performance.now();
+    await until('an empty group would be removed', () => performance.now() - begun > 1_500);
+    await hosts.admin.recover({ ...lost, allowEmpty: true });
+    expect(await hosts.get('z')).to.equal('third');
+  });
+
+  it('a removed host that still runs has no shard', async () => {
+    const [service, group] = await started(['h4']);
+    await using hosts = service;
+    await hosts.admin.drain('h5');
+    await hosts.admin.forget('h5');
+    await hosts.wipe('h4');
+    const { map } = await hosts.admin.recover({ hosts: ['h4'], allowEmpty: true });
+    expect(map?.hosts).to.have.all.keys('h1', 'h2', 'h3');
+    expect(map?.groups[group]?.hosts).to.have.length(1).and.not.include('h5');
+  });
+
+  it('a lost host that is a learner is drained, and not forgotten', async () => {
+    const [service] = await started(['h4']);
+    await using hosts = service;
+    await using main = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await hosts.host('h4')!.createGroup('main', { ...hosts.duties('h4')!.storedGroups('main'), initial: 'existing' });
+    await main.changeMembership([{ type: 'add', id: nodeId('h4'), address: 'mem:h4', role: 'learner' }]);
+    await hosts.wipe('h4');
+    const { map } = await hosts.admin.recover({ hosts: ['h4'], allowEmpty: true });
+    expect(map?.hosts['h4']).to.include({ isLeaving: true });
+  });
+
+  it('a split fails if its keys went back to the source', async () => {
+    const [service] = await started(['h1']);
+    await using hosts = service;
+    const calls: { write(command: Uint8Array, options?: object): Promise<unknown> } = RaftClient.prototype;
+    // eslint-disable-next-line @typescript-eslint/unbound-method -- it is called with its `this` below
+    const { write } = calls;
+    let stopped: Promise<void> | undefined;
+    calls.write = async function (command, options) {
+      if (Buffer.from(command).includes('"take"')) stopped ??= hosts.stop('h4', 'h5');
+      return write.call(this, command, options);
+    };
+    try {
+      const refusal = refusalOf(hosts.admin.split('t', { hosts: ['h4', 'h5'], timeout: 60_000 }));
+      await until('the move has switched', () => stopped !== undefined);
+      await stopped;
+      await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true });
+      expect(await refusal).to.include('was given up');
+    } finally {
+      calls.write = write;
+    }
+    expect(await hosts.get('z')).to.equal('second');
+  });
+});
