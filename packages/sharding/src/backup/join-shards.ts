@@ -8,8 +8,11 @@ import {
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { DIRECTORY } from '../directory/directory-app.js';
 import type { ImportContext, PartedApp } from '../group/parted-app.js';
-import type { Key, KeyRange } from '../keys/key-range.js';
+import { openShardState } from '../group/shard-snapshot.js';
+import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
 import { BackupReader, type SavedShard } from './backup-format.js';
 
 /** The name with which the factory is asked for apps that belong to no group. */
@@ -20,15 +23,17 @@ type NewApp = (group: string) => PartedApp;
 type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 /**
- * Turns a backup of all shards into the snapshot of one group that has all keys. Any other snapshot stays as it is.
- * The keys take the way of a move, so the app needs nothing more, and every host computes the same state.
+ * Turns a backup of all shards into the snapshot of one group that has all keys. The keys take the way of a move, so
+ * the app needs nothing more, and every host computes the same state.
+ * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
 export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource {
   return async function* () {
     const { header, sessions, state, close } = await openResource(source());
     try {
       const reader = new BackupReader(state);
-      if (!(await reader.hasShards())) return yield* encodeResource(header, sessions, reader.bytes());
+      if (!(await reader.hasShards()))
+        return yield* encodeResource(header, sessions, await stateWithAllKeys(header.group, reader.bytes()));
       const { position, snapshot } = await join(reader.shards(), header, newApp);
       try {
         yield* encodeResource({ ...header, ...position }, [], snapshot.read());
@@ -39,6 +44,17 @@ export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource
       await close();
     }
   };
+}
+
+/** The app's state in the snapshot of one group. The group's moves are left out: a new map numbers its own from 1. */
+async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>): Promise<AsyncIterable<Uint8Array>> {
+  const { shard, app, close } = await openShardState(state);
+  if (group !== DIRECTORY && (shard === undefined || new KeySet(shard.holdings.held).covers(ALL_KEYS))) return app;
+  await close();
+  throw new InvalidArgumentError(
+    `restore: this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +
+      'Restore a backup of all shards: "raftctl snapshot save" without --group saves one',
+  );
 }
 
 async function join(
