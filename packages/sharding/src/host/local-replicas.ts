@@ -22,6 +22,7 @@ import {
 } from '../directory/shard-map.js';
 import type { Standing } from '../group/orders.js';
 import { KeySet } from '../keys/key-set.js';
+import { isBlank } from '../survey/blank-replica.js';
 import { createReplica } from './initial-groups.js';
 
 /** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
@@ -204,5 +205,5 @@ export class LocalReplicas {
 
 /** Such a replica has promised nothing, so it can start again once its group has forgotten the lost directory. */
 function isRefusedBlank(group: RaftGroup | undefined): boolean {
-  return group?.failure?.code === 'STORE_REFUSED' && group.consensusState.log.lastIndex === 0;
+  return group?.failure?.code === 'STORE_REFUSED' && isBlank(group);
 }

@@ -312,6 +312,7 @@ export class ShardDuties implements AsyncDisposable {
       ...{ ...common, host, note, policy, replicas: localReplicas },
       onMap: (map) => groups.retain(map),
       askRegistered: (map) => surveyHost(host.id, map, groups),
+      askCluster: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
       warn,
       raiseVersion: (map, version) => groups.call(DIRECTORY, map, (client) => client.raiseClusterVersion(version)),
       founding: {

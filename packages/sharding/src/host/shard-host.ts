@@ -76,6 +76,12 @@ export class ShardHost implements AsyncDisposable {
 function logGroupFailures({ events }: RaftHost, log: ShardDutyOptions['log'] = (line) => console.warn(line)): void {
   events.on('diverged', ({ message }) => log(`lol sharding: ${message}`));
   events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
+  events.on('bootstrapBlocked', ({ group, peer }) =>
+    log(
+      `lol sharding: this host does not bootstrap group ${group}, because ${peer} has another cluster id. For a new ` +
+        'service, give all initial members empty data directories and the same cluster, members and restore',
+    ),
+  );
   events.on('stopped', ({ group, error }) => {
     // Moves remove members as a matter of course.
     if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${error.message}`);

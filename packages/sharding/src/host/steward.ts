@@ -23,7 +23,7 @@ import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
 
 export interface StewardOptions {
-  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'groups'>;
+  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups'>;
   readonly directory: DirectoryClient;
   readonly note: HostNote;
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
@@ -31,6 +31,8 @@ export interface StewardOptions {
   readonly onMap: (map: ShardMap) => void;
   /** Asks the process at the address that the map has for this host. */
   readonly askRegistered: (map: ShardMap) => Promise<Reports[string]>;
+  /** Asks the directory for its cluster id. */
+  readonly askCluster: (map: ShardMap) => Promise<string>;
   readonly warn: Warn;
   /** Asks the leader of the directory to raise its cluster version. */
   readonly raiseVersion: (map: ShardMap, version: number) => Promise<unknown>;
@@ -56,6 +58,7 @@ export class Steward {
   readonly #end = new AbortController();
   #conflict: string | undefined;
   #removal: string | undefined;
+  #otherCluster: string | undefined;
   /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
@@ -71,7 +74,7 @@ export class Steward {
 
   /** Why the host is no part of the service, for people. */
   get refusal(): string | undefined {
-    return this.#duplicate ?? this.#removal;
+    return this.#otherCluster ?? this.#duplicate ?? this.#removal;
   }
 
   start(): void {
@@ -94,6 +97,7 @@ export class Steward {
     const { host, note, replicas } = this.#options;
     this.#conflict = note.conflictWith(map);
     if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
+    if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
     this.#removal =
       map.forgotten?.includes(host.storeId) === true
         ? `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`
@@ -111,6 +115,24 @@ export class Steward {
     await this.#register(map);
     await this.#completeMap(map);
     await raiseGroupVersions(host, map);
+  }
+
+  /**
+   * Any client can read the map, but only hosts with the same cluster id can replicate its groups.
+   * @throws {RaftError} if the service has another cluster id than this host.
+   */
+  async #refuseOtherCluster(map: ShardMap): Promise<void> {
+    const { host, askCluster, warn } = this.#options;
+    const cluster = await askCluster(map);
+    this.#otherCluster =
+      cluster === host.clusterId
+        ? undefined
+        : `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
+          `The id depends on the name, the token, the initial members and a restored backup. To join, start ${host.id} ` +
+          `with an empty data directory and --join, or with initial: 'existing' and cluster: { id: '${cluster}' }`;
+    if (this.#otherCluster === undefined) return;
+    warn('otherCluster', this.#otherCluster);
+    throw new RaftError('IDENTITY_MISMATCH', this.#otherCluster);
   }
 
   /** @throws {RaftError} if another process runs with this host's id, and with the store that the map has for it. */

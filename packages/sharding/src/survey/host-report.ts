@@ -1,5 +1,6 @@
 import { type Clock, type RaftHost, waitFor } from '@lolraft/raft-core';
 import type { ShardApp } from '../group/shard-app.js';
+import { isBlank } from './blank-replica.js';
 import { type HostQuota, type HostReport, type ReplicaReport, replicaReport } from './reports.js';
 import type { ShardSizes } from './shard-sizes.js';
 
@@ -23,7 +24,8 @@ export async function hostReport({ host, clock, appOf, sizes, quota, problem }: 
     const report = replicaReport(group.status());
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
-    replicas.push({ ...report, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
+    const lastIndex = isBlank(group) ? 0 : report.lastIndex;
+    replicas.push({ ...report, lastIndex, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   return { id: host.id, store: host.storeId, problem, isDiskFull: host.diskFull, quota, replicas };

@@ -27,7 +27,7 @@ export interface ReplicaReport {
   /** Why it has stopped, for people. */
   readonly failure?: string | undefined;
   readonly term: number;
-  /** 0 for a replica that has got nothing yet. */
+  /** 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
   readonly appliedIndex: number;
   /** Undefined if it is not measured yet. */

@@ -1,14 +1,22 @@
 import { encodeResource, openResource, type RaftError, type RestoreSource } from '@lolraft/raft-core';
+import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { BACKUP_HEAD, encodeShard } from '../../src/backup/backup-format.js';
 import { joinShards } from '../../src/backup/join-shards.js';
 import { hostShardedApp } from '../../src/declared/index.js';
-import { type KeyRange, type PartedApp, saveBackup, ShardAdmin, type ShardClient } from '../../src/index.js';
+import {
+  type KeyRange,
+  type PartedApp,
+  saveBackup,
+  ShardAdmin,
+  type ShardClient,
+  type ShardHostOptions,
+} from '../../src/index.js';
 import { sharded1, version2 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
-import { mapApp } from '../support/map-app.js';
+import { mapApp, mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
 
 const HOSTS = ['h1', 'h2', 'h3'];
@@ -48,6 +56,17 @@ async function save({ client }: MapService, meanwhile?: () => Promise<unknown>):
     pending = undefined;
   }
   return Buffer.concat(pieces);
+}
+
+/** What `raftctl snapshot save --group` saves. */
+function saveGroup({ client }: MapService, group: string): Promise<Buffer> {
+  return client.inGroup(group, async (ofGroup) => {
+    const node = await ofGroup.upToDateNode();
+    await ofGroup.takeSnapshot(node);
+    const pieces: Uint8Array[] = [];
+    for await (const { bytes } of ofGroup.readSnapshot(node)) pieces.push(Buffer.from(bytes));
+    return Buffer.concat(pieces);
+  });
 }
 
 /** The keys and values with which a service begins. */
@@ -101,9 +120,69 @@ describe('the backup of a sharded service', function () {
 
   it('gives hosts with and without it different clusters', async () => {
     await using service = new MapService();
-    await Promise.all([service.start(['h1', 'h2'], { restore: sourceOf(file) }), service.start(['h3'])]);
+    const lines: string[] = [];
+    const log = (line: string): number => lines.push(line);
+    await Promise.all([service.start(['h1', 'h2'], { restore: sourceOf(file), log }), service.start(['h3'], { log })]);
+    await until(() => lines.some((line) => line.includes('h3 has another cluster id')), 'a host says so');
     const [a, b, c] = HOSTS.map((id) => service.hosts.get(id)?.host.clusterId);
     expect(a).to.equal(b).and.not.equal(c);
+  });
+
+  it('lets an initial member be renewed after a lost disk, with the backup or with the cluster id', async () => {
+    const lines: string[] = [];
+    const log = (line: string): number => lines.push(line);
+    const logged = (text: string) => until(() => lines.some((line) => line.includes(text)), text);
+    await using service = await new MapService().start(HOSTS, { restore: sourceOf(file), cuts: () => ['g'] });
+    await using admin = adminOf(service);
+    const before = await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    await service.write({ op: 'put', key: 'fig', value: 'new' });
+    const id = service.hosts.get('h1')?.host.clusterId ?? '';
+    const loseDisk = async (options: Partial<ShardHostOptions>): Promise<void> => {
+      await service.stop('h3');
+      lines.length = 0;
+      await service.start(['h3'], { storage: new MemoryStorage(), log, ...options });
+    };
+
+    await loseDisk({});
+    await logged(`initial: 'existing' and cluster: { id: '${id}' }`);
+    expect((await service.client.map()).hosts.h3).to.deep.equal(before.hosts.h3);
+
+    await loseDisk({ restore: sourceOf(file) });
+    await logged('group main has stopped');
+    await admin.renew('h3', { timeout: 60_000 });
+    const query = mapCodec.query.encode({ key: 'fig' });
+    const local = await service.hosts.get('h3')?.host.group('main').read(query);
+    expect(local && mapCodec.answer.decode(local.value)).to.equal('new');
+
+    await loseDisk({ initial: 'existing', cluster: { id } });
+    await admin.renew('h3', { timeout: 60_000 });
+    await service.stop('h1');
+    await service.start(['h1'], { initial: 'existing', cluster: { id } });
+    await service.stop('h2');
+    expect([await service.get('fig'), await service.get('pear')]).to.deep.equal(['new', 'p']);
+  });
+
+  it('may be the snapshot of one group only if that has all keys', async () => {
+    await using old = await new MapService().start();
+    await using oldAdmin = adminOf(old);
+    for (const key of KEYS) await old.write({ op: 'put', key, value: key });
+    const neverSplit = await saveGroup(old, 'main');
+    await oldAdmin.split('m');
+    await using service = new MapService();
+    for (const group of Object.keys((await old.client.map()).groups)) {
+      const { code, message } = await failureOf(
+        service.start(['h1'], { restore: sourceOf(await saveGroup(old, group)) }),
+      );
+      expect(code).to.equal('INVALID_ARGUMENT');
+      expect(message).to.include(`group ${group} alone`).and.include('without --group');
+    }
+    await oldAdmin.merge('m');
+    const { shards } = await old.until('it is merged', (map) => map.shards.length === 1 && map.moves.length === 0);
+    const merged = await saveGroup(old, shards[0]?.group ?? '');
+    for (const bytes of [neverSplit, merged]) expect(await restored(bytes)).to.have.all.keys(KEYS);
+    await service.start(HOSTS, { restore: sourceOf(merged), cuts: () => ['g'] });
+    await service.until('it is cut', (map) => map.shards.length === 2 && map.moves.length === 0);
+    for (const key of KEYS) expect(await service.get(key)).to.equal(key);
   });
 
   it('is refused if it is truncated, damaged or of another app, and the storage stays usable', async () => {

@@ -13,6 +13,8 @@ const group = (hosts: readonly string[], left: readonly string[] = []) => ({ fou
 interface Replica {
   readonly replica?: number;
   readonly lastIndex?: number;
+  readonly snapshotIndex?: number;
+  readonly hasRecord?: boolean;
   readonly failure?: string;
   readonly held?: readonly KeyRange[];
   readonly loading?: boolean;
@@ -30,9 +32,17 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
   const { last = 0, held = [], members = [] } = leaders;
   const told: string[] = [];
   const entries = Object.entries(present);
-  const groups = entries.map(([id, { lastIndex = 9, failure, loading }]) => [
+  const groups = entries.map(([id, { lastIndex = 9, snapshotIndex = 0, hasRecord = true, failure, loading }]) => [
     id,
-    { failure: failure && { code: failure }, consensusState: { log: { lastIndex }, loading } },
+    {
+      failure: failure && { code: failure },
+      consensusState: {
+        log: { lastIndex },
+        snapshot: { index: snapshotIndex },
+        configurations: { current: { agreed: hasRecord } },
+        loading,
+      },
+    },
   ]);
   const host = {
     ...{ id: 'h1', storeId: STORE, groups: new Map(groups as never) },
@@ -125,6 +135,11 @@ describe('the replicas of a host', () => {
     expect(await done(rest, refused, bound)).to.deep.equal([]);
     expect(await done(rest, refused, renewed)).to.deep.equal(['start shard-4']);
     expect(await done(rest, { 'shard-4': { failure: 'STORE_REFUSED' } }, renewed), 'an old copy').to.deep.equal([]);
+    const restored = { failure: 'STORE_REFUSED', lastIndex: 9, snapshotIndex: 9, hasRecord: false };
+    expect(await done(rest, { 'shard-4': restored }, bound)).to.deep.equal([]);
+    expect(await done(rest, { 'shard-4': restored }, renewed), 'only a backup').to.deep.equal(['start shard-4']);
+    for (const fromLeader of [{ lastIndex: 10 }, { hasRecord: true }])
+      expect(await done(rest, { 'shard-4': { ...restored, ...fromLeader } }, renewed)).to.deep.equal([]);
   });
 });
 
