@@ -66,23 +66,30 @@ export class Calls {
     };
   }
 
-  /** An action of a command that talks to a cluster, and says what it waits for unless it shows that anyway. */
+  /**
+   * An action of a command that talks to a cluster, and says what it waits for unless it shows that anyway.
+   * `anyGroup` is for a command that only shows the cluster: it also works after the default group was merged away.
+   */
   online<Options, Args extends readonly unknown[]>(
     run: (call: OnlineCall<Options>, ...args: Args) => Promise<number>,
-    { showsNodes = false }: { readonly showsNodes?: boolean } = {},
+    { showsNodes = false, anyGroup = false }: { readonly showsNodes?: boolean; readonly anyGroup?: boolean } = {},
   ): (...given: unknown[]) => Promise<void> {
     return (...given) => {
       const command = given.at(-1) as Command;
       const isNamed = command.getOptionValueSourceWithGlobals('timeout') !== 'default';
       const action = this.offline<Options, Args>((call, ...args) =>
-        atGroupHosts(this.#context.connect(call.options), async (connection) => {
-          await using client = new RaftClient(connection);
-          const { endpoints, timeout } = connection;
-          const runs = (): Promise<number> =>
-            run({ ...call, client, connection, endpoints, namedTimeout: isNamed ? timeout : undefined }, ...args);
-          if (showsNodes || call.json) return await runs();
-          return await tellingWaits(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
-        }),
+        atGroupHosts(
+          this.#context.connect(call.options),
+          async (connection) => {
+            await using client = new RaftClient(connection);
+            const { endpoints, timeout } = connection;
+            const runs = (): Promise<number> =>
+              run({ ...call, client, connection, endpoints, namedTimeout: isNamed ? timeout : undefined }, ...args);
+            if (showsNodes || call.json) return await runs();
+            return await tellingWaits(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
+          },
+          anyGroup && call.namedGroup === undefined,
+        ),
       );
       return action(...given);
     };

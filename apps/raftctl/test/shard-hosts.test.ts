@@ -46,6 +46,22 @@ describe('raftctl with the hosts of a sharded service', function () {
     expect(removal.err).to.include('raftctl recover --host n2 --host n3');
   });
 
+  it('shows the cluster id and version after the first group is gone, through any host', async () => {
+    await using service = await started();
+    const hosts = [...service.hosts.values()];
+    await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });
+    await until('main is gone', () => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')));
+    await service.until(/^(?![^]*main)/);
+    for (const endpoint of ['n1', 'n4']) {
+      service.endpoint = endpoint;
+      expect(await succeeds(service, 'info'))
+        .to.include(hosts[0]?.host.clusterId)
+        .and.match(/^group +directory$/m);
+      expect(await succeeds(service, 'cluster-version')).to.include('the cluster has version');
+    }
+    expect((await service.raftctl(['info', '--group', 'main'])).code).to.equal(1);
+  });
+
   it('renews and replaces a host in all its groups', async () => {
     await using service = await started();
     await service.stop('n3');

@@ -60,12 +60,15 @@ function isOver(signal: AbortSignal): boolean {
   return signal.aborted;
 }
 
-/** What keeps a cluster from answering, for people; undefined where one of its nodes leads. */
+/** What keeps a cluster from answering, for people; undefined if a node leads, or no reason is known. */
 export function waitingFor({ answers, best }: Survey): string | undefined {
   const errors = answers.flatMap((answer) => ('error' in answer ? [answer] : []));
   const stranger = errors.find(({ error }) => error.code === 'UNAUTHENTICATED');
   if (best === undefined && stranger !== undefined)
     return `${stranger.endpoint} wants to know who calls: a token is needed (--token-file)`;
+  // With shards, a host may lack the group, and still pass the command on to the right hosts.
+  const lacksGroup = errors.some(({ error }) => error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED');
+  if (best === undefined && lacksGroup) return undefined;
   if (best === undefined)
     return `no node answers: ${errors.map(({ endpoint, error }) => why(endpoint, error)).join('; ')}`;
   const running = answers.flatMap((answer) =>

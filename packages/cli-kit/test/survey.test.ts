@@ -1,4 +1,12 @@
-import { type MemberStatus, nodeId, type NodeStatus, UnauthenticatedError, UnavailableError } from '@lolraft/raft-core';
+import {
+  GroupNotFoundError,
+  RaftError,
+  type MemberStatus,
+  nodeId,
+  type NodeStatus,
+  UnauthenticatedError,
+  UnavailableError,
+} from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { isHealthy, plainAnswer, statusTable, survey, type StatusClient, waitingFor } from '../src/index.js';
@@ -120,6 +128,11 @@ describe('asking every node', () => {
     expect(await waits({ ...ALL, 'ws://n1:1': status('n1') })).to.match(/^no node leads yet/);
     const strict: StatusClient = { status: () => Promise.reject(new UnauthenticatedError('who are you?')) };
     expect(waitingFor(await survey(strict, ['ws://n2:1']))).to.match(/^ws:\/\/n2:1 .* a token is needed/);
+  });
+
+  it('does not say that no node answers if a host only lacks the group', async () => {
+    for (const error of [new GroupNotFoundError('main'), new RaftError('GROUP_REMOVED', 'main was removed')])
+      expect(waitingFor(await survey({ status: () => Promise.reject(error) }, ['ws://n2:1']))).to.equal(undefined);
   });
 
   it('says of a node that is gone that its directory is an old copy, if another one knows', async () => {

@@ -11,23 +11,36 @@ export function isGroupElsewhere(error: unknown): boolean {
   return error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED' || isGroupElsewhere(error.cause);
 }
 
-/** With shards, an endpoint may lack the group. The command then runs at the hosts that the endpoint's map names. */
-export async function atGroupHosts<T>(connection: Connection, run: (connection: Connection) => Promise<T>): Promise<T> {
+/**
+ * With shards, an endpoint may lack the group. The command then runs at the hosts that the endpoint's map names.
+ * @param orDirectory Whether the command runs in the directory if the service has no such group.
+ */
+export async function atGroupHosts<T>(
+  connection: Connection,
+  run: (connection: Connection) => Promise<T>,
+  orDirectory = false,
+): Promise<T> {
   try {
     return await run(connection);
   } catch (error) {
     if (!isGroupElsewhere(error)) throw error;
-    const endpoints = await hostsOfGroup(connection);
-    if (endpoints.every((address) => connection.endpoints.includes(address))) throw error;
-    return await run({ ...connection, endpoints });
+    const { group, endpoints } = await locateGroup(connection, orDirectory);
+    if (group === connection.group && endpoints.every((address) => connection.endpoints.includes(address))) throw error;
+    return await run({ ...connection, group, endpoints });
   }
 }
 
-/** By the newest map that an endpoint has. Empty without shards. */
-async function hostsOfGroup(connection: Connection): Promise<string[]> {
+/** By the newest map that an endpoint has. No endpoints without shards. */
+async function locateGroup(
+  connection: Connection,
+  orDirectory: boolean,
+): Promise<Pick<Connection, 'group' | 'endpoints'>> {
   const { addressesOf, mapAt } = await import('@lolraft/sharding/client');
   await using client = new RaftClient({ ...connection, timeout: MAP_TIMEOUT, maxDials: connection.endpoints.length });
   const maps = await Promise.all(connection.endpoints.map((address) => mapAt(client, address)));
   const [newest] = maps.filter((map) => map !== undefined).sort((a, b) => b.epoch - a.epoch);
-  return newest === undefined ? [] : addressesOf(newest, connection.group);
+  if (newest === undefined) return { group: connection.group, endpoints: [] };
+  const isGone = !Object.hasOwn(newest.groups, connection.group);
+  const group = orDirectory && isGone ? (newest.directory ?? connection.group) : connection.group;
+  return { group, endpoints: addressesOf(newest, group) };
 }

@@ -153,6 +153,6 @@ export function lookCommands(calls: Calls): Command[] {
       .action(calls.online(status, { showsNodes: true })),
     new Command('info')
       .description('show the data of the whole cluster, such as its id')
-      .action(calls.online(info, { showsNodes: true })),
+      .action(calls.online(info, { showsNodes: true, anyGroup: true })),
   ];
 }

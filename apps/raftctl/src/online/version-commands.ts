@@ -115,7 +115,7 @@ export function versionCommand(calls: Calls): Command {
     .addCommand(
       new Command('show')
         .description('show the version, and the versions that each member supports')
-        .action(calls.online(show)),
+        .action(calls.online(show, { anyGroup: true })),
       { isDefault: true },
     )
     .addCommand(
