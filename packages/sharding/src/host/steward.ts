@@ -128,8 +128,8 @@ export class Steward {
       cluster === host.clusterId
         ? undefined
         : `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
-          `The id depends on the name, the token, the initial members and a restored backup. To join, start ${host.id} ` +
-          `with an empty data directory and --join, or with initial: 'existing' and cluster: { id: '${cluster}' }`;
+          'The id depends on the name, the token, the initial members and a restored backup. To join, start it with ' +
+          `an empty data directory and --join, or with initial: 'existing' and cluster: { id: '${cluster}' }`;
     if (this.#otherCluster === undefined) return;
     warn('otherCluster', this.#otherCluster);
     throw new RaftError('IDENTITY_MISMATCH', this.#otherCluster);
