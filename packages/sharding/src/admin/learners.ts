@@ -34,7 +34,12 @@ export async function checkNoLearner(
   host: string,
   groups: ReconcilerClients['groups'],
 ): Promise<void> {
-  for (const group of Object.keys(view.map.groups))
-    if (view.learners(group).includes(host) && (await hasLearner(view.map, group, host, groups)))
+  // The reconciling loop removes a learner that has a tombstone, as after a cancelled placement.
+  for (const [group, { left }] of Object.entries(view.map.groups))
+    if (
+      !left.includes(host) &&
+      view.learners(group).includes(host) &&
+      (await hasLearner(view.map, group, host, groups))
+    )
       throw new AppError(REFUSED, `${host} is a learner of group ${group}: drain the host and apply the plan first`);
 }

@@ -79,10 +79,17 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
 function groupsToRenew(view: ServiceView, host: string): string[] {
   return Object.entries(view.map.groups)
     .filter(([id, { hosts, wanted = hosts }]) => {
+      if (view.learners(id).includes(host)) return hasOtherStore(view, id, host);
       if (!hosts.includes(host) || !wanted.includes(host)) return false;
       return view.replicaProblem(id, host) !== undefined || view.isChanging(id);
     })
     .map(([id]) => id);
+}
+
+function hasOtherStore(view: ServiceView, group: string, host: string): boolean {
+  const members = view.leader(group)?.leadership?.membership.members;
+  const store = members?.find(({ id }) => hostOfReplica(id) === host)?.store;
+  return store !== undefined && store !== (view.host(host)?.store ?? store);
 }
 
 function hasStoppedWithData(view: ServiceView, group: string, host: string): boolean {

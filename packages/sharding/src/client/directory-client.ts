@@ -4,6 +4,7 @@ import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
+import { OtherMapError } from './errors.js';
 import { addressesOf, HostMaps } from './host-maps.js';
 
 export interface DirectoryClientOptions {
@@ -114,12 +115,18 @@ export class DirectoryClient implements AsyncDisposable {
     return this.#map;
   }
 
-  /** The map with every change that was made before the call. */
+  /**
+   * The map with every change that was made before the call.
+   * @throws {IdentityMismatchError} if the directory has begun again with another map than the known one.
+   */
   async read(): Promise<ShardMap> {
     const query = directoryCodec.query.encode({ unless: this.#map.epoch });
     const { value } = await this.#call((client) => client.read(query));
+    const map = directoryCodec.answer.decode(value);
+    const { id } = this.#map;
+    if (id !== undefined && map?.id !== undefined && map.id !== id) throw new OtherMapError(map);
     this.#hint = EMPTY_MAP;
-    return this.learn(directoryCodec.answer.decode(value));
+    return this.learn(map);
   }
 
   /** As `read`, but all who ask at a time share one answer. So the last changes may be missing. */

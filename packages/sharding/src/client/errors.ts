@@ -1,6 +1,7 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { IdentityMismatchError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { ShardRange } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
+import type { ShardMap } from '../directory/shard-map.js';
 
 /** The keys of a command or query are in more than one shard. There are no transactions over several shards. */
 export class CrossShardError extends InvalidArgumentError {
@@ -14,5 +15,20 @@ export class CrossShardError extends InvalidArgumentError {
       `one call cannot be about keys of several shards, and these are in ${first} and ${second}${more}: make a call for each, or move the range into one`,
     );
     this.shards = shards;
+  }
+}
+
+/** The directory has another map than the one that the caller knows. Epochs of two maps cannot be compared. */
+export class OtherMapError extends IdentityMismatchError {
+  readonly #map: ShardMap;
+
+  constructor(map: ShardMap) {
+    super('the directory has begun again with another map of shards: see docs/runbooks/losing-a-majority.md');
+    this.#map = map;
+  }
+
+  /** No field, so that a log line of the error does not have the whole map. */
+  get map(): ShardMap {
+    return this.#map;
   }
 }

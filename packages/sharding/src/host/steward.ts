@@ -9,6 +9,7 @@ import {
   type RaftHost,
   waitFor,
 } from '@lolraft/raft-core';
+import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
@@ -85,7 +86,7 @@ export class Steward {
     const { clock, directory, times, onTrouble } = this.#options;
     while (!this.#isOver()) {
       try {
-        await this.#look(await directory.read());
+        await this.#look(await directory.read().catch(otherMap));
       } catch (error) {
         if (!this.#isOver()) onTrouble?.('the groups of this host', error);
       }
@@ -236,4 +237,10 @@ export class Steward {
     this.#end.abort();
     await Promise.all([this.#running, this.#options.replicas.close()]);
   }
+}
+
+/** The host has to see another map, to report the conflict with its own. */
+function otherMap(error: unknown): ShardMap {
+  if (error instanceof OtherMapError) return error.map;
+  throw error;
 }

@@ -73,11 +73,17 @@ function repairsOf(
   return members.flatMap((member): MemberChange[] => {
     const host = hostOfReplica(member.id);
     const store = view.host(host)?.store;
-    if (store === undefined || !hosts.includes(host) || !wanted.includes(host) || !mayRepair(host)) return [];
-    const promotion = member.role === 'learner' ? [{ type: 'promote', id: member.id } as const] : [];
-    if ((member.store ?? store) === store) return promotion;
+    const isVoter = hosts.includes(host) && wanted.includes(host);
+    const isLearner = member.role === 'learner' && !hosts.includes(host) && !wanted.includes(host);
+    if (store === undefined || !(isVoter || isLearner) || !mayRepair(host)) return [];
+    const promotion = isVoter && member.role === 'learner' ? [{ type: 'promote', id: member.id } as const] : [];
+    if (member.store === store) return promotion;
+    // A member states a new address by itself only with the store that its group knows.
+    const address = view.map.hosts[host]?.address ?? member.address;
     // A replica with entries may be the last good copy, so only an administrator gives it up.
     const isEmpty = (view.replica(id, host)?.lastIndex ?? 0) === 0;
+    if (isEmpty && address !== member.address) return [{ type: 'move', id: member.id, address }];
+    if (member.store === undefined) return promotion;
     return isEmpty ? [{ type: 'renew', id: member.id }, ...promotion] : [];
   });
 }

@@ -1,3 +1,5 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Hosts, until } from '../support/hosts.js';
@@ -30,6 +32,43 @@ describe('the record of a host in the map', function () {
     await hosts.stop('h3');
     await hosts.start(['h3'], { id: 'h2' });
     await hosts.untilMap('has the new address', (map) => map.hosts['h2']?.address === 'mem:h3');
+  });
+
+  it('follows a host that returns empty at another address, which gets its votes and its learner back', async () => {
+    await using hosts = new Hosts(['h1', 'h2', 'h3'], { policy: { automatic: false } });
+    await hosts.start(['h1', 'h2', 'h3', 'h4']);
+    await hosts.untilHealthy();
+    await hosts.wipe('h3');
+    await hosts.start(['h5'], { id: 'h3' });
+    await hosts.untilMap('has the new address', (map) => map.hosts['h3']?.address === 'mem:h5');
+    await hosts.admin.renew('h3', { timeout: 30_000 });
+    await hosts.untilHealthy();
+
+    const createMain = (): Promise<unknown> =>
+      hosts.host('h4')!.createGroup('main', { ...hosts.duties('h4')!.storedGroups('main'), initial: 'existing' });
+    await using main = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    const learner = async () => (await main.status()).membership.members.find(({ id }) => id === 'h4');
+    await createMain();
+    await main.changeMembership([{ type: 'add', id: nodeId('h4'), address: 'mem:h4', role: 'learner' }]);
+    await until('the learner is bound', async () => (await learner())?.store);
+    await hosts.wipe('h4');
+    await hosts.start(['h4']);
+    await createMain();
+    const store = await hosts.storeOf('h4');
+    await hosts.untilMap('has the new store', (map) => map.hosts['h4']?.store === store);
+    await hosts.admin.renew('h4', { timeout: 30_000 });
+    await until('the learner has its new store', async () => (await learner())?.store === store);
+    expect(await learner()).to.include({ role: 'learner' });
+  });
+
+  it('is not confused with that of a second map by a host that keeps running', async () => {
+    await using hosts = new Hosts(['h1']);
+    await hosts.start(['h1', 'h2'], { policy: { automatic: false } });
+    await hosts.split('m', ['h2']);
+    await until('h2 has the id of the map', () => hosts.directory('h2').known.id);
+    await hosts.wipe('h1');
+    await hosts.start(['h1']);
+    expect(await until('h2 sees the second map', () => hosts.duties('h2')?.problem)).to.include('another map');
   });
 
   it('is not taken over by a copy of its data directory', async () => {
