@@ -82,7 +82,7 @@ export class InitialGroups {
   }
 
   /**
-   * A peer connects to the only initial member only after the service has grown. So an empty host bootstraps neither
+   * A peer that is no initial member connects only after the service has grown. So an empty host bootstraps neither
    * group then, even if the peer is a member of neither and cannot refuse the host there.
    */
   #listenForOlderService(): () => void {
@@ -90,12 +90,16 @@ export class InitialGroups {
     const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);
     const onPeer = (peer: NodeId): void => {
       const hasRecord = groups.some(({ consensusState }) => consensusState.configurations.current.agreed);
-      if (members.length > 1 || groups.length < 2 || hasRecord) return;
+      if (members.some(({ id }) => id === peer) || groups.length < 2 || hasRecord) return;
       for (const group of groups) group.cancelBootstrap(peer);
+      const advice =
+        members.length > 1
+          ? 'If most initial members have lost their directories, read docs/runbooks/losing-a-majority.md.'
+          : "Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).";
       warn(
         'olderService',
         `${host.id} has an empty data directory, but ${peer} knows it from a service that exists, so it bootstraps ` +
-          "nothing. Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).",
+          `nothing. ${advice}`,
       );
     };
     for (const peer of groups[0]?.consensusState.peerStores.keys() ?? []) onPeer(peer);
