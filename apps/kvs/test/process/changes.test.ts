@@ -152,6 +152,11 @@ describe('a cluster', function () {
       ...founders.map((id): MemberChange => ({ type: 'remove', id: nodeId(id) })),
     ];
     const leader = await leaderOf(fleet, founders);
+    // A learner gets a vote only once it has the entry that binds its store, and a paused one gets no entries.
+    await fleet.says(leader, 'has bound the learners', ({ membership: { committed, index, members: all }, peers }) => {
+      const isBound = committed && all.every(({ store }) => store !== undefined);
+      return isBound && peers.every(({ replication }) => (replication?.matchIndex ?? 0) >= index);
+    });
     // No majority of the new half answers, so the joint configuration stays until they go on.
     const paused = joining.slice(1).map((id) => fleet.node(id).process);
     for (const process of paused) process?.kill('SIGSTOP');

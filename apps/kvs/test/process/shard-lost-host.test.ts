@@ -46,34 +46,34 @@ describe('a store with shards that began on one node', function () {
     const keys = ['0', 'z'];
     for (const key of keys) await store.client.put(key, 'before');
 
-    await fleet.kill('n1');
-    fleet.wipe('n1');
-    await fleet.launch('n1');
-    await until(
-      () => fleet.node('n1').process?.exit !== undefined,
-      () => `n1 ends by its first command:
-${fleet.log('n1').slice(-2_000)}`,
-    );
-    expect(fleet.log('n1')).to.include('STORE_REFUSED');
-
-    fleet.wipe('n1');
-    const node = fleet.node('n1');
-    const args = [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()];
-    const from = fleet.log('n1').length;
-    const lost = (await store.admin.map()).hosts['n1']?.store;
-    Object.assign(node, { args });
-    await fleet.launch('n1');
-    await until(
-      async () => {
+    /** Starts n1 with an empty directory, and waits until it has ended or has all its replicas again. */
+    const startEmpty = async (): Promise<'ended' | 'repaired'> => {
+      await fleet.kill('n1');
+      fleet.wipe('n1');
+      const from = fleet.log('n1').length;
+      const lost = (await store.admin.map()).hosts['n1']?.store;
+      const node = await fleet.launch('n1');
+      const isRepaired = async (): Promise<boolean> => {
         const health = await store.admin.health().catch(() => undefined);
         const isRegistered = (health?.map.hosts['n1']?.store ?? lost) !== lost;
         return isRegistered && health?.groups.every(({ live }) => live.length === 3) === true;
-      },
-      () => `n1 has all its replicas again:
-${fleet.log('n1').slice(-2_000)}`,
-    );
-    expect(fleet.log('n1').slice(from)).not.to.match(/"role":"leader","term":1\b/);
-    await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
-    for (const key of keys) expect(Buffer.from((await client.get(key))?.value ?? []).toString()).to.equal('before');
+      };
+      await until(
+        async () => node.exit !== undefined || (await isRepaired()),
+        () => `n1 ends, or has all its replicas again:\n${fleet.log('n1').slice(-2_000)}`,
+      );
+      expect(fleet.log('n1').slice(from)).not.to.match(/"role":"leader","term":1\b/);
+      if (node.exit !== undefined) return 'ended';
+      await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
+      for (const key of keys) expect(Buffer.from((await client.get(key))?.value ?? []).toString()).to.equal('before');
+      return 'repaired';
+    };
+
+    // Its first command names no other host. The service repairs it only if it finds the directory before it is refused.
+    if ((await startEmpty()) === 'ended') expect(fleet.log('n1')).to.include('STORE_REFUSED');
+
+    const node = fleet.node('n1');
+    Object.assign(node, { args: [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()] });
+    expect(await startEmpty()).to.equal('repaired');
   });
 });
