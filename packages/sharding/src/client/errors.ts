@@ -27,7 +27,7 @@ export class OtherMapError extends IdentityMismatchError {
     this.#map = map;
   }
 
-  /** No field, so that a log line of the error does not have the whole map. */
+  /** The other map. It is a getter, so that a logger does not print the whole map with the error. */
   get map(): ShardMap {
     return this.#map;
   }

@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import { RelayedConnection } from './relayed-connection.js';
 
-/** Of `RaftClient`, in milliseconds. */
+/** The default `connectTimeout` of `RaftClient`, in milliseconds. */
 const CONNECT_TIMEOUT = 2_000;
 
 export interface RelayTransportOptions {
@@ -114,5 +114,5 @@ export class RelayTransport implements ClientTransport {
 }
 
 function ignoreError(): void {
-  // The dial that has lost is of no interest to the caller.
+  // The caller has a connection already, so a failure of the other dial does not matter.
 }

@@ -20,6 +20,7 @@ describe('after a recovery', function () {
     await hosts.start(['h1', 'h4']);
     const lost = { hosts: ['h2', 'h3', 'h5'] };
     expect((await hosts.admin.recover(lost)).waiting).to.include(group);
+    // No event shows that a group is not removed. These hosts remove an empty one after 50 ms.
     const begun = performance.now();
     await until('an empty group would be removed', () => performance.now() - begun > 1_500);
     await hosts.admin.recover({ ...lost, allowEmpty: true });
@@ -81,6 +82,7 @@ describe('initial members that lose their disks together', function () {
     await Promise.all(THREE.map((id) => hosts.wipe(id)));
     await hosts.start(THREE, { redialTime: 500 });
     await until('h1 has met the service', () => hosts.warnings.some((line) => line.includes('bootstraps nothing')));
+    // No event shows that no bootstrap happens. A majority waits for the listening time and ten election timeouts.
     const begun = performance.now();
     await until('a majority would have bootstrapped', () => performance.now() - begun > 3_000);
     for (const group of ['main', 'directory'])
