@@ -1,5 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
-import { DirectoryClient } from '@lolraft/sharding';
+import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { once } from 'node:events';
@@ -27,6 +27,28 @@ describe('a store with shards that began on one node', function () {
     } finally {
       other.close();
     }
+  });
+
+  it('ends a second map of that node when a host returns that shares no group with it', async () => {
+    await using fleet = await Fleet.found(['n1'], 2, ['--shards', '1']);
+    await fleet.join('n2', ['n1']);
+    await using admin = new ShardAdmin({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
+    await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
+    await admin.configure({ automatic: false });
+    await admin.split('m', { hosts: ['n2'] });
+    await Promise.all(['n1', 'n2'].map((id) => fleet.kill(id)));
+    fleet.wipe('n1');
+    await fleet.start('n1');
+    await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
+    await client.put('z', 'in the second map');
+
+    await fleet.launch('n2');
+    await until(
+      () => fleet.node('n1').process?.exit !== undefined,
+      () => `n1 ends:\n${fleet.log('n1').slice(-2_000)}`,
+    );
+    expect(fleet.log('n1')).to.include('n2 knows this address from an older map').and.to.include('STORE_REFUSED');
+    expect(fleet.node('n2').process?.exit).to.equal(undefined);
   });
 
   it('gets no second, empty shard when that node loses its directory, and repairs the node once it joins', async () => {

@@ -309,6 +309,9 @@ export class Consensus {
       case 'olderCluster':
         onOlderCluster(s, input.peer);
         return;
+      case 'secondCluster':
+        stopForGood(s, 'secondCluster');
+        return;
       case 'originalRunning':
         stopForGood(s, 'copy');
         return;

@@ -89,6 +89,8 @@ export type Input =
   | { readonly type: 'smallerCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt from `peer`, outside this group, that the group has been bootstrapped. */
   | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
+  /** The host has learnt, outside this group, that it has bootstrapped again in place of an older cluster. */
+  | { readonly type: 'secondCluster'; readonly now: number }
   /** A peer has found another process that runs with this node's store. */
   | { readonly type: 'originalRunning'; readonly now: number }
   | { readonly type: 'peerDown'; readonly now: number; readonly peer: NodeId }

@@ -277,6 +277,11 @@ export class RaftGroup {
     this.#driver.step({ type: 'olderCluster', now: this.#driver.host.now(), peer });
   }
 
+  /** @internal Stops this replica, also at later starts, because it belongs to a second cluster under the same id. */
+  stopAsSecondCluster(): void {
+    this.#driver.step({ type: 'secondCluster', now: this.#driver.host.now() });
+  }
+
   /** @internal See `NewGroupOptions.replica`. */
   get replica(): number {
     return this.#driver.replica;

@@ -86,24 +86,36 @@ export class InitialGroups {
    * group then, even if the peer is a member of neither and cannot refuse the host there.
    */
   #listenForOlderService(): () => void {
-    const { host, members, first, warn } = this.#options;
-    const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);
+    const { host, first } = this.#options;
     const onPeer = (peer: NodeId): void => {
-      const hasRecord = groups.some(({ consensusState }) => consensusState.configurations.current.agreed);
-      if (members.some(({ id }) => id === peer) || groups.length < 2 || hasRecord) return;
-      for (const group of groups) group.cancelBootstrap(peer);
-      const advice =
-        members.length > 1
-          ? 'If most initial members have lost their directories, read docs/runbooks/losing-a-majority.md.'
-          : "Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).";
-      warn(
-        'olderService',
-        `${host.id} has an empty data directory, but ${peer} knows it from a service that exists, so it bootstraps ` +
-          `nothing. ${advice}`,
-      );
+      if (!this.#isInitialMember(peer)) this.cancelBootstrap(peer);
     };
-    for (const peer of groups[0]?.consensusState.peerStores.keys() ?? []) onPeer(peer);
+    for (const peer of this.#group(first)?.consensusState.peerStores.keys() ?? []) onPeer(peer);
     return host.events.on('peerUp', ({ peer }) => onPeer(peer));
+  }
+
+  /** Ends the automatic bootstrap of both groups for good, because `peer` belongs to a service that exists. */
+  cancelBootstrap(peer: NodeId): void {
+    const { host, initial, members, first, warn } = this.#options;
+    const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);
+    const hasRecord = groups.some(({ consensusState }) => consensusState.configurations.current.agreed);
+    if (initial !== 'new' || groups.length < 2 || hasRecord) return;
+    for (const group of groups) group.cancelBootstrap(peer);
+    // The other initial members may only have been faster, and then their leader takes this host in.
+    if (this.#isInitialMember(peer)) return;
+    const advice =
+      members.length > 1
+        ? 'If most initial members have lost their directories, read docs/runbooks/losing-a-majority.md.'
+        : "Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).";
+    warn(
+      'olderService',
+      `${host.id} has an empty data directory, but ${peer} knows it from a service that exists, so it bootstraps ` +
+        `nothing. ${advice}`,
+    );
+  }
+
+  #isInitialMember(peer: NodeId): boolean {
+    return this.#options.members.some(({ id }) => id === peer);
   }
 
   #group(id: string): RaftGroup | undefined {

@@ -28,8 +28,9 @@ import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
 import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
-import { fenceLostReplicas } from '../recovery/fence.js';
+import { compareMaps } from '../recovery/compare-maps.js';
 import { recoveryService } from '../recovery/recovery-service.js';
+import { type MapClaim, refuseSecondMap } from '../recovery/second-map.js';
 import { type RelayCaller, relayService } from '../relay/relay-service.js';
 import { relayedRole } from '../relay/relayed-role.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
@@ -108,6 +109,7 @@ interface Running {
   /** Of this host and of others, as it had them at its start. */
   readonly endpoints: readonly string[];
   readonly conversion: Conversion;
+  readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly stopListening: () => void;
 }
 
@@ -150,6 +152,7 @@ export class ShardDuties implements AsyncDisposable {
       recoveryService({
         ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
         ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
+        onClaim: (claim) => this.#begun.onClaim(claim),
       }),
       relayService({
         ...{ map: () => this.#knownMap(), caller: () => this.#begun.caller },
@@ -269,8 +272,9 @@ export class ShardDuties implements AsyncDisposable {
         `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
           'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
       );
-    const initialGroups = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
-    const stopJoining = await new InitialGroups(initialGroups).create();
+    const beginning = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
+    const initialGroups = new InitialGroups(beginning);
+    const stopJoining = await initialGroups.create();
     const stopForgetting = host.events.on('groupChanged', ({ group, change }) => {
       if (change === 'removed') this.#apps.delete(group);
     });
@@ -285,11 +289,12 @@ export class ShardDuties implements AsyncDisposable {
     const endpoints = [...new Set([...given, ...note.addresses, host.address])];
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
+    const interval = times.interval ?? CONDUCTOR_TIMES.interval;
     const conversion = new Conversion({
-      ...initialGroups,
+      ...beginning,
       caller: { ...caller, endpoints: given },
       knowsMap: () => directory.known.epoch > 0,
-      interval: times.interval ?? CONDUCTOR_TIMES.interval,
+      interval,
     });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
@@ -326,13 +331,15 @@ export class ShardDuties implements AsyncDisposable {
       ...(zone === undefined ? undefined : { zone }),
     });
     const parts = { directory, groups, conductor, steward, conversion, sizes };
-    this.#running = { ...parts, host, caller, clock, endpoints, stopListening };
+    const onClaim = (claim: MapClaim): Promise<void> =>
+      refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
+    this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
     conversion.start();
     conductor.start();
     steward.start();
     this.#monitor?.start();
-    fenceLostReplicas({ host, note, caller, signal: end.signal, warn: (text) => warn('lost', text) }).catch(
-      (error: unknown) => onTrouble?.('the check for a recovery', error),
+    compareMaps({ host, note, steward, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
+      onTrouble?.('the comparison of maps with other hosts', error),
     );
     return directory;
   }

@@ -63,6 +63,7 @@ export class Steward {
   /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
+  #confirmedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: StewardOptions) {
     this.#options = options;
@@ -76,6 +77,11 @@ export class Steward {
   /** Why the host is no part of the service, for people. */
   get refusal(): string | undefined {
     return this.#otherCluster ?? this.#duplicate ?? this.#removal;
+  }
+
+  /** The time of the clock at which the directory last responded with the map of this host. */
+  get confirmedAt(): number {
+    return this.#confirmedAt;
   }
 
   start(): void {
@@ -98,6 +104,7 @@ export class Steward {
     const { host, note, replicas } = this.#options;
     this.#conflict = note.conflictWith(map);
     if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
+    this.#confirmedAt = this.#options.clock.now();
     if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
     this.#removal =
       map.forgotten?.includes(host.storeId) === true

@@ -18,6 +18,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
+import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
 
@@ -65,7 +66,8 @@ interface Methods {
   Force(request: ForceRequest): null;
   /** Tells a host where the directory is now. */
   Learn(request: ShardMap): null;
-  LostMembers(request: null): Pick<ShardMap, 'id' | 'lostMembers'>;
+  /** Two hosts tell each other which map they follow. */
+  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'lostMembers'>;
   /** The app's `commandAfterRestore` in base64; empty if it has none. */
   RestoreCommand(group: string): string;
 }
@@ -73,6 +75,7 @@ interface Methods {
 export interface RecoverySite {
   /** @throws {UnavailableError} while the host starts. */
   readonly running: () => { readonly host: RaftHost; readonly directory: DirectoryClient };
+  readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly groupOptions: (group: string) => GroupOptions;
   readonly zone: string | undefined;
   readonly shardApp: (group: string) => ShardApp | undefined;
@@ -94,7 +97,8 @@ export function recoveryService(site: RecoverySite): MountedService {
       Inspect: method(() => inspect(site)),
       Force: method((request: ForceRequest) => force(site, request)),
       Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
-      LostMembers: method(() => {
+      CompareMaps: method(async (claim: MapClaim) => {
+        await site.onClaim(claim);
         const { id, lostMembers } = site.running().directory.known;
         return { id, lostMembers };
       }),

@@ -67,7 +67,7 @@ describe('the record of a host in the map', function () {
     await hosts.split('m', ['h2']);
     await until('h2 has the id of the map', () => hosts.directory('h2').known.id);
     await hosts.wipe('h1');
-    await hosts.start(['h1']);
+    await hosts.start(['h1'], { withoutRecovery: true });
     expect(await until('h2 sees the second map', () => hosts.duties('h2')?.problem)).to.include('another map');
   });
 

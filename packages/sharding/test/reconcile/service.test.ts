@@ -185,7 +185,7 @@ describe('a host', function () {
     const shard = await hosts.split('t', ['h4']);
     await hosts.stop('h4');
     for (const id of THREE) await hosts.wipe(id);
-    await hosts.start(THREE, { cuts: () => ['b', 'c', 'd'] });
+    await hosts.start(THREE, { cuts: () => ['b', 'c', 'd'], withoutRecovery: true });
     await using admin = new ShardAdmin({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
     await until(
       'the second map is past the shard',

@@ -3,7 +3,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { until } from '../support/hosts.js';
-import { refusalOf, started, THREE } from '../support/recovery.js';
+import { refusalOf, started } from '../support/recovery.js';
 
 describe('after a recovery', function () {
   this.timeout(120_000);
@@ -69,28 +69,6 @@ describe('after a recovery', function () {
     } finally {
       calls.write = write;
     }
-    expect(await hosts.get('z')).to.equal('second');
-  });
-});
-
-describe('initial members that lose their disks together', function () {
-  this.timeout(120_000);
-
-  it('begin no second service while a host of the first one knows most of them, and rejoin after a recovery', async () => {
-    const [service] = await started(['h1', 'h2', 'h4']);
-    await using hosts = service;
-    await Promise.all(THREE.map((id) => hosts.wipe(id)));
-    await hosts.start(THREE, { redialTime: 500 });
-    await until('h1 has met the service', () => hosts.warnings.some((line) => line.includes('bootstraps nothing')));
-    // No event shows that no bootstrap happens. A majority waits for the listening time and ten election timeouts.
-    const begun = performance.now();
-    await until('a majority would have bootstrapped', () => performance.now() - begun > 3_000);
-    for (const group of ['main', 'directory'])
-      expect(THREE.map((id) => hosts.replica(id, group)?.status().lastIndex)).to.deep.equal([0, 0, 0]);
-
-    await hosts.admin.recover({ hosts: THREE, allowEmpty: true });
-    await hosts.admin.configure({ automatic: true });
-    await hosts.untilHealthy();
     expect(await hosts.get('z')).to.equal('second');
   });
 });

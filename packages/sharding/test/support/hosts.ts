@@ -34,6 +34,8 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly redialTime?: number;
   /** Runs only the first group, as a service does that has no shards yet. */
   readonly withoutShards?: boolean;
+  /** Has no recovery service, as a released build. So no other host can tell it that its map is a second one. */
+  readonly withoutRecovery?: boolean;
   readonly maxEntryBytes?: number;
   /** The id that the host runs with, if that is not the name of its address and its directory. */
   readonly id?: string;
@@ -69,7 +71,7 @@ export class Hosts implements AsyncDisposable {
   }
 
   async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
-    const { withoutShards = false, maxEntryBytes, id: hostId = id, ...given } = options;
+    const { withoutShards = false, withoutRecovery = false, maxEntryBytes, id: hostId = id, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
     const duties = new ShardDuties({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
@@ -88,7 +90,9 @@ export class Hosts implements AsyncDisposable {
         consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
         storedGroups: duties.storedGroups,
         ...(maxEntryBytes !== undefined && { limits: { maxEntryBytes } }),
-        services: withoutShards ? [] : duties.services,
+        services: withoutShards
+          ? []
+          : duties.services.filter(({ name }) => !withoutRecovery || !name.endsWith('Recovery')),
         ...(withoutShards && { groups: { main: duties.storedGroups('main') } }),
       },
       build,

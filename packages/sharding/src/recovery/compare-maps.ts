@@ -1,0 +1,111 @@
+import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
+import { type Clock, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import type { ShardMap } from '../directory/shard-map.js';
+import type { Warn } from '../group/warnings.js';
+import type { HostNote } from '../host/host-note.js';
+import type { Steward } from '../host/steward.js';
+import { askHost } from './recovery-service.js';
+
+/** Milliseconds between two requests while the directory confirms the map. */
+const ROTATION = 10_000;
+const TIMEOUT = 2_000;
+/** Intervals without a response of the directory, after which its hosts may have lost their disks. */
+const UNCONFIRMED_INTERVALS = 3;
+/** Hosts that are asked then. The note begins with those of the directory, and goes on with the oldest ones. */
+const FIRST_HOSTS = 8;
+/** Milliseconds between two dials. An empty host listens for about a second before it bootstraps. */
+const BACKOFF = { max: 250 };
+
+export interface CompareMapsOptions {
+  readonly host: Pick<RaftHost, 'id' | 'clusterId' | 'address' | 'groups' | 'stopGroup'>;
+  readonly note: Pick<HostNote, 'mapId' | 'hasSeenMap' | 'addresses'>;
+  readonly steward: Pick<Steward, 'confirmedAt'>;
+  readonly caller: Omit<RaftClientOptions, 'endpoints'> & { readonly clock: Clock };
+  /** Milliseconds between two reads of the map. */
+  readonly interval: number;
+  readonly warn: Warn;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Compares the map of this host with those of other hosts, because a majority can be wrong in two ways:
+ *
+ * - Hosts with lost disks may bootstrap a second map. The request tells them of this one (`second-map.ts`).
+ * - Hosts that a recovery has declared lost may come back as a majority of their old groups and of the old directory.
+ *   The response tells this host which of its replicas to stop.
+ *
+ * The host asks all others at its start, and later one at a time. While the directory does not confirm the map, it
+ * keeps asking the hosts that could bootstrap.
+ */
+export async function compareMaps(options: CompareMapsOptions): Promise<void> {
+  const { caller, interval, signal } = options;
+  const { clock } = caller;
+  const repeats = (index: number): boolean => index < FIRST_HOSTS && isUnconfirmed(options);
+  await askAll(otherHosts(options), options, repeats);
+  let askedAt = clock.now();
+  for (let round = 0; !signal.aborted; await waitFor(clock, interval, signal)) {
+    if (isUnconfirmed(options)) await askAll(otherHosts(options).slice(0, FIRST_HOSTS), options, repeats);
+    else if (clock.now() - askedAt >= ROTATION) {
+      const others = otherHosts(options);
+      const next = round++ % others.length;
+      await askAll(others.slice(next, next + 1), options, () => false);
+      askedAt = clock.now();
+    }
+  }
+}
+
+function otherHosts({ host, note }: CompareMapsOptions): string[] {
+  return note.hasSeenMap ? note.addresses.filter((address) => address !== host.address) : [];
+}
+
+function isUnconfirmed({ steward, caller, interval }: CompareMapsOptions): boolean {
+  return caller.clock.now() - steward.confirmedAt > UNCONFIRMED_INTERVALS * interval;
+}
+
+/** Asks each host once, and again after each interval while `repeats` holds. A dead host delays no other. */
+async function askAll(
+  addresses: readonly string[],
+  options: CompareMapsOptions,
+  repeats: (index: number) => boolean,
+): Promise<void> {
+  const { caller, interval, signal } = options;
+  if (addresses.length === 0 || signal.aborted) return;
+  const client = new RaftClient({ ...caller, endpoints: addresses, maxDials: addresses.length, backoff: BACKOFF });
+  const abort = (): void => void client.close();
+  signal.addEventListener('abort', abort);
+  const keepAsking = async (address: string, index: number): Promise<void> => {
+    await ask(client, address, options);
+    while (repeats(index) && !signal.aborted) {
+      await waitFor(caller.clock, interval, signal);
+      await ask(client, address, options);
+    }
+  };
+  try {
+    await Promise.all(addresses.map(keepAsking));
+  } finally {
+    signal.removeEventListener('abort', abort);
+    await client.close();
+  }
+}
+
+async function ask(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
+  const { host, note } = options;
+  const claim = { host: host.id, cluster: host.clusterId, map: note.mapId };
+  try {
+    const { id, lostMembers } = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
+    if (id !== undefined && id === note.mapId) await stopLost(lostMembers, options);
+  } catch (error) {
+    // That host is down or has an older build, or this one closes.
+    if (!(error instanceof RaftError)) throw error;
+  }
+}
+
+/** It deletes nothing: `LocalReplicas` does, once the recovered group confirms the removal. */
+async function stopLost(lostMembers: ShardMap['lostMembers'], { host, warn }: CompareMapsOptions): Promise<void> {
+  const lost = new Map(Object.entries(lostMembers ?? {}));
+  const replicas = [...host.groups.values()].filter(({ id, consensusState }) =>
+    lost.get(id)?.includes(consensusState.identity.node),
+  );
+  if (replicas.length > 0) warn('lost', 'this host was declared lost in a recovery, so it stops its old replicas');
+  await Promise.all(replicas.map(({ id }) => host.stopGroup(id)));
+}
