@@ -1,6 +1,7 @@
 import { type Connection, type ConnectionOptions, runToExit, tellingWaits, type Terminal } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
+import { withRelay } from '@lolraft/sharding';
 import type { Command } from 'commander';
 import type { Context } from './context.js';
 import { atGroupHosts } from './online/group-hosts.js';
@@ -79,7 +80,7 @@ export class Calls {
       const isNamed = command.getOptionValueSourceWithGlobals('timeout') !== 'default';
       const action = this.offline<Options, Args>((call, ...args) =>
         atGroupHosts(
-          this.#context.connect(call.options),
+          withRelay(this.#context.connect(call.options)),
           async (connection) => {
             await using client = new RaftClient(connection);
             const { endpoints, timeout } = connection;

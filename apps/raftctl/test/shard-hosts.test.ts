@@ -1,11 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { BUILD_VERSIONS } from '@lolraft/raft-core';
+import { BUILD_VERSIONS, RaftHost } from '@lolraft/raft-core';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
+import { keyedApp, ShardApp } from '@lolraft/sharding';
+import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { until } from './support/cluster.js';
-import { ShardService } from './support/shard-service.js';
+import { ShardService, stock } from './support/shard-service.js';
 
 describe('raftctl with the hosts of a sharded service', function () {
   this.timeout(120_000);
@@ -19,24 +22,18 @@ describe('raftctl with the hosts of a sharded service', function () {
     return service;
   }
 
-  async function succeeds(service: ShardService, ...args: string[]): Promise<string> {
-    const { code, out, err } = await service.raftctl(args, undefined, 60_000);
-    expect(code, `${args.join(' ')}: ${out}${err}`).to.equal(0);
-    return out;
-  }
-
   it('shows all groups through any host, and exits with 1 if a host is down or a range is not served', async () => {
     await using service = await started();
     service.endpoint = 'n4';
-    expect(await succeeds(service, 'status')).to.match(/\nn1 +mem:n1 +voter[^]*"m" +shard-\d+ +n1, n2, n3 +n\d +3\/3/);
-    expect(await succeeds(service, 'members')).to.match(/\nn1 +voter/);
-    expect(await succeeds(service, 'status', '--group', 'main')).to.match(/\nn1 +mem:n1 +voter/);
-    await succeeds(service, 'prioritize', 'n1', '1');
+    expect(await service.succeeds('status')).to.match(/\nn1 +mem:n1 +voter[^]*"m" +shard-\d+ +n1, n2, n3 +n\d +3\/3/);
+    expect(await service.succeeds('members')).to.match(/\nn1 +voter/);
+    expect(await service.succeeds('status', '--group', 'main')).to.match(/\nn1 +mem:n1 +voter/);
+    await service.succeeds('prioritize', 'n1', '1');
     await service.stop('n3');
     const degraded = await service.raftctl(['status']);
     expect(degraded.code).to.equal(1);
     expect(degraded.out).to.match(/2\/3 .* under-replicated[^]*\nn3 is down/);
-    expect(await succeeds(service, 'shards', 'plan')).to.include('main has a replica on n3, which is down');
+    expect(await service.succeeds('shards', 'plan')).to.include('main has a replica on n3, which is down');
     await service.stop('n2');
     const { code, out } = await service.shards(['ls']);
     expect(code).to.equal(1);
@@ -54,10 +51,10 @@ describe('raftctl with the hosts of a sharded service', function () {
     await service.until(/^(?![^]*main)/);
     for (const endpoint of ['n1', 'n4']) {
       service.endpoint = endpoint;
-      expect(await succeeds(service, 'info'))
+      expect(await service.succeeds('info'))
         .to.include(hosts[0]?.host.clusterId)
         .and.match(/^group +directory$/m);
-      expect(await succeeds(service, 'cluster-version')).to.include('the cluster has version');
+      expect(await service.succeeds('cluster-version')).to.include('the cluster has version');
     }
     expect((await service.raftctl(['info', '--group', 'main'])).code).to.equal(1);
   });
@@ -67,25 +64,25 @@ describe('raftctl with the hosts of a sharded service', function () {
     await service.stop('n3');
     await service.startHost('n3', 'existing');
     expect((await service.raftctl(['status'])).out).to.include('on n3: its host has another data directory');
-    expect(await succeeds(service, 'renew', 'n3')).to.include('done');
-    await succeeds(service, 'status');
+    expect(await service.succeeds('renew', 'n3')).to.include('done');
+    await service.succeeds('status');
     await service.stop('n2');
     const mistaken = await service.raftctl(['replace', 'n2', '--with', 'n4', '--address', 'mem:n3']);
     expect(mistaken.code).to.equal(2);
     expect(mistaken.err).to.include('n4 is at mem:n4, not at mem:n3');
-    await succeeds(service, 'replace', 'n2', '--with', 'n4', '--address', 'mem:n4');
-    expect((await succeeds(service, 'status')).match(/n1, n3, n4 +n\d +3\/3/g)).to.have.length(3);
+    await service.succeeds('replace', 'n2', '--with', 'n4', '--address', 'mem:n4');
+    expect((await service.succeeds('status')).match(/n1, n3, n4 +n\d +3\/3/g)).to.have.length(3);
   });
 
   it('removes a host that runs, which does not join again, and says why it cannot remove another', async () => {
     await using service = await started();
-    await succeeds(service, 'remove', 'n3');
+    await service.succeeds('remove', 'n3');
     const refused = await service.raftctl(['remove', 'n2']);
     expect(refused.code).to.equal(1);
     expect(refused.err).to.include('main cannot leave n2: there is no other host');
-    await succeeds(service, 'shards', 'policy', 'replicas=2', 'replaceAfter=10m');
-    await succeeds(service, 'remove', 'n2');
-    const { hosts, policy } = JSON.parse(await succeeds(service, 'shards', 'ls', '--json')) as Record<string, object>;
+    await service.succeeds('shards', 'policy', 'replicas=2', 'replaceAfter=10m');
+    await service.succeeds('remove', 'n2');
+    const { hosts, policy } = JSON.parse(await service.succeeds('shards', 'ls', '--json')) as Record<string, object>;
     expect(hosts).to.have.all.keys('n1', 'n4');
     expect(policy).to.deep.equal({ automatic: false, replaceAfter: 600_000 });
   });
@@ -95,11 +92,11 @@ describe('raftctl with the hosts of a sharded service', function () {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-shard-backup-'));
     const [all, one] = [path.join(folder, 'all'), path.join(folder, 'one')];
     try {
-      await succeeds(service, 'snapshot', 'save', one, '--group', 'main');
-      expect(await succeeds(service, 'snapshot', 'info', one)).to.match(/^group +main$/m);
+      await service.succeeds('snapshot', 'save', one, '--group', 'main');
+      expect(await service.succeeds('snapshot', 'info', one)).to.match(/^group +main$/m);
       service.endpoint = 'n4';
-      await succeeds(service, 'snapshot', 'save', all);
-      expect(await succeeds(service, 'snapshot', 'info', all)).to.match(/^group +all-shards$/m);
+      await service.succeeds('snapshot', 'save', all);
+      expect(await service.succeeds('snapshot', 'info', all)).to.match(/^group +all-shards$/m);
     } finally {
       rmSync(folder, { recursive: true });
     }
@@ -118,17 +115,44 @@ describe('raftctl with the hosts of a sharded service', function () {
     const refused = await service.raftctl(['cluster-version', 'raise', '--yes']);
     expect(refused.code).to.equal(1);
     expect(refused.err).to.match(/no group was raised, because n4 of group shard-\d+ is not connected/);
+    expect(refused.err).to.include('run "raftctl remove n4"');
     expect(versions()).to.deep.equal(before);
-    await succeeds(service, 'remove', 'n4');
-    await succeeds(service, 'cluster-version', 'raise', '--yes');
+    await service.succeeds('remove', 'n4');
+    await service.succeeds('cluster-version', 'raise', '--yes');
     await until('all groups are raised', () => versions().every((version) => version === BUILD_VERSIONS.max));
-    expect(await succeeds(service, 'cluster-version', 'raise')).to.include('raised now: 0');
+    expect(await service.succeeds('cluster-version', 'raise')).to.include('raised now: 0');
+  });
+
+  it('says how to remove a dead learner that keeps the version from being raised', async () => {
+    await using service = await started();
+    const { network } = service;
+    const members = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `mem:${id}` }));
+    // As a learner from before the service had shards, it is no host of the map.
+    const learner = await RaftHost.start({
+      ...{ id: 'n5', initial: 'existing', members, cluster: { name: 'stock', token: '' } },
+      ...{ transport: network.transport('mem:n5'), storage: new MemoryStorage(), snapshots: new MemorySnapshots() },
+      groups: { main: { app: new ShardApp(keyedApp(stock), { begins: 'with everything' }) } },
+    });
+    try {
+      await service.succeeds('add', 'n5', 'mem:n5', '--learner');
+      expect(await service.succeeds('tune', '--node', 'n5', 'compaction.entries=7000')).to.match(/^n5 .* 7000$/m);
+    } finally {
+      await learner.close();
+    }
+    await until('the leader has lost the learner', async () => /^n5 .* no$/m.test(await service.succeeds('members')));
+    for (const flags of [[], ['--group', 'main']]) {
+      const { code, err } = await service.raftctl(['cluster-version', 'raise', '5', '--yes', ...flags]);
+      expect(code).to.equal(1);
+      expect(err).to.include('learners count too').and.include('run "raftctl remove n5 --group main"');
+    }
+    await service.succeeds('remove', 'n5', '--group', 'main');
+    await service.succeeds('cluster-version', 'raise', '--yes');
   });
 
   it('pauses and resumes, and refuses settings that do not exist', async () => {
     await using service = await started();
-    expect(await succeeds(service, 'shards', 'resume')).to.match(/automatic +true/);
-    expect(await succeeds(service, 'shards', 'pause')).to.match(/automatic +false/);
+    expect(await service.succeeds('shards', 'resume')).to.match(/automatic +true/);
+    expect(await service.succeeds('shards', 'pause')).to.match(/automatic +false/);
     for (const setting of ['colour=1', 'maxChanges=0', 'replaceAfter', 'replaceAfter=10', 'automatic=yes'])
       expect((await service.shards(['policy', setting])).code, setting).to.equal(2);
     for (const action of ['drain', 'undrain']) expect((await service.shards([action, 'n9'])).code, action).to.equal(2);

@@ -11,10 +11,10 @@ export interface ShardsStatus {
   readonly health: object;
 }
 
-export interface ServiceStatus {
+export interface ServiceStatus<S extends ShardsStatus = ShardsStatus> {
   readonly nodes: Survey;
   /** Undefined if the service has no shards. */
-  readonly shards: ShardsStatus | undefined;
+  readonly shards: S | undefined;
   readonly isHealthy: boolean;
 }
 
@@ -26,11 +26,11 @@ function isElsewhere(answer: NodeAnswer): boolean {
  * @internal The status of all nodes of a group and, if the service has shards, of all its other groups.
  * @param askShards Gets the endpoints that have responded.
  */
-export async function serviceStatus(
+export async function serviceStatus<S extends ShardsStatus>(
   client: StatusClient,
   endpoints: readonly string[],
-  askShards: (endpoints: readonly string[]) => Promise<ShardsStatus | undefined>,
-): Promise<ServiceStatus> {
+  askShards: (endpoints: readonly string[]) => Promise<S | undefined>,
+): Promise<ServiceStatus<S>> {
   const first = await survey(client, endpoints);
   const responding = first.answers.filter((answer) => 'status' in answer || isElsewhere(answer));
   const shards = responding.length === 0 ? undefined : await askShards(responding.map(({ endpoint }) => endpoint));

@@ -66,3 +66,5 @@ export { shardsStatus } from './admin/shards-status.js';
 export { readShards, type ReadShardsOptions } from './backup/read-shards.js';
 /** @internal */
 export { saveBackup } from './backup/save-backup.js';
+/** @internal */
+export { withRelay } from './relay/relay-transport.js';

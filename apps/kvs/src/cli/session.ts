@@ -39,27 +39,17 @@ export function refuseEncoding({ hex, base64 }: ClientOptions, what: string): vo
 
 /** Runs a client command against the cluster, and says what it waits for; what it resolves with becomes the exit code. */
 export async function withClient(options: ClientOptions, run: (client: KvsClient) => Promise<number>): Promise<void> {
-  await withQuietClient(options, (client, endpoints) => {
-    // Programs read the errors of --json as they are.
-    if (options.json === true) return run(client);
-    return tellingWaits(
-      client,
-      endpoints,
-      (line) => processTerminal.note(`kvs: ${line}`),
-      () => run(client),
-    );
-  });
-}
-
-/** The same for a command that says by itself who is missing. */
-export async function withQuietClient(
-  options: ClientOptions,
-  run: (client: KvsClient, endpoints: readonly string[]) => Promise<number>,
-): Promise<void> {
   await reportFailure(options.json === true, async () => {
     const connection = connectionOf(options);
     await using client = new KvsClient(connection);
-    return await run(client, connection.endpoints);
+    // Programs read the errors of --json as they are.
+    if (options.json === true) return await run(client);
+    return await tellingWaits(
+      client,
+      connection.endpoints,
+      (line) => processTerminal.note(`kvs: ${line}`),
+      () => run(client),
+    );
   });
 }
 

@@ -12,10 +12,10 @@ import {
   survey,
   table,
 } from '@lolraft/cli-kit';
-import type { KvsClient } from '@lolraft/kvs-client';
-import { shardsStatus } from '@lolraft/sharding';
+import { KvsClient } from '@lolraft/kvs-client';
+import { shardsStatus, withRelay } from '@lolraft/sharding';
 import { Command } from 'commander';
-import { addClientOptions, type ClientOptions, withQuietClient } from './session.js';
+import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
 
 function show(found: Survey, json: boolean): void {
   if (!json) print(statusTable(found));
@@ -69,10 +69,13 @@ export function statusCommand(): Command {
         'With shards, that must hold for all of them.\n',
     )
     .action(async (options: ClientOptions & { readonly watch?: true }) => {
-      await withQuietClient(options, async (client, endpoints) => {
-        if (options.watch === true) return watch(client, endpoints, options.json === true);
+      await reportFailure(options.json === true, async () => {
+        const connection = withRelay(connectionOf(options));
+        const { endpoints } = connection;
+        await using client = new KvsClient(connection);
+        if (options.watch === true) return await watch(client, endpoints, options.json === true);
         const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, (responding) =>
-          shardsStatus({ ...connectionOf(options), endpoints: responding }, table),
+          shardsStatus({ ...connection, endpoints: responding }, table),
         );
         show(nodes, options.json === true);
         // Programs read one node from each line of JSON.

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { survey } from '@lolraft/cli-kit';
+import { type NodeAnswer, survey } from '@lolraft/cli-kit';
+import { RaftClient } from '@lolraft/raft-client';
 import {
   type CallOptions,
   type ClientConnection,
@@ -12,6 +13,7 @@ import {
 } from '@lolraft/raft-core';
 import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
+import { isGroupElsewhere, locateGroup } from './group-hosts.js';
 
 /** Milliseconds between two tries. */
 const PAUSE = 200;
@@ -45,6 +47,8 @@ export class ClusterInit {
   readonly #unconfirmed = new Map<string, WaitingNode>();
   /** The cluster, once it is known to exist. */
   #result: InitResult | undefined;
+  /** Whether an endpoint has the map of a sharded service. That service exists, also if none of its groups responds. */
+  #hasMap = false;
   /** Why the command is not finished. */
   #problem: RaftError | undefined;
 
@@ -63,7 +67,7 @@ export class ClusterInit {
       await this.#findCluster();
       if (this.#result?.leader !== undefined) return this.#result;
       if (isLast) return this.#afterTimeout();
-      if (this.#result === undefined) await this.#send();
+      if (this.#result === undefined && !this.#hasMap) await this.#send();
       problemSince = this.#result === undefined ? undefined : (problemSince ?? performance.now());
       const isDue = problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME;
       if (!hasNoted && isDue && this.#problem !== undefined) {
@@ -88,7 +92,7 @@ export class ClusterInit {
 
   /** Looks at all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
   async #findCluster(): Promise<void> {
-    const { answers } = await survey(this.#call.client, this.#call.endpoints);
+    const answers = await this.#survey();
     const own = this.#result?.created === true ? this.#result : undefined;
     const statuses = answers
       .flatMap((answer) => ('status' in answer ? answer.status : []))
@@ -105,6 +109,23 @@ export class ClusterInit {
       await Promise.all(answers.flatMap((each) => ('error' in each ? this.#checkWaiting(each.endpoint, status) : [])));
     const restored = own?.restored ?? (creator === undefined ? lastIndex >= RESTORE_GAP : creator.restored !== '');
     this.#found({ clusterId, created, restored, leader, members: membership.members.map(({ id }) => id) }, status.id);
+  }
+
+  /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
+  async #survey(): Promise<readonly NodeAnswer[]> {
+    const { client, endpoints, connection } = this.#call;
+    const { answers, best } = await survey(client, endpoints);
+    if (best?.leader !== undefined || !answers.some((each) => 'error' in each && isGroupElsewhere(each.error)))
+      return answers;
+    const { group, endpoints: hosts } = await locateGroup(connection, true);
+    if (hosts.length === 0) return answers;
+    this.#hasMap = true;
+    this.#problem = new UnavailableError(
+      `the cluster exists already, and has shards, but no host of group ${group} responds: see "raftctl status"`,
+      'not_applied',
+    );
+    await using atHosts = new RaftClient({ ...connection, group, endpoints: hosts });
+    return [...answers, ...(await survey(atHosts, hosts)).answers];
   }
 
   #found(result: InitResult, holder: string): void {

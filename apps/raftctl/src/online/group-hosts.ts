@@ -24,23 +24,29 @@ export async function atGroupHosts<T>(
     return await run(connection);
   } catch (error) {
     if (!isGroupElsewhere(error)) throw error;
-    const { group, endpoints } = await locateGroup(connection, orDirectory);
+    const { group, endpoints, isGone } = await locateGroup(connection, orDirectory);
+    if (isGone)
+      throw new RaftError(
+        'GROUP_NOT_FOUND',
+        `the service has no group ${group}: name one of "raftctl shards ls" with --group`,
+        { cause: error },
+      );
     if (group === connection.group && endpoints.every((address) => connection.endpoints.includes(address))) throw error;
     return await run({ ...connection, group, endpoints });
   }
 }
 
 /** By the newest map that an endpoint has. No endpoints without shards. */
-async function locateGroup(
+export async function locateGroup(
   connection: Connection,
   orDirectory: boolean,
-): Promise<Pick<Connection, 'group' | 'endpoints'>> {
+): Promise<Pick<Connection, 'group' | 'endpoints'> & { readonly isGone: boolean }> {
   const { addressesOf, mapAt } = await import('@lolraft/sharding/client');
   await using client = new RaftClient({ ...connection, timeout: MAP_TIMEOUT, maxDials: connection.endpoints.length });
   const maps = await Promise.all(connection.endpoints.map((address) => mapAt(client, address)));
   const [newest] = maps.filter((map) => map !== undefined).sort((a, b) => b.epoch - a.epoch);
-  if (newest === undefined) return { group: connection.group, endpoints: [] };
-  const isGone = !Object.hasOwn(newest.groups, connection.group);
-  const group = orDirectory && isGone ? (newest.directory ?? connection.group) : connection.group;
-  return { group, endpoints: addressesOf(newest, group) };
+  if (newest === undefined) return { group: connection.group, endpoints: [], isGone: false };
+  const has = (id: string): boolean => Object.hasOwn(newest.groups, id);
+  const group = orDirectory && !has(connection.group) ? (newest.directory ?? connection.group) : connection.group;
+  return { group, endpoints: addressesOf(newest, group), isGone: !has(group) };
 }

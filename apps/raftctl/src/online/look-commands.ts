@@ -1,12 +1,14 @@
-import { EXIT, plainAnswer, serviceStatus, statusTable, table } from '@lolraft/cli-kit';
+import { EXIT, isHealthy as isGroupHealthy, plainAnswer, statusTable, table } from '@lolraft/cli-kit';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { shardsStatus } from '@lolraft/sharding';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
+import { isGroupElsewhere } from './group-hosts.js';
+import { hasShards } from './has-shards.js';
 import { look, requireAnswer } from './nodes.js';
+import { type Status, statusOf } from './service-nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
 
@@ -70,12 +72,16 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
   return EXIT.ok;
 }
 
+/** With shards, an endpoint need not be a member of the group that is named. Its lack of that group is no fault. */
+async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Status> {
+  const { answers, best } = found.nodes;
+  const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
+  if (best === undefined || own.length === answers.length || !(await hasShards(call.connection))) return found;
+  return { ...found, nodes: { answers: own, best }, isHealthy: isGroupHealthy(own) };
+}
+
 async function status(call: OnlineCall): Promise<number> {
-  const { client, endpoints, connection, namedGroup } = call;
-  const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, async (responding) => {
-    if (namedGroup !== undefined) return undefined;
-    return await shardsStatus({ ...connection, endpoints: responding }, table);
-  });
+  const { nodes, shards, isHealthy } = await withoutOtherHosts(call, await statusOf(call));
   if (shards === undefined) requireAnswer(nodes);
   call.show(
     () => [

@@ -1,5 +1,5 @@
 import { EXIT, isTold, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
-import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
   type MetricsSample,
   readMetrics,
@@ -11,6 +11,7 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { type Earlier, METRICS_HEADER, metricRows, plainSample, RATE_HEADER } from './metrics-text.js';
 import { look, memberOf } from './nodes.js';
+import { findNodes, type ServiceNode } from './service-nodes.js';
 
 interface MetricsFlags {
   readonly node?: string;
@@ -20,12 +21,15 @@ interface MetricsFlags {
   readonly count?: string;
 }
 
-async function membersOf(call: OnlineCall<MetricsFlags>): Promise<readonly MemberStatus[]> {
+type Node = Pick<ServiceNode, 'id' | 'address'>;
+
+async function nodesOf(call: OnlineCall<MetricsFlags>): Promise<readonly Node[]> {
   const { node, all } = call.options;
   if (node !== undefined && all !== undefined)
     throw new InvalidArgumentError('name one node by --node, or all by --all');
+  if (node !== undefined || all !== undefined) return (await findNodes(call, node)).nodes;
   const { best } = await look(call);
-  return all === undefined ? [memberOf(best, node ?? best.leader ?? best.id)] : best.membership.members;
+  return [memberOf(best, best.leader ?? best.id)];
 }
 
 /** @throws {InvalidArgumentError} where the node has no metric of such a name. */
@@ -37,18 +41,18 @@ function checkNamed({ node, catalogue }: MetricsSample, prefixes: readonly strin
 /** Does it for each; of several, one that fails is told and the others go on. */
 async function forEach(
   call: OnlineCall<MetricsFlags>,
-  members: readonly MemberStatus[],
-  run: (member: MemberStatus) => Promise<void>,
+  nodes: readonly Node[],
+  run: (node: Node) => Promise<void>,
 ): Promise<number> {
   let code: number = EXIT.ok;
   await Promise.all(
-    members.map(async (member) => {
+    nodes.map(async (node) => {
       try {
-        await run(member);
+        await run(node);
       } catch (error) {
         // Wrong usage is the same on every node, and told once.
-        if (members.length === 1 || !isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
-        call.terminal.note(`raftctl: ${member.id}: ${error.message}`);
+        if (nodes.length === 1 || !isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
+        call.terminal.note(`raftctl: ${node.id}: ${error.message}`);
         code = EXIT.failed;
       }
     }),
@@ -58,16 +62,16 @@ async function forEach(
 
 async function readOnce(
   call: OnlineCall<MetricsFlags>,
-  members: readonly MemberStatus[],
+  nodes: readonly Node[],
   options: ReadMetricsOptions,
 ): Promise<number> {
   const samples = new Map<string, MetricsSample>();
-  const code = await forEach(call, members, async ({ id, address: node }) => {
+  const code = await forEach(call, nodes, async ({ id, address: node }) => {
     const sample = await readMetrics(call.client, { ...options, node });
     checkNamed(sample, options.prefixes ?? []);
     samples.set(id, sample);
   });
-  const inOrder = members.map(({ id }) => samples.get(id)).filter((sample) => sample !== undefined);
+  const inOrder = nodes.map(({ id }) => samples.get(id)).filter((sample) => sample !== undefined);
   if (call.json)
     for (const sample of inOrder)
       call.show(
@@ -81,11 +85,11 @@ async function readOnce(
 /** Prints each sample as it comes, and asks for the next once that is out. */
 async function follow(
   call: OnlineCall<MetricsFlags>,
-  members: readonly MemberStatus[],
+  nodes: readonly Node[],
   options: WatchMetricsOptions,
   count: number,
 ): Promise<number> {
-  return forEach(call, members, async ({ address: node }) => {
+  return forEach(call, nodes, async ({ address: node }) => {
     let earlier: Earlier | undefined;
     let seen = 0;
     for await (const sample of watchMetrics(call.client, { ...options, node })) {
@@ -109,17 +113,20 @@ async function metrics(call: OnlineCall<MetricsFlags>, prefixes: readonly string
   if (watch === undefined) {
     if (interval !== undefined || count !== undefined)
       throw new InvalidArgumentError('--interval and --count are for --watch');
-    return readOnce(call, await membersOf(call), options);
+    return readOnce(call, await nodesOf(call), options);
   }
   const often = interval === undefined ? undefined : { interval: milliseconds(interval, 'interval') };
   const most = count === undefined ? Infinity : wholeNumber(count, 'count');
   if (most === 0) throw new InvalidArgumentError('count must be above 0');
-  return follow(call, await membersOf(call), { ...options, ...often }, most);
+  return follow(call, await nodesOf(call), { ...options, ...often }, most);
 }
 
 const HELP = `
 Without a prefix, all metrics are shown; with --group, those of this group and those that belong to no group. For a histogram you see
 the number of values, their mean, and upper bounds for half of them and for 99%. With --json, each sample is one line.
+
+With shards, --node and --all mean hosts, unless --group is given. The default is the leader of the first group, or of the
+directory if that group is gone.
 `;
 
 export function metricsCommand(calls: Calls): Command {
@@ -132,5 +139,5 @@ export function metricsCommand(calls: Calls): Command {
     .option('--interval <milliseconds>', 'time between two samples of --watch, at least 100 (default: 1000)')
     .option('--count <number>', 'end --watch after this many samples of each node')
     .addHelpText('after', HELP)
-    .action(calls.online(metrics, { showsNodes: true }));
+    .action(calls.online(metrics, { showsNodes: true, anyGroup: true }));
 }

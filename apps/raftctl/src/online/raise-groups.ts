@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli-kit';
-import { type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DIRECTORY, ShardClient } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
+import { absentAdvice } from './absent-member.js';
 
 /** Milliseconds for which a group may be busy with another change, unless `--timeout` is given, and between attempts. */
 const BUSY = { timeout: 60_000, pause: 250 };
@@ -28,7 +30,10 @@ export async function raiseGroups(
   const due = new Set([...statuses].flatMap(([group, { clusterVersion }]) => (clusterVersion < version ? group : [])));
   const behind = members.find(({ group, max = 0 }) => due.has(group) && max < version);
   if (behind !== undefined) {
-    const why = behind.max === undefined ? 'is not connected: start it' : `supports only ${behind.max}: upgrade it`;
+    const host = hostOfReplica(behind.id);
+    // A learner from before the service had shards may be no host of the map.
+    const removal = Object.hasOwn((await shards.map()).hosts, host) ? host : `${behind.id} --group ${behind.group}`;
+    const why = behind.max === undefined ? absentAdvice(behind, removal) : `supports only ${behind.max}: upgrade it`;
     throw new RaftError('CLUSTER_VERSION', `no group was raised, because ${behind.id} of group ${behind.group} ${why}`);
   }
   const lowest = Math.min(...[...statuses.values()].map(({ clusterVersion }) => clusterVersion));
@@ -48,12 +53,17 @@ export async function raiseGroups(
   return EXIT.ok;
 }
 
+interface Support extends Pick<MemberStatus, 'id' | 'role'> {
+  readonly group: string;
+  readonly max: number | undefined;
+}
+
 /** The highest version that each member supports, as far as the leader knows. */
-function supportOf(group: string, status: NodeStatus): { group: string; id: string; max: number | undefined }[] {
-  return status.membership.members.map(({ id }) => {
+function supportOf(group: string, status: NodeStatus): Support[] {
+  return status.membership.members.map(({ id, role }) => {
     const peer = status.peers.find((each) => each.id === id);
     const versions = id === status.id ? status.build?.versions : peer?.connected === true ? peer.versions : undefined;
-    return { group, id, max: versions?.max };
+    return { group, id, role, max: versions?.max };
   });
 }
 

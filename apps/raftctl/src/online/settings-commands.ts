@@ -1,8 +1,9 @@
 import { EXIT, isTold, table, wholeNumber } from '@lolraft/cli-kit';
-import { InvalidArgumentError, type MemberStatus, type Setting } from '@lolraft/raft-core';
+import { InvalidArgumentError, type Setting } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { look, memberOf } from './nodes.js';
+import { noteOneGroup } from './has-shards.js';
+import { type AtNode, forNodes, type InReplica } from './node-replicas.js';
 import { areOfGroup, parseAssignments, settingValues } from './settings.js';
 
 interface NodeFlags {
@@ -32,9 +33,12 @@ function settingRows(settings: readonly Setting[]): string[][] {
 }
 
 async function config(call: OnlineCall<NodeFlags>): Promise<number> {
-  const { node } = call.options;
-  const address = node === undefined ? undefined : memberOf((await look(call)).best, node).address;
-  const settings = await call.client.tune(new Map(), address === undefined ? {} : { node: address });
+  const { node: id } = call.options;
+  const read: InReplica = (client, address) => client.getConfig(address);
+  const settings =
+    id === undefined
+      ? await call.client.getConfig()
+      : (await forNodes(call, id, (_, atNode) => atNode(read, 1))).flat();
   call.show(
     () => table([HEADER, ...settingRows(settings)]),
     () => ({ settings }),
@@ -58,9 +62,7 @@ async function tune(call: OnlineCall<TuneFlags>, texts: readonly string[]): Prom
   if (expected !== undefined) throw new InvalidArgumentError('--expected is for settings of the group');
   if ((node === undefined) === (all === undefined))
     throw new InvalidArgumentError('these settings are those of a node: name one by --node, or all by --all');
-  const { best } = await look(call);
-  const members = node === undefined ? best.membership.members : [memberOf(best, node)];
-  const tuned = await Promise.all(members.map((member) => tuneNode(call, member, assignments)));
+  const tuned = await forNodes(call, node, (each, atNode) => tuneNode(each, atNode, assignments));
   const failed = tuned.some((each) => 'error' in each);
   call.show(
     () =>
@@ -80,7 +82,7 @@ async function tune(call: OnlineCall<TuneFlags>, texts: readonly string[]): Prom
       ),
     }),
   );
-  if (!failed)
+  if (tuned.some((each) => 'settings' in each))
     call.terminal.note('raftctl: this lasts until the node restarts; to keep it, change the settings of the node too');
   return failed ? EXIT.failed : EXIT.ok;
 }
@@ -98,17 +100,15 @@ async function tuneGroup(
     () => table([['NAME', 'VALUE'], ...settings.map(({ name, value }) => [name, String(value)])]),
     () => ({ settings }),
   );
+  await noteOneGroup(call);
   return EXIT.ok;
 }
 
-async function tuneNode(
-  { client }: OnlineCall,
-  { id, address: node }: MemberStatus,
-  assignments: ReadonlyMap<string, string>,
-): Promise<Tuned> {
+async function tuneNode(id: string, atNode: AtNode, assignments: ReadonlyMap<string, string>): Promise<Tuned> {
   try {
-    const values = settingValues(assignments, await client.tune(new Map(), { node }));
-    const settings = await client.tune(values, { node });
+    const settings = await atNode(async (client, address) =>
+      client.tune(settingValues(assignments, await client.getConfig(address)), { node: address }),
+    );
     return { id, settings: settings.filter(({ name }) => assignments.has(name)) };
   } catch (error) {
     // Wrong usage is the same on every node, and told once.
@@ -122,12 +122,12 @@ export function settingsCommands(calls: Calls): Command[] {
     new Command('config')
       .description('show the settings of a node, and of the group')
       .option('--node <id>', 'the node (default: the leader)')
-      .action(calls.online(config)),
+      .action(calls.online(config, { anyGroup: true })),
     new Command('tune')
       .description('change settings of running nodes, until they restart, or settings of the group')
       .argument('<name=value...>', 'such as compaction.entries=50000 or group.leases=true; see config')
       .option('--node <id>', 'change it on this node')
-      .option('--all', 'change it on every node')
+      .option('--all', 'change it on every node; with shards, in all replicas of every host')
       .option('--expected <index>', 'for the group: only if the configuration still has this index')
       .action(calls.online(tune)),
   ];

@@ -1,7 +1,9 @@
 import { EXIT, table, wholeNumber } from '@lolraft/cli-kit';
-import { InvalidArgumentError, type NodeStatus, type VersionRange } from '@lolraft/raft-core';
+import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
+import { absentAdvice } from './absent-member.js';
+import { hasShards, noteOneGroup } from './has-shards.js';
 import { look } from './nodes.js';
 
 /** What is known of one member's build. */
@@ -67,6 +69,7 @@ async function show(call: OnlineCall): Promise<number> {
     ],
     () => ({ clusterVersion, highest, members }),
   );
+  await noteOneGroup(call);
   return EXIT.ok;
 }
 
@@ -82,25 +85,35 @@ async function isConfirmed(call: OnlineCall<RaiseFlags>, from: number, to: numbe
   return false;
 }
 
+/** One sentence for each member that is not connected to the leader. */
+function adviceOnAbsent({ namedGroup }: OnlineCall, { id: self, membership, peers }: NodeStatus): string[] {
+  const group = namedGroup === undefined ? '' : ` --group ${namedGroup}`;
+  return membership.members
+    .filter(({ id }) => id !== self && !peers.some((peer) => peer.id === id && peer.connected))
+    .map((member) => `${member.id} ${absentAdvice(member, `${member.id}${group}`)}`);
+}
+
 async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Promise<number> {
   const { expected } = call.options;
   const wanted = text === undefined ? undefined : wholeNumber(text, 'version');
   // The index of a configuration belongs to one group.
-  if (call.namedGroup === undefined && expected === undefined) {
-    const [{ hasShards }, { raiseGroups }] = await Promise.all([
-      import('./has-shards.js'),
-      import('./raise-groups.js'),
-    ]);
-    if (await hasShards(call.connection)) return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
+  if (call.namedGroup === undefined && expected === undefined && (await hasShards(call.connection))) {
+    const { raiseGroups } = await import('./raise-groups.js');
+    return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
   }
   const { best, highest } = await survey(call);
   const version = wanted ?? highest;
+  const advice = adviceOnAbsent(call, best);
   if (version === undefined)
-    throw new InvalidArgumentError('not every member says what it supports: start them all, or name the version');
+    throw new InvalidArgumentError(['not every member says what it supports', ...advice].join('; '));
   if (version > best.clusterVersion && !(await isConfirmed(call, best.clusterVersion, version))) return EXIT.failed;
-  const { index } = await call.client.raiseClusterVersion(version, {
+  const options = {
     ...(expected === undefined ? undefined : { expected: wholeNumber(expected, 'expected') }),
     ...(call.namedTimeout === undefined ? undefined : { timeout: call.namedTimeout }),
+  };
+  const { index } = await call.client.raiseClusterVersion(version, options).catch((error: unknown) => {
+    if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION' || advice.length === 0) throw error;
+    throw new RaftError(error.code, `${error.message}. ${advice.join('; ')}`, { cause: error });
   });
   call.show(
     () => `the cluster has version ${version}, since the configuration of index ${index}`,

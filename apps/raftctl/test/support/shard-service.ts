@@ -1,7 +1,9 @@
-import type { MountedService } from '@lolraft/raft-core';
+import type { ClientTransport, MountedService } from '@lolraft/raft-core';
+import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { keyedApp, type KeyedApp, ShardHost, type ShardPolicy } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { expect } from 'chai';
 import { run } from '../../src/index.js';
 import { testTerminal } from './cluster.js';
 
@@ -21,6 +23,10 @@ export class ShardService implements AsyncDisposable {
   readonly hosts = new Map<string, ShardHost>();
   /** The host that raftctl is given. */
   endpoint = 'n1';
+  /** More endpoints that raftctl is given. */
+  otherEndpoints: readonly string[] = [];
+  /** What raftctl dials with. */
+  transport: ClientTransport = this.network.client();
   /** What the hosts mount, from their next start on. */
   services: readonly MountedService[] = [];
 
@@ -37,9 +43,14 @@ export class ShardService implements AsyncDisposable {
     const host = await ShardHost.start({
       ...{ id, members, initial, policy, cluster: { name: 'stock', token: '' } },
       ...{ transport: this.network.transport(`mem:${id}`), storage: new MemoryStorage() },
-      ...{ app: () => keyedApp(stock), zone: `zone-${id}`, times: { interval: 20 }, clients: this.network.client() },
+      ...{
+        app: () => keyedApp(stock),
+        zone: `zone-${id}`,
+        times: { interval: 20, removeAfter: 500 },
+        clients: this.network.client(),
+      },
       snapshots: new MemorySnapshots(),
-      services: this.services,
+      services: (owner) => [new MetricsService(owner).mounted, ...this.services],
       log: () => undefined,
     });
     this.hosts.set(id, host);
@@ -61,11 +72,19 @@ export class ShardService implements AsyncDisposable {
       asked.push(question);
       return (await answer?.()) ?? '';
     };
-    const connect = () => ({
-      ...{ transport: this.network.client(), endpoints: [`mem:${this.endpoint}`], group: 'main', timeout },
+    const endpoints = [this.endpoint, ...this.otherEndpoints].map((id) => `mem:${id}`);
+    const connect = ({ group }: { readonly group: string }) => ({
+      ...{ transport: this.transport, endpoints, group, timeout },
     });
     const code = await run(args, { terminal: { ...terminal, ask }, connect });
     return { code, out: terminal.out.join('\n'), err: terminal.err.join('\n'), asked };
+  }
+
+  /** @returns What the command has printed. */
+  async succeeds(...args: string[]): Promise<string> {
+    const { code, out, err } = await this.raftctl(args, undefined, 60_000);
+    expect(code, `${args.join(' ')}: ${out}${err}`).to.equal(0);
+    return out;
   }
 
   async until(what: RegExp): Promise<string> {

@@ -45,7 +45,7 @@ import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/
 import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
-import { RelayTransport } from '../relay/relay-transport.js';
+import { withRelay } from '../relay/relay-transport.js';
 import { AnyHost } from './any-host.js';
 import { checkNoLearner, hasLearner, planLearners } from './learners.js';
 import { renewHost } from './renew-host.js';
@@ -87,7 +87,7 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** @throws {InvalidArgumentError} */
   constructor(given: DirectoryClientOptions) {
-    const options = { ...given, transport: new RelayTransport(given) };
+    const options = withRelay(given);
     const { transport, clock = systemClock(), credential } = options;
     this.#directory = new DirectoryClient(options);
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };

@@ -15,7 +15,7 @@ import {
 import { type ShardMap, type ShardRange, shardsOf, shardsWith } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.js';
-import { RelayTransport } from '../relay/relay-transport.js';
+import { withRelay } from '../relay/relay-transport.js';
 import { DirectoryClient, type DirectoryClientOptions } from './directory-client.js';
 import { CrossShardError } from './errors.js';
 import { GroupClients, type GroupClientOptions } from './group-clients.js';
@@ -84,7 +84,7 @@ export class ShardClient implements AsyncDisposable {
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor({ endpoints, directory, ...options }: ShardClientOptions) {
     const { timeout = 10_000, credential, clock = systemClock() } = options;
-    const transport = new RelayTransport(options);
+    const { transport } = withRelay(options);
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
     this.#hosts = new MovedHosts(transport, () => this.#refreshInBackground());
     this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock }, endpoints, () =>

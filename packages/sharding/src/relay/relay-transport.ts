@@ -113,6 +113,11 @@ export class RelayTransport implements ClientTransport {
   }
 }
 
+/** The same options, with a transport that relays. One that does so already stays: it knows which hosts it reaches. */
+export function withRelay<T extends RelayTransportOptions>(options: T): T {
+  return options.transport instanceof RelayTransport ? options : { ...options, transport: new RelayTransport(options) };
+}
+
 function ignoreError(): void {
   // The caller has a connection already, so a failure of the other dial does not matter.
 }

@@ -1,0 +1,44 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import { type Setting, UnavailableError } from '@lolraft/raft-core';
+import { GroupClients } from '@lolraft/sharding';
+import type { OnlineCall } from '../command.js';
+import { isGroupElsewhere } from './group-hosts.js';
+import { findNodes, type ServiceNode } from './service-nodes.js';
+
+/** What to do with one replica of a node. */
+export type InReplica = (client: RaftClient, address: string) => Promise<readonly Setting[]>;
+/** Does it in the first `count` replicas of a node, and resolves with the settings of the first one. */
+export type AtNode = (run: InReplica, count?: number) => Promise<readonly Setting[]>;
+
+/** Each replica has settings of its own, so a host with shards has one set of them for each of its groups. */
+export async function forNodes<T>(
+  call: OnlineCall,
+  id: string | undefined,
+  use: (id: string, atNode: AtNode) => Promise<T>,
+): Promise<T[]> {
+  const { nodes, map } = await findNodes(call, id);
+  if (map === undefined) return Promise.all(nodes.map((node) => use(node.id, (run) => run(call.client, node.address))));
+  const clients = new GroupClients(call.connection);
+  const atHost = async ({ id: host, address, groups }: ServiceNode, run: InReplica, count = Infinity) => {
+    const results: (readonly Setting[])[] = [];
+    for (const group of groups) {
+      if (results.length >= count) break;
+      try {
+        results.push(await clients.call(group, map, (client) => run(client, address)));
+      } catch (error) {
+        // The replica has left the host, or has not arrived yet.
+        if (!isGroupElsewhere(error)) throw error;
+      }
+    }
+    if (results[0] !== undefined) return results[0];
+    throw new UnavailableError(
+      `${host} has no replica, and settings belong to replicas: use its start options`,
+      'not_applied',
+    );
+  };
+  try {
+    return await Promise.all(nodes.map((node) => use(node.id, (run, count) => atHost(node, run, count))));
+  } finally {
+    await clients.close();
+  }
+}
