@@ -345,6 +345,13 @@ export const SHARDING: readonly Mutant[] = [
     'map.hosts[claim.host]?.store !== null',
   ),
   sharding(
+    'a-replica-that-a-recovery-has-not-seen-is-deleted',
+    'rule 24',
+    'host/local-replicas',
+    'if (!hasKeys || !isUnrecovered(map, id)) return',
+    'if (hasKeys || !isUnrecovered(map, id)) return',
+  ),
+  sharding(
     'lost-replicas-go-on',
     'removed members get no majority',
     'recovery/compare-maps',

@@ -11,3 +11,8 @@ const RECOVERIES = 256;
 export function sessionIdAt(index: number, term: number): number {
   return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * IDS_PER_RECOVERY;
 }
+
+/** The entry that opened a session has this index, or a higher one. */
+export function leastIndexOf(session: number): number {
+  return session % IDS_PER_RECOVERY;
+}

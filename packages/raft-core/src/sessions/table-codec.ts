@@ -1,5 +1,6 @@
 import { CorruptionError, UnknownEntryError } from '../model/errors.js';
 import { readU64, writeU64 } from '../model/u64.js';
+import { leastIndexOf } from './session-id.js';
 import type { FrozenSessions, StoredSession } from './session-table.js';
 
 /**
@@ -8,7 +9,7 @@ import type { FrozenSessions, StoredSession } from './session-table.js';
  *
  * | bytes | field |
  * |---|---|
- * | 8 | id: the index of the entry that opened it |
+ * | 8 | id: see `sessionIdAt` |
  * | 8 | log time of its last activity, in milliseconds |
  * | 8 | floor: all sequence numbers up to this one are acknowledged |
  * | 4 | number of commands above the floor that were applied, and then each, in log order: |
@@ -123,7 +124,7 @@ function decodeSession(reader: PieceReader): StoredSession {
     throw new CorruptionError('a session of a snapshot has a number out of range');
   const applied = new Map<number, number>();
   const responses = new Map<number, Uint8Array>();
-  let last = id;
+  let last = leastIndexOf(id);
   for (let count = view.getUint32(24, true); count > 0; count--) {
     const command = new DataView(reader.take(COMMAND_BYTES).buffer);
     const [sequence, index, length] = [readU64(command, 0), readU64(command, 8), command.getUint32(16, true)];

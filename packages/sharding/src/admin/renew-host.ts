@@ -77,19 +77,16 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
 }
 
 function groupsToRenew(view: ServiceView, host: string): string[] {
-  return Object.entries(view.map.groups)
-    .filter(([id, { hosts, wanted = hosts }]) => {
-      if (view.learners(id).includes(host)) return hasOtherStore(view, id, host);
-      if (!hosts.includes(host) || !wanted.includes(host)) return false;
-      return view.replicaProblem(id, host) !== undefined || view.isChanging(id);
-    })
-    .map(([id]) => id);
+  return Object.keys(view.map.groups).filter((id) => renewalProblem(view, id, host) !== undefined);
 }
 
-function hasOtherStore(view: ServiceView, group: string, host: string): boolean {
-  const members = view.leader(group)?.leadership?.membership.members;
-  const store = members?.find(({ id }) => hostOfReplica(id) === host)?.store;
-  return store !== undefined && store !== (view.host(host)?.store ?? store);
+/** Why the host lacks a working replica of a group that it is to have; undefined if it does not. */
+function renewalProblem(view: ServiceView, id: string, host: string): string | undefined {
+  const { hosts = [], wanted = hosts } = view.map.groups[id] ?? {};
+  const loading = view.replica(id, host)?.isLoading === true ? 'it is loading a snapshot' : undefined;
+  if (view.learners(id).includes(host)) return view.learnerProblem(id, host) ?? loading;
+  if (!hosts.includes(host) || !wanted.includes(host)) return undefined;
+  return view.replicaProblem(id, host) ?? (view.isChanging(id) ? 'it has no vote yet' : loading);
 }
 
 function hasStoppedWithData(view: ServiceView, group: string, host: string): boolean {
@@ -131,9 +128,11 @@ function describe(
   failures: ReadonlyMap<string, string>,
 ): string {
   const reasons = groups.slice(0, SHOWN).map((id) => {
+    const leaderProblem = view.leader(id)?.stateProblem;
+    if (leaderProblem !== undefined) return `the leader of ${id} serves nothing: ${leaderProblem}`;
     if (!view.isAvailable(id)) return `${id} has no majority (docs/runbooks/losing-a-majority.md)`;
     const failure = failures.has(id) ? `, and the last attempt failed: ${failures.get(id) ?? ''}` : '';
-    return `${id}: ${view.replicaProblem(id, host) ?? 'it has no vote yet'}${failure}`;
+    return `${id}: ${renewalProblem(view, id, host) ?? ''}${failure}`;
   });
   const advice = view.host(host) === undefined ? ` Start ${host} with an empty data directory.` : '';
   return `${host} lacks a working replica of ${groups.length} groups (${reasons.join('; ')}).${advice}`;

@@ -75,6 +75,8 @@ export interface ShardMap {
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** The epoch and the groups with which a recovery has last rebuilt the directory. */
+  readonly rebuilt?: { readonly epoch: number; readonly groups: readonly string[] } | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */
@@ -158,6 +160,18 @@ export function isRetired(map: ShardMap, group: string): boolean {
   if (map.epoch === 0 || Object.hasOwn(map.groups, group)) return false;
   const epoch = LATER_GROUP.exec(group)?.[1];
   return group === map.first || (epoch !== undefined && Number(epoch) <= map.epoch);
+}
+
+/** Whether the map lacks the group since a recovery, which may never have seen it. It may not be retired at all. */
+export function isUnrecovered(map: ShardMap, group: string): boolean {
+  const { rebuilt } = map;
+  if (rebuilt === undefined || !isRetired(map, group) || rebuilt.groups.includes(group)) return false;
+  return epochOfGroup(group) < rebuilt.epoch;
+}
+
+/** The epoch in which a group was created. 0 for the first group and the directory. */
+export function epochOfGroup(group: string): number {
+  return Number(LATER_GROUP.exec(group)?.[1] ?? 0);
 }
 
 /** The record of a host that runs with this data directory. */

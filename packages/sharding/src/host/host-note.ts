@@ -1,16 +1,18 @@
 import type { RaftHost } from '@lolraft/raft-core';
 import { groupOf, isLaterGroup, type ShardMap } from '../directory/shard-map.js';
 
-/** Bytes of addresses that a note holds. */
-const ADDRESS_BYTES = 1_200;
+/** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
+const HOST_BYTES = 2_200;
+
+type KnownHost = readonly [id: string, address: string];
 
 /** As JSON in the data directory. */
 interface Stored {
   readonly map?: string | undefined;
   /** The host has seen the service without a map, and the map has no policy yet. */
   readonly isNewService?: true | undefined;
-  /** Of hosts of the map, those of the directory first. */
-  readonly addresses?: readonly string[];
+  /** Hosts of the map, those of the directory first. */
+  readonly hosts?: readonly KnownHost[];
 }
 
 type NotingHost = Pick<RaftHost, 'id' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
@@ -35,7 +37,12 @@ export class HostNote {
   }
 
   get hasSeenMap(): boolean {
-    return (this.#stored.addresses ?? []).length > 0;
+    return this.hostIds.length > 0;
+  }
+
+  /** Of the last map that the host has seen, as many as fit. */
+  get hostIds(): string[] {
+    return (this.#stored.hosts ?? []).map(([id]) => id);
   }
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
@@ -43,7 +50,8 @@ export class HostNote {
     const members = [...this.#host.groups.values()].flatMap(
       ({ consensusState }) => consensusState.configuration.voters,
     );
-    return [...new Set([...(this.#stored.addresses ?? []), ...members.map(({ address }) => address)])];
+    const stored = (this.#stored.hosts ?? []).map(([, address]) => address);
+    return [...new Set([...stored, ...members.map(({ address }) => address)])];
   }
 
   /**
@@ -71,7 +79,7 @@ export class HostNote {
   /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
   async record(map: ShardMap): Promise<void> {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
-    const next: Stored = { map: map.id, isNewService: isNewService || undefined, addresses: addressesOf(map) };
+    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts: knownHosts(map) };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
     // A full disk fails this only once, so that the host goes on to delete obsolete replicas.
@@ -80,10 +88,10 @@ export class HostNote {
   }
 }
 
-function addressesOf(map: ShardMap): string[] {
+function knownHosts(map: ShardMap): KnownHost[] {
   const ids = new Set([...(groupOf(map, map.directory ?? '')?.hosts ?? []), ...Object.keys(map.hosts)]);
   let bytes = 0;
   return [...ids]
-    .flatMap((id) => map.hosts[id]?.address ?? [])
-    .filter((address) => (bytes += new TextEncoder().encode(JSON.stringify(address)).length) <= ADDRESS_BYTES);
+    .flatMap((id): KnownHost[] => (map.hosts[id] === undefined ? [] : [[id, map.hosts[id].address]]))
+    .filter((host) => (bytes += new TextEncoder().encode(JSON.stringify(JSON.stringify(host))).length) <= HOST_BYTES);
 }

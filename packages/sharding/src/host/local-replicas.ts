@@ -15,12 +15,14 @@ import {
   groupOfEpoch,
   hostsOf,
   isRetired,
+  isUnrecovered,
   replicaNumberOf,
   type ShardGroup,
   type ShardMap,
   shardsOf,
 } from '../directory/shard-map.js';
 import type { Standing } from '../group/orders.js';
+import type { Warn } from '../group/warnings.js';
 import { KeySet } from '../keys/key-set.js';
 import { isBlank } from '../survey/blank-replica.js';
 import { createReplica } from './initial-groups.js';
@@ -31,7 +33,7 @@ const AT_ONCE = 16;
 export interface LocalReplicasOptions {
   readonly host: Pick<
     RaftHost,
-    'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'removeGroup'
+    'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'stopGroup' | 'removeGroup'
   >;
   readonly groupOptions: (group: string) => GroupOptions;
   /** What the replica on this host has applied. */
@@ -40,6 +42,7 @@ export interface LocalReplicasOptions {
   readonly standing: (map: ShardMap, group: string) => Promise<Standing>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
+  readonly warn: Warn;
   readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
 }
 
@@ -110,7 +113,19 @@ export class LocalReplicas {
   }
 
   async #deleteIfObsolete(replica: HostedGroup, map: ShardMap): Promise<void> {
-    if (await this.#isObsolete(replica, map)) await this.#options.host.removeGroup(replica.id);
+    const { host, ownStanding, warn } = this.#options;
+    const { id, state } = replica;
+    if (!(await this.#isObsolete(replica, map))) return;
+    const own = state === 'removing' ? undefined : ownStanding(id);
+    const hasKeys = own !== undefined && (own.held.length > 0 || own.leaving !== undefined);
+    if (!hasKeys || !isUnrecovered(map, id)) return host.removeGroup(id);
+    // The new owner may have got the keys from the recovery, with older values or with none.
+    await host.stopGroup(id);
+    warn(
+      'unrecovered',
+      `${host.id} has a replica of ${id}, which a recovery has not seen. Other groups serve its keys, so it is ` +
+        'stopped and kept. IT MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md.',
+    );
   }
 
   /** A tombstone alone deletes nothing. A log must confirm it: the replica's own, or that of its successors. */

@@ -304,7 +304,7 @@ export class ShardDuties implements AsyncDisposable {
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
     const localReplicas = new LocalReplicas({
-      ...{ host, onTrouble, groupOptions: this.storedGroups },
+      ...{ host, warn, onTrouble, groupOptions: this.storedGroups },
       ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
       members: async (map, group) =>

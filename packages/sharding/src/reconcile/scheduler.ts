@@ -1,6 +1,6 @@
 import type { MapChange } from '../directory/changes.js';
 import { DEFAULT_POLICY, type ShardPolicy } from '../directory/policy.js';
-import { groupOf, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { groupOf, type Move, type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS } from '../keys/key-range.js';
 import { type Conditions, conditionsOf } from '../planner/conditions.js';
 import { planAhead, type PlannedChange } from '../planner/plan.js';
@@ -54,7 +54,7 @@ export class Scheduler {
     const cancellations = this.#cancellations(view, policy);
     if (!policy.automatic) this.#isBalancing = false;
     if (!policy.automatic || cancellations.length > 0) return { changes: cancellations, splits: [], conditions };
-    const busy = new BusyGroups(map, policy.maxChanges);
+    const busy = new BusyGroups(map, policy.maxChanges, conditions);
     const placements = this.#plan(view, conditions, policy).filter(({ group }) => busy.take(group));
     const changes: MapChange[] = placements.map(({ group, hosts }) => ({ type: 'place', group, hosts }));
     // A merge has few bytes to move, and frees a group, so it comes before splits.
@@ -106,9 +106,10 @@ export class Scheduler {
     const { down, dead, lost } = conditions;
     const hosts = JSON.stringify([Object.keys(map.hosts), [...down], Object.values(map.hosts), map.replicas]);
     const areHostsSteady = this.#durations.hasHeld(`hosts ${hosts}`, true, balanceAfter);
-    const isMapSteady = this.#durations.hasHeld(`epoch ${map.epoch}`, map.moves.length === 0, balanceAfter);
+    const active = activeChanges(map, conditions);
+    const isMapSteady = this.#durations.hasHeld(`epoch ${map.epoch}`, active.moves === 0, balanceAfter);
     const planned = planAhead(map, conditions, maxChanges);
-    const isPlacing = Object.values(map.groups).some(({ wanted }) => wanted !== undefined);
+    const isPlacing = active.placements > 0;
     this.#isBalancing = areHostsSteady && (this.#isBalancing || isMapSteady) && (planned.length > 0 || isPlacing);
     // A host that restarts would get its share back a moment later.
     const isAnyHostAway = [...down].some((id) => !dead.has(id) && map.hosts[id]?.isLeaving !== true);
@@ -172,15 +173,32 @@ function isHealthy({ unavailable, failed }: Conditions, group: string): boolean 
   return !unavailable.has(group) && failed.get(group)?.length === 0;
 }
 
+/** A change that waits for a group without a majority does no work, and must not hold up the other groups. */
+function activeChanges(
+  { groups, moves }: ShardMap,
+  { unavailable }: Conditions,
+): { placements: number; moves: number } {
+  // The new group of a split has no majority until it has begun, and the move is cancelled if that takes long.
+  const canMove = ({ source, target, phase }: Move): boolean =>
+    !unavailable.has(source) && (phase === 'copy' || !unavailable.has(target));
+  return {
+    placements: Object.entries(groups).filter(([id, { wanted }]) => wanted !== undefined && !unavailable.has(id))
+      .length,
+    moves: moves.filter(canMove).length,
+  };
+}
+
 /** The groups that take part in a change, and how many more changes may begin. */
 class BusyGroups {
   readonly #groups: Set<string>;
   #capacity: number;
 
-  constructor({ groups, moves }: ShardMap, maxChanges: number) {
+  constructor(map: ShardMap, maxChanges: number, conditions: Conditions) {
+    const { groups, moves } = map;
+    const active = activeChanges(map, conditions);
     const placed = Object.keys(groups).filter((id) => groups[id]?.wanted !== undefined);
     this.#groups = new Set([...placed, ...moves.flatMap(({ source, target }) => [source, target])]);
-    this.#capacity = maxChanges - placed.length - moves.length;
+    this.#capacity = maxChanges - active.placements - active.moves;
   }
 
   get hasCapacity(): boolean {

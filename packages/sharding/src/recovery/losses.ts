@@ -2,7 +2,16 @@ import { AppError, type Member, membersOf, type NodeId, nodeId } from '@lolraft/
 import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import { REFUSED } from '../directory/change-map.js';
 import { DIRECTORY } from '../directory/directory-app.js';
-import { EMPTY_MAP, groupOf, hostsOf, isRetired, replicaNumberOf, type ShardMap } from '../directory/shard-map.js';
+import {
+  EMPTY_MAP,
+  groupOf,
+  hostsOf,
+  isRetired,
+  isUnrecovered,
+  replicaNumberOf,
+  type ShardMap,
+} from '../directory/shard-map.js';
+import { commonRange, type KeyRange } from '../keys/key-range.js';
 import type { HostState, ReplicaState } from './recovery-service.js';
 
 export function refuse(why: string): never {
@@ -33,16 +42,27 @@ export interface Losses {
   readonly groups: readonly GroupLoss[];
 }
 
-/** @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for. */
-export function assessLosses(responding: readonly HostState[], lost: readonly string[]): Losses {
+/**
+ * @param missing Ranges that no group of the map has. A group that an earlier recovery has not seen counts only if it has
+ * such a range. Otherwise the recovery would delete its keys.
+ * @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for.
+ */
+export function assessLosses(
+  responding: readonly HostState[],
+  lost: readonly string[],
+  missing: readonly KeyRange[] = [],
+): Losses {
   const map = newestMap(responding, lost);
   // A removed host may still run, but its directory is about to be deleted.
   const hosts = responding.filter(({ store }) => map.forgotten?.includes(store) !== true);
-  const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).map(({ group }) => group));
-  const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.filter((id) => !isRetired(map, id))]);
+  const isNeeded = ({ group, held }: ReplicaState): boolean =>
+    !isRetired(map, group) ||
+    (isUnrecovered(map, group) && held.some((range) => missing.some((each) => commonRange(range, each) !== undefined)));
+  const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).filter(isNeeded));
+  const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.map(({ group }) => group)]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
   const responds = (id: string): boolean => responding.some((host) => host.id === id);
-  const used = groups.flatMap((loss) => possibleHosts(loss, map));
+  const used = groups.flatMap((loss) => possibleHosts(loss, map, hosts));
   const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
   if (silent.length > 0)
     refuse(`no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`);
@@ -54,11 +74,11 @@ export function assessLosses(responding: readonly HostState[], lost: readonly st
 }
 
 /** The hosts that may have data of a group. A survivor may be a former member, and the map may be stale. */
-function possibleHosts({ id, hasMajority, newest }: GroupLoss, map: ShardMap): string[] {
+function possibleHosts({ id, hasMajority, newest }: GroupLoss, map: ShardMap, hosts: readonly HostState[]): string[] {
   const members = newest === undefined ? [] : membersOf(newest.configuration).map((member) => hostOfReplica(member.id));
   if (hasMajority) return members;
-  // Without the directory, any host may have a group that no known map has.
-  if (id === DIRECTORY) return [...members, ...Object.keys(map.hosts)];
+  // Without the directory, any host may have a group that no known map has. A note may be newer than any such map.
+  if (id === DIRECTORY) return [...members, ...Object.keys(map.hosts), ...hosts.flatMap(({ hostIds }) => hostIds)];
   const record = groupOf(map, id);
   return [...members, ...(record === undefined ? [] : hostsOf(record))];
 }

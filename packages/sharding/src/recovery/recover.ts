@@ -6,7 +6,14 @@ import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import { groupOf, isLaterGroup, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import {
+  epochOfGroup,
+  groupOf,
+  isUnrecovered,
+  type ShardMap,
+  type ShardRange,
+  shardsOf,
+} from '../directory/shard-map.js';
 import { encodeOrder, RECOVERY_SINCE, type Standing } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
@@ -122,8 +129,17 @@ class Recovery {
     }
   }
 
-  /** If the directory has a majority, the map is its present one. */
+  /** A host may be back with a group that an earlier recovery has not seen, and with a range that is missing since. */
   async #assess(): Promise<Losses> {
+    const losses = await this.#assessMap();
+    const { hosts, lost, map } = losses;
+    if (!hosts.some(({ replicas }) => replicas.some(({ group }) => isUnrecovered(map, group)))) return losses;
+    const { missing } = assignRanges(map, await this.#standings(losses), false);
+    return missing.length === 0 ? losses : assessLosses(hosts, lost, missing);
+  }
+
+  /** If the directory has a majority, the map is its present one. */
+  async #assessMap(): Promise<Losses> {
     const { client, groups, endpoints } = this.#site;
     const losses = assessLosses(await findHosts(client, endpoints), this.#options.hosts);
     if (!directoryOf(losses).hasMajority) return losses;
@@ -288,6 +304,7 @@ class Recovery {
       const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
       const epoch = highestEpoch(losses) + 2 * EPOCH_GAP;
       map = completed({ ...map, epoch, groups: { ...groups, [DIRECTORY]: record } });
+      map = { ...map, rebuilt: { epoch, groups: Object.keys(map.groups) } };
       return directoryCodec.command.encode({ type: 'recover', map });
     });
     return map;
@@ -342,10 +359,6 @@ function highestEpoch({ hosts }: Losses): number {
     ...replicas.flatMap(({ lastMove, group, id }) => [lastMove, epochOfGroup(group), numberOfReplica(id)]),
   ];
   return hosts.flatMap(numbersOf).reduce((a, b) => Math.max(a, b), 0);
-}
-
-function epochOfGroup(group: string): number {
-  return isLaterGroup(group) ? Number(group.slice(group.indexOf('-') + 1)) : 0;
 }
 
 /** The surviving host with the fewest replicas, and without data of the group. */

@@ -18,6 +18,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
+import type { KeyRange } from '../keys/key-range.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -30,6 +31,7 @@ export interface HostState {
   readonly zone: string | undefined;
   /** Of its note. */
   readonly mapId: string | undefined;
+  readonly hostIds: readonly string[];
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
@@ -49,6 +51,8 @@ export interface ReplicaState {
   readonly failure: string | undefined;
   /** The last move that it has applied. */
   readonly lastMove: number;
+  /** The ranges that it has, as far as it has applied its log. */
+  readonly held: readonly KeyRange[];
 }
 
 export interface ForceRequest {
@@ -124,17 +128,18 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const { host, directory } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, addresses } = new HostNote(host);
+  const { mapId, hostIds, addresses } = new HostNote(host);
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
   const replicas = groups.map(({ id: group, failure, consensusState: { identity, term, log, configuration } }) => ({
     ...{ group, id: identity.node, term, lastTerm: log.lastTerm, lastIndex: log.lastIndex, configuration },
     ...{ failure: failure?.code, lastMove: shardApp(group)?.holdings.standing().last ?? 0 },
+    held: shardApp(group)?.holdings.standing().held ?? [],
   }));
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
-  return { id, address, store, zone, mapId, addresses, maps, peers: [...new Set(peers)], replicas };
+  return { id, address, store, zone, mapId, hostIds, addresses, maps, peers: [...new Set(peers)], replicas };
 }
 
 async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {

@@ -28,6 +28,10 @@ export interface ReplicaReport {
   readonly id: string;
   /** Why it has stopped, for people. */
   readonly failure?: string | undefined;
+  /** Why it applies nothing until it gets the snapshot of another replica, for people. It still votes. */
+  readonly stateProblem?: string | undefined;
+  /** Whether it is fetching or installing a snapshot. */
+  readonly isLoading?: boolean | undefined;
   readonly term: number;
   /** 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
@@ -55,5 +59,12 @@ export type Reports = Readonly<Record<string, HostReport | { readonly failure: s
 export function replicaReport(status: NodeStatus): ReplicaReport {
   const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
   const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
-  return { group, id, failure, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
+  const isLoading = snapshot.activity === 'fetching' || snapshot.activity === 'installing' || undefined;
+  const state = { stateProblem: stateProblemOf(status), isLoading };
+  return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
+}
+
+function stateProblemOf({ snapshot, divergence }: NodeStatus): string | undefined {
+  if (snapshot.activity === 'unreadable') return 'it cannot read its snapshot';
+  return divergence?.repairing === true ? 'its state differs from that of the others' : undefined;
 }

@@ -1,3 +1,4 @@
+import type { MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 import type { HostReport, ReplicaReport, Reports } from './reports.js';
@@ -73,17 +74,36 @@ export class ServiceView {
 
   /** Why the host has no working voter of the group; undefined if it has one. */
   replicaProblem(group: string, host: string): string | undefined {
+    return this.#voteProblem(group, host) ?? this.replica(group, host)?.stateProblem;
+  }
+
+  /** Why the host has no working learner of the group; undefined if it has one. */
+  learnerProblem(group: string, host: string): string | undefined {
+    const replica = this.replica(group, host);
+    const stateProblem = replica?.lastIndex === 0 ? 'it has no entries yet' : replica?.stateProblem;
+    return this.#memberProblem(group, host) ?? stateProblem;
+  }
+
+  #voteProblem(group: string, host: string): string | undefined {
+    const isLearner = this.#member(group, host)?.role === 'learner';
+    const hasNoVote = isLearner || this.replica(group, host)?.lastIndex === 0;
+    return this.#memberProblem(group, host) ?? (hasNoVote ? 'it has no vote yet' : undefined);
+  }
+
+  #member(group: string, host: string): MemberStatus | undefined {
+    return this.leader(group)?.leadership?.membership.members.find(({ id }) => hostOfReplica(id) === host);
+  }
+
+  #memberProblem(group: string, host: string): string | undefined {
     const report = this.host(host);
     if (report === undefined) return 'its host is down';
-    const members = this.leader(group)?.leadership?.membership.members;
-    const member = members?.find(({ id }) => hostOfReplica(id) === host);
+    const member = this.#member(group, host);
     if (member?.store !== undefined && member.store !== (report.store ?? member.store))
       return 'its host has another data directory';
     const replica = this.replica(group, host);
     if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return 'it is missing';
     if (replica.failure !== undefined) return `it has stopped: ${replica.failure}`;
-    if (members !== undefined && member === undefined) return 'it is no member';
-    return replica.lastIndex === 0 || member?.role === 'learner' ? 'it has no vote yet' : undefined;
+    return this.leader(group) !== undefined && member === undefined ? 'it is no member' : undefined;
   }
 
   /** The hosts with a working voter. */
@@ -101,6 +121,9 @@ export class ServiceView {
 
   /** A leader at rest may not have noticed that its majority is gone, so the voters are counted too. */
   isAvailable(group: string): boolean {
-    return this.leader(group) !== undefined && 2 * this.liveVoters(group).length > this.voters(group).length;
+    const leader = this.leader(group);
+    if (leader === undefined || leader.stateProblem !== undefined) return false;
+    const voters = this.voters(group);
+    return 2 * voters.filter((host) => this.#voteProblem(group, host) === undefined).length > voters.length;
   }
 }

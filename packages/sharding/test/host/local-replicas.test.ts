@@ -50,6 +50,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     createGroup: async (id: string, { initial, replica }: NewGroupOptions) =>
       told.push(`create ${id} ${initial}${replica ? ` ${replica}` : ''}`),
     startGroup: async (id: string) => told.push(`start ${id}`),
+    stopGroup: async (id: string) => told.push(`stop ${id}`),
     removeGroup: async (id: string) => told.push(`remove ${id}`),
   };
   const replicas = new LocalReplicas({
@@ -58,6 +59,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     standing: async () => ({ last, held, isUnswept: false }),
     members: async () => members as never,
     recentMembers: async () => members as never,
+    warn: (_, message) => told.push(message),
     onTrouble: (what, error) => told.push(`${what}: ${String(error)}`),
   });
   replicas.follow(map);

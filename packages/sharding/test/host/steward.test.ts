@@ -59,6 +59,12 @@ describe('the record of a host in the map', function () {
     await hosts.admin.renew('h4', { timeout: 30_000 });
     await until('the learner has its new store', async () => (await learner())?.store === store);
     expect(await learner()).to.include({ role: 'learner' });
+
+    await hosts.wipe('h4');
+    const renewed = hosts.admin.renew('h4', { timeout: 30_000 });
+    await until('the learner has no store while it is down', async () => (await learner())?.store === undefined);
+    await hosts.start(['h4']);
+    expect(await renewed).to.equal(true);
   });
 
   it('is not confused with that of a second map by a host that keeps running', async () => {

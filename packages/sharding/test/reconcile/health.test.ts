@@ -3,10 +3,25 @@ import { describe, it } from 'mocha';
 import { problemsOf } from '../../src/admin/health-text.js';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
 import { healthOf } from '../../src/survey/health.js';
+import type { HostReport } from '../../src/survey/reports.js';
 import { changed, type Facts, mapOf, stateOf, viewOf } from '../support/reports.js';
 
 describe('the health of a group', () => {
   const statesOf = (facts: Facts): string[] => healthOf(viewOf(mapOf(3), facts)).groups.map(({ state }) => state);
+
+  it('counts no replica that cannot read its snapshot, though it votes', () => {
+    const health = (...ids: string[]) => {
+      const stateProblem = 'it cannot read its snapshot';
+      const change = (report: HostReport): HostReport =>
+        ids.includes(report.id)
+          ? { ...report, replicas: report.replicas.map((r) => ({ ...r, stateProblem })) }
+          : report;
+      const { groups, unserved } = healthOf(viewOf(mapOf(3), { change }));
+      return [groups[0]?.state, groups[0]?.live, unserved.length];
+    };
+    expect(health('h2', 'h3')).to.deep.equal(['under-replicated', ['h1'], 0]);
+    expect(health('h1', 'h2', 'h3')).to.deep.equal(['unavailable', [], 1]);
+  });
 
   it('follows from its working voters, whatever its leader believes', () => {
     expect(statesOf({})).to.deep.equal(['healthy', 'healthy']);

@@ -38,6 +38,19 @@ describe('the scheduler', () => {
     expect(after(replaceAfter, mapOf(5), { down: ['h2', 'h3'] }).changes).to.deep.equal([]);
   });
 
+  it('goes on with other groups while a placement or a move waits for a group without a majority', () => {
+    const lost = finished(changed(mapOf(6, { maxChanges: 1 }), { type: 'move', range: { from: 'm' }, to: ['h5'] }));
+    const group = lost.shards[1]?.group ?? '';
+    const placing = changed(lost, { type: 'place', group, hosts: ['h4'] });
+    const moving = changed(lost, { type: 'move', range: { from: 'm' }, to: 'main' });
+    for (const map of [placing, moving]) {
+      const repair = after(replaceAfter, map, { down: ['h3', 'h5'] }).changes;
+      expect(repair.map(({ type }) => type)).to.deep.equal(['place']);
+      const drained = changed(map, { type: 'drain', id: 'h3', isLeaving: true });
+      expect(after(balanceAfter, drained, { down: ['h5'] }).changes.map(({ type }) => type)).to.deep.equal(['place']);
+    }
+  });
+
   it('gives a new host its share only after nothing has changed for a while', () => {
     const map = mapOf(4, {}, CUTS);
     expect(after(balanceAfter - 1, map).changes).to.deep.equal([]);

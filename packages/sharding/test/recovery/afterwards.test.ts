@@ -2,7 +2,9 @@ import { RaftClient } from '@lolraft/raft-client';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { ShardClient } from '../../src/index.js';
 import { until } from '../support/hosts.js';
+import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started } from '../support/recovery.js';
 
 describe('after a recovery', function () {
@@ -25,6 +27,21 @@ describe('after a recovery', function () {
     await until('an empty group would be removed', () => performance.now() - begun > 1_500);
     await hosts.admin.recover({ ...lost, allowEmpty: true });
     expect(await hosts.get('z')).to.equal('third');
+  });
+
+  it('each group starts again from a snapshot that has new sessions', async () => {
+    const [service, group] = await started(['h1', 'h2', 'h3']);
+    await using hosts = service;
+    await hosts.stop('h2', 'h3');
+    await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    await using client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    for (const key of ['a', 'z']) await client.write(key, mapCodec.command.encode({ op: 'put', key, value: 'later' }));
+    await hosts.admin.configure({ maxChanges: 2 });
+    for (const id of ['directory', 'main', group]) await hosts.replica('h1', id)?.takeSnapshot();
+    await hosts.stop('h1');
+    await hosts.start(['h1']);
+    expect([await hosts.get('a'), await hosts.get('z')]).to.deep.equal(['later', 'later']);
+    expect((await hosts.admin.map()).policy?.maxChanges).to.equal(2);
   });
 
   it('a removed host that still runs has no shard', async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
+import { RaftError } from '@lolraft/raft-core';
 import { ShardAdmin } from '@lolraft/sharding';
 import { freePortRange, type Random } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
@@ -19,6 +20,8 @@ const REPLICAS = 3;
 const COMPLETE = { within: 60_000, pause: 500 };
 /** Characters of the transcript and of each log that a failure shows. */
 const SHOWN = { transcript: 4_000, log: 1_000 };
+
+const GONE = ['GROUP_NOT_FOUND', 'GROUP_REMOVED', 'REMOVED'];
 
 const nameOf = ({ id }: PracticeNode): string => `n${id}`;
 
@@ -96,6 +99,7 @@ export class Practice {
     await this.#shell.run(this.kind.translate(`export KVS_ENDPOINTS=${endpoints} RAFTCTL_ENDPOINTS=${endpoints}`));
     await this.#untilComplete();
     const victim = { 1: this.random.pick(this.nodes) };
+    await this.#takeSnapshots(victim[1]);
     await this.run(['kill -KILL "$(cat "$CLUSTER/n1/pid")"; wait "$(cat "$CLUSTER/n1/pid")" || true'], victim);
     await this.load.reachAllShards();
     await this.verify();
@@ -128,6 +132,24 @@ export class Practice {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
+  /** So that the node starts again from what the day has left in its state, and not only from its logs. */
+  async #takeSnapshots(node: PracticeNode): Promise<void> {
+    const address = this.address(node);
+    for (const group of await this.#groupsOf(node)) {
+      await using client = new RaftClient({ ...this.connection(), endpoints: [address], ...(group && { group }) });
+      await client.takeSnapshot(address, { timeout: COMPLETE.within }).catch((error: unknown) => {
+        // The service moves replicas by itself.
+        if (!(error instanceof RaftError) || !GONE.includes(error.code) || group === undefined) throw error;
+      });
+    }
+  }
+
+  async #groupsOf(node: PracticeNode): Promise<(string | undefined)[]> {
+    if (!this.kind.hasShards) return [undefined];
+    await using admin = new ShardAdmin(this.connection());
+    return (await admin.health()).groups.filter(({ live }) => live.includes(nameOf(node))).map(({ id }) => id);
+  }
+
   async #untilComplete(): Promise<void> {
     for (const deadline = performance.now() + COMPLETE.within; ; )
       try {
@@ -148,10 +170,11 @@ export class Practice {
     let committed: number | undefined;
     for (const endpoint of endpoints) {
       await using client = new RaftClient({ ...this.connection(), endpoints: [endpoint] });
-      const { membership, failure, divergence, commitIndex, lastIndex } = await client.status(endpoint);
+      const { membership, failure, divergence, commitIndex, lastIndex, snapshot } = await client.status(endpoint);
       const voters = membership?.members.filter(({ role }) => role === 'voter');
       expect(voters?.map(({ id, address }) => `${id} ${address}`)).to.have.members(this.#members());
       expect(failure ?? divergence, endpoint).to.equal(undefined);
+      expect(snapshot.activity, endpoint).to.be.oneOf(['idle', 'taking']);
       expect(lastIndex, endpoint).to.be.at.least((committed ??= commitIndex));
     }
   }

@@ -1,0 +1,55 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { type Hosts, until } from '../support/hosts.js';
+import { refusalOf, started, THREE } from '../support/recovery.js';
+
+const ALL = { hosts: [...THREE, 'h5'] };
+
+/** The directory is lost, and h4 has restarted, so no host has a map. Only h5, which is down, has the key "n". */
+async function withoutMap(): Promise<[Hosts, string]> {
+  const [hosts, group] = await started(['h5']);
+  await hosts.split('t', ['h4']);
+  await hosts.put('n', 'only on h5');
+  await until('the move has ended on h5', async () => (await hosts.admin.map()).moves.length === 0);
+  await hosts.stop('h4', 'h5');
+  await Promise.all(THREE.map((id) => hosts.wipe(id)));
+  await hosts.start(['h4']);
+  return [hosts, group];
+}
+
+describe('a host that is down during a recovery of the directory', function () {
+  this.timeout(120_000);
+
+  it('must be declared, even if only the note of another host names it', async () => {
+    const [service] = await withoutMap();
+    await using hosts = service;
+    expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('no response from h5,');
+  });
+
+  it('gives the next recovery a range that is missing', async () => {
+    const [service, group] = await withoutMap();
+    await using hosts = service;
+    expect((await hosts.admin.recover(ALL)).missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 't']]);
+    await hosts.start(['h5']);
+    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
+    const { map, missing } = await hosts.admin.recover({ hosts: THREE, allowEmpty: true });
+    expect(missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 'm']]);
+    expect(map?.shards.find(({ from }) => from === 'm')?.group).to.equal(group);
+    expect([await hosts.get('n'), await hosts.get('z')]).to.deep.equal(['only on h5', 'second']);
+  });
+
+  it('stops and keeps its replica if another group serves the range by then, also in the next recovery', async () => {
+    const [service, group] = await withoutMap();
+    await using hosts = service;
+    await hosts.admin.recover({ ...ALL, allowEmpty: true });
+    await hosts.start(['h5']);
+    const state = () =>
+      hosts
+        .host('h5')
+        ?.listGroups()
+        .find(({ id }) => id === group)?.state;
+    await until('h5 warns', () => hosts.warnings.some((line) => line.includes('which a recovery has not seen')));
+    expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('nothing to recover');
+    expect(state()).to.equal('stopped');
+  });
+});
