@@ -57,7 +57,8 @@ export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
 export { KeyedClient } from './keyed/keyed-client.js';
 export { ShardAdmin, type AdminCallOptions } from './admin/shard-admin.js';
 export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js';
-export type { RecoveredGroup, RecoveryOptions, RecoveryResult } from './recovery/recover.js';
+export type { RecoveryOptions, RecoveryResult } from './recovery/recover.js';
+export type { RecoveredGroup } from './recovery/recovered-groups.js';
 /** @internal */
 export { recoveryAdvice, serviceLines } from './admin/health-text.js';
 /** @internal */

@@ -1,3 +1,4 @@
+import type { RecoveryRecord } from '../group/orders.js';
 import type { MemberOption } from '@lolraft/raft-core';
 import { ALL_KEYS, commonRange, type Key, type KeyRange } from '../keys/key-range.js';
 import type { ShardPolicy } from './policy.js';
@@ -75,6 +76,8 @@ export interface ShardMap {
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** Of the last recovery of the directory itself. */
+  readonly recovery?: RecoveryRecord | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */

@@ -12,7 +12,14 @@ import {
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
 import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
 import type { ImportContext, Parts } from './parted-app.js';
-import { type CopiedPiece, type CopiedRange, decodeOrder, type Order, type Standing } from './orders.js';
+import {
+  type CopiedPiece,
+  type CopiedRange,
+  decodeOrder,
+  type Order,
+  type Standing,
+  type RecoveryRecord,
+} from './orders.js';
 import { type Serving, type Stay, withArrival, withDeparture, withoutOld } from './stays.js';
 
 /** What a group remembers of keys that were written to while they are copied. Beyond it, it copies more than it has to. */
@@ -49,6 +56,7 @@ export interface StoredHoldings {
   readonly isHalted?: true | undefined;
   /** See the order `halt`. */
   readonly isForced?: true | undefined;
+  readonly recovery?: RecoveryRecord | undefined;
 }
 
 /** Where an order stands in the log. */
@@ -70,8 +78,10 @@ export class Holdings {
   #stays: readonly Stay[];
   #isHalted: boolean;
   #isForced: boolean;
+  #recovery: RecoveryRecord | undefined;
 
-  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced }: StoredHoldings) {
+  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery }: StoredHoldings) {
+    this.#recovery = recovery;
     this.#isForced = isForced === true;
     this.#isHalted = isHalted === true;
     this.#held = new KeySet(held);
@@ -93,6 +103,7 @@ export class Holdings {
       ...(this.#stays.length === 0 ? undefined : { stays: this.#stays }),
       ...(this.#isHalted && { isHalted: true }),
       ...(this.#isForced && { isForced: true }),
+      ...(this.#recovery && { recovery: this.#recovery }),
     };
   }
 
@@ -119,6 +130,7 @@ export class Holdings {
       ...(this.#isHalted && {
         halted: { range: (leaving ?? coming)?.range, ...(this.#isForced && { isForced: true }) },
       }),
+      ...(this.#recovery && { recovery: this.#recovery }),
     };
   }
 
@@ -174,6 +186,7 @@ export class Holdings {
       case 'halt':
         this.#isHalted = true;
         this.#isForced ||= order.isForced === true;
+        this.#recovery = order.recovery ?? this.#recovery;
         for (const range of order.drop) this.#held.delete(range);
         return;
       case 'settle':

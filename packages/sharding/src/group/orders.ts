@@ -61,12 +61,27 @@ export type Order =
    * to hold `drop`, and deletes nothing. With `isForced`, it serves no key until `settle`: its log may lack the end of
    * a move, so its ranges may belong to other groups.
    */
-  | { readonly type: 'halt'; readonly move: number; readonly drop: readonly KeyRange[]; readonly isForced?: true }
+  | {
+      readonly type: 'halt';
+      readonly move: number;
+      readonly drop: readonly KeyRange[];
+      readonly isForced?: true;
+      readonly recovery?: RecoveryRecord;
+    }
   /**
    * A recovery ends: the group serves `held`, deletes all other keys, and takes part in no move. The bytes, if any, are
    * the app's `commandAfterRestore`.
    */
   | { readonly type: 'settle'; readonly move: number; readonly held: readonly KeyRange[] };
+
+/** How a group went on after the loss of its majority. The group keeps it, so that a repeated run can report it. */
+export interface RecoveryRecord {
+  /** The same for all groups of a recovery, also if that takes several runs. A later recovery has a higher one. */
+  readonly id: number;
+  /** The host of the replica from which the group went on, and the last entry that was kept. */
+  readonly host: string;
+  readonly lastIndex: number;
+}
 
 /** The cluster version since which there are the orders `halt` and `settle`. */
 export const RECOVERY_SINCE = 5;
@@ -95,6 +110,8 @@ export interface Standing {
   readonly held: readonly KeyRange[];
   /** Only between `halt` and `settle`: the range of the move that it has stopped in, if any. */
   readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
+  /** Of its last recovery, also after that has ended. */
+  readonly recovery?: RecoveryRecord | undefined;
 }
 
 export interface LeavingStanding {

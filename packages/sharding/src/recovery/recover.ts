@@ -7,7 +7,7 @@ import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { groupOf, isLaterGroup, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
-import { encodeOrder, RECOVERY_SINCE, type Standing } from '../group/orders.js';
+import { encodeOrder, RECOVERY_SINCE, type RecoveryRecord, type Standing } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
@@ -15,6 +15,7 @@ import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
 import { assessLosses, type GroupLoss, type Losses, refuse } from './losses.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
+import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
 import { askHost, type HostState } from './recovery-service.js';
 
 /** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
@@ -34,15 +35,8 @@ export interface RecoveryOptions {
   readonly timeout?: number | undefined;
 }
 
-export interface RecoveredGroup {
-  readonly group: string;
-  /** The host of its only replica. */
-  readonly host: string;
-  /** The last entry that was kept. Later writes are lost. 0: no replica had survived. */
-  readonly lastIndex: number;
-}
-
 export interface RecoveryResult {
+  /** With those of earlier runs, if these have not ended the recovery. */
   readonly recovered: readonly RecoveredGroup[];
   /** Groups that still have no majority, and whether a replica of them has survived. */
   readonly unavailable: readonly { readonly group: string; readonly hasSurvivor: boolean }[];
@@ -89,7 +83,8 @@ interface Site {
 class Recovery {
   readonly #site: Site;
   readonly #options: RecoveryOptions;
-  readonly #recovered: RecoveredGroup[] = [];
+  /** See `RecoveryRecord.id`. Undefined until this run forces a group, or finds one that an earlier run has forced. */
+  #id: number | undefined;
 
   constructor(site: Site, options: RecoveryOptions) {
     this.#site = site;
@@ -109,6 +104,7 @@ class Recovery {
   async #recoverShards(isFirstAttempt: boolean): Promise<void> {
     const losses = await this.#assess();
     const standings = await this.#standings(losses);
+    this.#id ??= unfinishedRecovery(standings);
     const due = losses.groups.filter((loss) => this.#isDue(losses, loss));
     if (isFirstAttempt) this.#checkNeed(losses, due, standings);
     this.#checkGroup(losses);
@@ -117,8 +113,9 @@ class Recovery {
     for (const loss of shards) {
       // A survivor keeps all its claims for `assignRanges`. An empty replica of the first group would claim all keys.
       const drop = loss.newest === undefined ? [ALL_KEYS] : [];
-      const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop, isForced: true });
-      await this.#force(losses, loss, () => halt);
+      await this.#force(losses, loss, (_, recovery) =>
+        encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop, isForced: true, recovery }),
+      );
     }
   }
 
@@ -178,7 +175,8 @@ class Recovery {
       ...(running === undefined ? [] : [`${running.id} responds with its data, and `]),
     ].join('');
     refuse(
-      `${cause}${group === undefined ? 'each group' : `group ${group}`} has a majority: there is nothing to recover`,
+      `${cause}${group === undefined ? 'each group' : `group ${group}`} has a majority: there is nothing to recover` +
+        lastRecoveryText(standings, map),
     );
   }
 
@@ -221,15 +219,23 @@ class Recovery {
     });
   }
 
-  /** @param commandOf Gets the id of the only member. */
-  async #force(losses: Losses, loss: GroupLoss, commandOf: (member: NodeId) => Uint8Array): Promise<void> {
+  /** @param commandOf Gets the id of the only member, and the record that the command is to store. */
+  async #force(
+    losses: Losses,
+    loss: GroupLoss,
+    commandOf: (member: NodeId, record: RecoveryRecord) => Uint8Array,
+  ): Promise<void> {
     const { id: group, newest, members: removed } = loss;
     const host = newest?.host ?? hostForEmpty(losses, group);
     const replica = highestEpoch(losses) + EPOCH_GAP;
     const from = newest === undefined ? { replica } : { lastIndex: newest.lastIndex, lastTerm: newest.lastTerm };
     const replicas = losses.hosts.flatMap((each) => each.replicas);
     const terms = replicas.filter((each) => newest === undefined || each.group === group).map(({ term }) => term);
-    const command = Buffer.from(commandOf(newest?.id ?? replicaId(nodeId(host.id), replica))).toString('base64');
+    this.#id ??= highestEpoch(losses) + 1;
+    const record = { id: this.#id, host: host.id, lastIndex: newest?.lastIndex ?? 0 };
+    const command = Buffer.from(commandOf(newest?.id ?? replicaId(nodeId(host.id), replica), record)).toString(
+      'base64',
+    );
     const request = { group, from, removed, command, term: terms.reduce((a, b) => Math.max(a, b), 0) };
     try {
       await askHost(this.#site.client, host.address, 'Force', request, this.#site.timeout);
@@ -239,7 +245,6 @@ class Recovery {
         throw new AppError(STALE, error.message);
       throw error;
     }
-    this.#recovered.push({ group, host: host.id, lastIndex: newest?.lastIndex ?? 0 });
   }
 
   async #finish(): Promise<RecoveryResult> {
@@ -250,20 +255,22 @@ class Recovery {
     const unavailable = losses.groups
       .filter((loss) => !loss.hasMajority && (loss !== directory || !this.#isDue(losses, loss)))
       .map(({ id, newest }) => ({ group: id, hasSurvivor: newest !== undefined }));
-    const result = { recovered: this.#recovered, unavailable };
     const standings = await this.#standings(losses);
     const forced = [...standings].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
+    const recoveredBy = (map: ShardMap): RecoveredGroup[] => recoveredGroups(this.#id, standings, map);
     if (unavailable.some(({ group }) => group === DIRECTORY))
-      return { ...result, waiting: forced, missing: [], map: undefined };
+      return { recovered: recoveredBy(losses.map), unavailable, waiting: forced, missing: [], map: undefined };
     await this.#haltMoves(losses, standings, []);
     const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
     const map = await this.#writeMap(losses, standings, assignment);
     const { client, timeout } = this.#site;
     await Promise.all(losses.hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
-    for (const [id, held] of assignment.held) await this.#settle(losses, id, standings.get(id), held, map.epoch);
+    // Forced groups come last: as long as one is halted, a repeated run knows which recovery it continues.
+    const inOrder = [...assignment.held].sort(([a], [b]) => Number(forced.includes(a)) - Number(forced.includes(b)));
+    for (const [id, held] of inOrder) await this.#settle(losses, id, standings.get(id), held, map.epoch);
     const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
     const waiting = forced.filter((id) => !assignment.held.has(id));
-    return { ...result, unavailable: left, waiting, missing: assignment.missing, map };
+    return { recovered: recoveredBy(map), unavailable: left, waiting, missing: assignment.missing, map };
   }
 
   async #writeMap(losses: Losses, standings: Map<string, Standing>, { shards, moves }: Assignment): Promise<ShardMap> {
@@ -284,10 +291,10 @@ class Recovery {
       await this.#raiseVersion(losses, DIRECTORY);
       return this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
     }
-    await this.#force(losses, directory, (member) => {
+    await this.#force(losses, directory, (member, recovery) => {
       const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
       const epoch = highestEpoch(losses) + 2 * EPOCH_GAP;
-      map = completed({ ...map, epoch, groups: { ...groups, [DIRECTORY]: record } });
+      map = completed({ ...map, epoch, recovery, groups: { ...groups, [DIRECTORY]: record } });
       return directoryCodec.command.encode({ type: 'recover', map });
     });
     return map;

@@ -18,6 +18,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
+import { isBlank } from '../survey/blank-replica.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
 
@@ -42,6 +43,7 @@ export interface ReplicaState {
   readonly id: NodeId;
   readonly term: number;
   readonly lastTerm: number;
+  /** 0 also if it has only the backup that it was to bootstrap from: that says nothing about the group as it is. */
   readonly lastIndex: number;
   readonly configuration: Configuration;
   /** The code of the error with which it has stopped. */
@@ -124,10 +126,13 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
-  const replicas = groups.map(({ id: group, failure, consensusState: { identity, term, log, configuration } }) => ({
-    ...{ group, id: identity.node, term, lastTerm: log.lastTerm, lastIndex: log.lastIndex, configuration },
-    ...{ failure: failure?.code, lastMove: shardApp(group)?.holdings.standing().last ?? 0 },
-  }));
+  const replicas = groups.map((replica): ReplicaState => {
+    const { id: group, failure, consensusState } = replica;
+    const { identity, term, log, configuration } = consensusState;
+    const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+    const lastMove = shardApp(group)?.holdings.standing().last ?? 0;
+    return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove };
+  });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
   return { id, address, store, zone, mapId, addresses, maps, peers: [...new Set(peers)], replicas };
@@ -149,7 +154,8 @@ async function createEmpty(
 ): Promise<Pick<ReplicaState, 'lastTerm' | 'lastIndex'>> {
   const { host } = running();
   if (host.listGroups().some(({ id }) => id === group)) {
-    if (host.groups.get(groupId(group))?.consensusState.log.lastIndex !== 0)
+    const present = host.groups.get(groupId(group));
+    if (present === undefined || !isBlank(present))
       throw new UnavailableError(
         `${host.id} has data of group ${group}, which an empty group would replace`,
         'not_applied',

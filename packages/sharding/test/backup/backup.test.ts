@@ -1,4 +1,5 @@
-import { encodeResource, openResource, type RaftError, type RestoreSource } from '@lolraft/raft-core';
+import { encodeResource, groupId, openResource, type RaftError, type RestoreSource } from '@lolraft/raft-core';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -127,6 +128,34 @@ describe('the backup of a sharded service', function () {
     const [a, b, c] = HOSTS.map((id) => service.hosts.get(id)?.host.clusterId);
     expect(a).to.equal(b).and.not.equal(c);
   });
+
+  for (const hasSurvivor of [true, false])
+    it(`is no data for a recovery ${hasSurvivor ? 'with' : 'without'} a surviving replica`, async () => {
+      const options = { restore: sourceOf(file), policy: { automatic: false }, log: () => undefined };
+      await using service = await new MapService().start(HOSTS, options);
+      const cluster = { id: service.hosts.get('h1')?.host.clusterId ?? '' };
+      await service.start(['h4'], { ...options, restore: undefined, cluster });
+      await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1', 'mem:h4'] });
+      await service.until('has h4', ({ id, hosts }) => id !== undefined && hosts['h4']?.store !== undefined);
+      await admin.split('m', { hosts: ['h4'] });
+      await service.write({ op: 'put', key: 'fig', value: 'new' });
+      const mainOf = (id: string) => service.hosts.get(id)?.host.groups.get(groupId('main'));
+      await until(() => new Set(HOSTS.map((id) => mainOf(id)?.status().lastIndex)).size === 1, 'all have the write');
+      for (const id of hasSurvivor ? ['h2', 'h3'] : HOSTS) await service.stop(id);
+      // h2 has lost its disk, and is started by its first command.
+      await service.start(['h2'], { ...options, storage: new MemoryStorage(), snapshots: new MemorySnapshots() });
+      expect(mainOf('h2')?.status().lastIndex).to.be.above(0);
+      if (hasSurvivor) {
+        await admin.recover({ hosts: ['h2', 'h3'] });
+        expect(await service.get('fig')).to.equal('new');
+        return;
+      }
+      const lost = { hosts: ['h1', 'h3'] };
+      expect((await admin.recover(lost)).unavailable).to.deep.equal([{ group: 'main', hasSurvivor: false }]);
+      const { missing } = await admin.recover({ ...lost, allowEmpty: true });
+      expect(missing).to.deep.equal([{ from: '', to: 'm', group: 'main' }]);
+      expect((await service.get('fig')) ?? null).to.equal(null);
+    });
 
   it('lets an initial member be renewed after a lost disk, with the backup or with the cluster id', async () => {
     const lines: string[] = [];

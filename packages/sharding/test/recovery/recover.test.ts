@@ -1,8 +1,14 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { type RaftGroup, RESTORE_TERM_GAP, UnavailableError } from '@lolraft/raft-core';
+import {
+  type ClientTransport,
+  InvalidArgumentError,
+  type RaftGroup,
+  RESTORE_TERM_GAP,
+  UnavailableError,
+} from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { DirectoryClient, EMPTY_MAP, encodeOrder } from '../../src/index.js';
+import { DirectoryClient, EMPTY_MAP, encodeOrder, ShardAdmin } from '../../src/index.js';
 import { assignRanges } from '../../src/recovery/assign-ranges.js';
 import { type Hosts, until } from '../support/hosts.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';
@@ -168,21 +174,57 @@ describe('ShardAdmin.recover', function () {
     );
     await hosts.stop('h2', 'h3', 'h5');
     await hosts.start(['h1']);
-    const recovered = [];
+    const recovered: { group: string; host: string; lastIndex: number }[] = [];
     for (const id of ['h1', 'h4']) {
       const host = hosts.host(id) ?? expect.fail();
       const recoverGroup = host.recoverGroup.bind(host);
       host.recoverGroup = async (...args) => {
         await recoverGroup(...args);
-        recovered.push(args[0]);
+        recovered.push({ group: args[0], host: id, lastIndex: args[1].lastIndex });
         throw new UnavailableError('the response is lost', 'unknown');
       };
     }
     const lost = { hosts: ['h2', 'h3', 'h5'] };
     while (recovered.length < 3) expect(await refusalOf(hosts.admin.recover(lost))).to.include('response is lost');
-    expect((await hosts.admin.recover(lost)).map?.groups[group]?.hosts).to.deep.equal(['h4']);
+    const result = await hosts.admin.recover(lost);
+    expect(result.map?.groups[group]?.hosts).to.deep.equal(['h4']);
+    expect(result.recovered).to.have.deep.members(recovered);
+    const again = await refusalOf(hosts.admin.recover(lost));
+    for (const each of recovered) expect(again).to.include(`writes of ${each.group} after entry ${each.lastIndex}`);
     await hosts.admin.merge('m');
     expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
+  });
+
+  it('reports the groups that an interrupted run has ended, and none of an earlier recovery', async () => {
+    const [service, earlier] = await started(['h4', 'h5']);
+    await using hosts = service;
+    const second = await hosts.split('f', THREE);
+    await until('h1 has the split', () =>
+      ['main', 'directory', second].every(
+        (group) => new Set(THREE.map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
+      ),
+    );
+    await hosts.stop('h5');
+    expect((await hosts.admin.recover({ hosts: ['h5'] })).recovered.map(({ group }) => group)).to.deep.equal([earlier]);
+    await hosts.stop('h2', 'h3');
+    const inner = hosts.network.client();
+    let settles = 0;
+    const transport: ClientTransport = {
+      async connect(...dial) {
+        const connection = await inner.connect(...dial);
+        const call = connection.call.bind(connection);
+        connection.call = (request, options) =>
+          request.type === 'write' && Buffer.from(request.payload).includes('"settle"') && ++settles > 1
+            ? Promise.reject(new InvalidArgumentError('interrupted'))
+            : call(request, options);
+        return connection;
+      },
+    };
+    await using interrupted = new ShardAdmin({ transport, endpoints: ['mem:h1'] });
+    const lost = { hosts: ['h2', 'h3'] };
+    expect(await refusalOf(interrupted.recover(lost))).to.include('interrupted');
+    const { recovered } = await hosts.admin.recover(lost);
+    expect(recovered.map(({ group }) => group)).to.have.members(['main', second, 'directory']);
   });
 
   it('gives a released range back to its source if the target is lost', async () => {

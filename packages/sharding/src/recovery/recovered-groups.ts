@@ -1,0 +1,40 @@
+import { DIRECTORY } from '../directory/directory-app.js';
+import type { ShardMap } from '../directory/shard-map.js';
+import type { RecoveryRecord, Standing } from '../group/orders.js';
+
+export interface RecoveredGroup {
+  readonly group: string;
+  /** The host of the replica from which it went on. */
+  readonly host: string;
+  /** The last entry that was kept. Later writes are lost. 0: no replica had survived. */
+  readonly lastIndex: number;
+}
+
+type Standings = ReadonlyMap<string, Standing>;
+
+/** The id of the recovery that an earlier run has begun and not ended. */
+export function unfinishedRecovery(standings: Standings): number | undefined {
+  return [...standings.values()].find(({ halted }) => halted?.isForced === true)?.recovery?.id;
+}
+
+/** The groups that went on from one replica in this recovery, in any of its runs. */
+export function recoveredGroups(id: number | undefined, standings: Standings, map: ShardMap): RecoveredGroup[] {
+  return recordsOf(standings, map).flatMap(([group, { id: own, host, lastIndex }]) =>
+    own === id ? [{ group, host, lastIndex }] : [],
+  );
+}
+
+/** For a run that finds nothing to do, because the run before it was interrupted after its last step. */
+export function lastRecoveryText(standings: Standings, map: ShardMap): string {
+  const id = recordsOf(standings, map).reduce((highest, [, record]) => Math.max(highest, record.id), 0);
+  const losses = recoveredGroups(id, standings, map).map(({ group, lastIndex }) =>
+    lastIndex === 0 ? `all writes of ${group}` : `writes of ${group} after entry ${lastIndex}`,
+  );
+  return losses.length === 0 ? '' : `. The last recovery has ended, and may have lost ${losses.join(', ')}`;
+}
+
+function recordsOf(standings: Standings, map: ShardMap): [string, RecoveryRecord][] {
+  return [...standings, [DIRECTORY, map] as const].flatMap(([group, { recovery }]): [string, RecoveryRecord][] =>
+    recovery === undefined ? [] : [[group, recovery]],
+  );
+}
