@@ -15,6 +15,7 @@ import {
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
+import { until } from './support/cluster.js';
 import { ShardService, stock } from './support/shard-service.js';
 
 describe('raftctl shards', function () {
@@ -163,5 +164,49 @@ describe('raftctl shards, while others change the service', function () {
     } finally {
       await host.close();
     }
+  });
+});
+
+describe('raftctl shards apply', function () {
+  this.timeout(120_000);
+
+  async function started(): Promise<ShardService> {
+    const service = await new ShardService().start({ automatic: false });
+    await service.until(/n4 .*mem:n4[^]*shards resume/);
+    return service;
+  }
+
+  it('fails if there are too few hosts for the replicas, as status does', async () => {
+    await using service = await started();
+    await service.succeeds('shards', 'policy', 'replicas=5');
+    const { code, err } = await service.shards(['apply', '--yes']);
+    expect(code).to.equal(1);
+    expect(err).to.include('main has 4 of 5 replicas: there is no other host');
+  });
+
+  it('places a replica on a host that comes up just after a plan was made', async () => {
+    await using service = await started();
+    await service.succeeds('shards', 'policy', 'replicas=4');
+    await service.stop('n4');
+    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    const restart = async (): Promise<void> => {
+      await service.startHost('n4', 'existing', { automatic: false });
+      await until('n4 is up', async () => (await admin.health()).hosts.every(({ problem }) => problem === undefined));
+    };
+    let restarted: Promise<void> | undefined;
+    service.transport = {
+      async connect(...dial) {
+        const connection = await service.network.client().connect(...dial);
+        const call = connection.call.bind(connection);
+        connection.call = async (request, options) => {
+          const response = await call(request, options);
+          if (request.type === 'invoke' && request.method === 'Survey') await (restarted ??= restart());
+          return response;
+        };
+        return connection;
+      },
+    };
+    await service.succeeds('shards', 'apply', '--yes');
+    expect((await admin.map()).groups['main']?.hosts).to.have.length(4);
   });
 });

@@ -42,10 +42,12 @@ export async function applyPlans(admin: ShardAdmin, call: OnlineCall, goal: Goal
   let failed: { readonly changes: readonly PlannedChange[]; readonly error: Error } | undefined;
   for (let rechecks = 0; ; ) {
     await admin.placed(timeoutOf(call));
-    const changes = (await admin.plan()).filter(isWanted);
+    const { changes: planned, obstacles, isPlacing } = await admin.review();
+    const changes = planned.filter(isWanted);
     if (changes.length === 0) {
       if ((await isDone?.()) === true) return [];
-      const obstacles = await admin.obstacles();
+      // The plan counts a placement that the service has begun meanwhile as done.
+      if (isPlacing) continue;
       if ((obstacles.length === 0 && isDone === undefined) || ++rechecks === RECHECK.times) return obstacles;
       await sleep(RECHECK.pause);
       continue;

@@ -33,7 +33,11 @@ const leaderLine = ({ group, from, to }: PlannedLeader): string => `${to} leads 
 
 async function plan(admin: ShardAdmin, call: OnlineCall): Promise<number> {
   await admin.founded(timeoutOf(call));
-  const [changes, obstacles] = await Promise.all([admin.plan(), admin.obstacles()]);
+  const { changes, obstacles } = await admin.review();
+  return showPlan(call, changes, obstacles);
+}
+
+function showPlan(call: OnlineCall, changes: readonly PlannedChange[], obstacles: readonly string[]): number {
   const lines = [...changes.map(changeLine), ...obstacles];
   call.show(
     () => (lines.length === 0 ? ['replicas are where they should be'] : lines),
@@ -61,7 +65,7 @@ async function apply(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<n
   if (answers.includes(false)) return EXIT.failed;
   if (obstacles.length > 0)
     throw new AppError('SHARD_PLAN_UNFINISHED', `replicas are not where they should be: ${obstacles.join('; ')}`);
-  return answers.length === 0 ? plan(admin, call) : done(call, await admin.map());
+  return answers.length === 0 ? showPlan(call, [], []) : done(call, await admin.map());
 }
 
 async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<number> {

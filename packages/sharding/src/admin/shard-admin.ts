@@ -285,14 +285,23 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** What has to change so that replicas are where they should be. See `plan`. It uses no host that is down or full. */
   async plan(weights?: GroupWeights): Promise<PlannedChange[]> {
-    const view = await this.#currentView();
-    return [...planLearners(view), ...planWith(view.map, conditionsOf(view), weights)];
+    return planOf(await this.#currentView(), weights);
   }
 
   /** What would still be wrong after the plan, and why, for people. Empty if the plan reaches its goal. */
   async obstacles(): Promise<string[]> {
     const view = await this.#currentView();
     return obstaclesOf(view.map, conditionsOf(view));
+  }
+
+  /**
+   * @internal `plan` and `obstacles` as of one moment. Only then do they tell whether the goal is reached: a group that
+   * gets its leader between two calls is in neither result.
+   */
+  async review(): Promise<{ changes: PlannedChange[]; obstacles: string[]; isPlacing: boolean }> {
+    const view = await this.#currentView();
+    const isPlacing = Object.values(view.map.groups).some(({ wanted }) => wanted !== undefined);
+    return { changes: planOf(view), obstacles: obstaclesOf(view.map, conditionsOf(view)), isPlacing };
   }
 
   /**
@@ -474,6 +483,10 @@ export class ShardAdmin implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function planOf(view: ServiceView, weights?: GroupWeights): PlannedChange[] {
+  return [...planLearners(view), ...planWith(view.map, conditionsOf(view), weights)];
 }
 
 /** Undefined if the host runs without shards. */

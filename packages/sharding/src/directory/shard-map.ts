@@ -97,6 +97,11 @@ export const EMPTY_MAP: ShardMap = {
   ...{ epoch: 0, hosts: {}, groups: {}, first: '', shards: [], moves: [], replicas: 3 },
 };
 
+/** A service on one host is not meant to have redundancy, whatever the default number of replicas says. */
+export function replicasWanted({ replicas }: Pick<ShardMap, 'replicas'>, usableHosts: number): number {
+  return usableHosts > 1 ? replicas : usableHosts;
+}
+
 /** A shard with its end. */
 export interface ShardRange extends KeyRange {
   readonly group: string;

@@ -1,4 +1,4 @@
-import type { ShardMap } from '../directory/shard-map.js';
+import { replicasWanted, type ShardMap } from '../directory/shard-map.js';
 import { type Conditions, NOTHING_KNOWN } from './conditions.js';
 import { type GroupWeights, Placement } from './placement.js';
 
@@ -39,7 +39,7 @@ export function planAhead(map: ShardMap, conditions: Conditions, maxForLoad: num
 export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): string[] {
   const placement = new Placement(map, weights, conditions);
   carryOut(placement, map.replicas, 0);
-  const wanted = Math.min(map.replicas, placement.hosts.filter(({ isUsable }) => isUsable).length);
+  const wanted = replicasWanted(map, placement.hosts.filter(({ isUsable }) => isUsable).length);
   return placement.groups.flatMap((group) => {
     const { id, hosts, failed } = group;
     // A group without keys is new, or about to be removed.

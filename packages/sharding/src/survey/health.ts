@@ -1,5 +1,5 @@
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { type Move, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { HostQuota } from './reports.js';
@@ -57,8 +57,7 @@ export interface ServiceHealth {
 export function healthOf(view: ServiceView): ServiceHealth {
   const { map } = view;
   const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
-  // A service on one host is not meant to have redundancy, whatever the default number of replicas says.
-  const replicas = usable > 1 ? map.replicas : usable;
+  const replicas = replicasWanted(map, usable);
   const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, replicas));
   const learners = groups.flatMap(({ id }) => view.learners(id).map((host) => ({ group: id, host })));
   const hosts = Object.keys(map.hosts).map((id) => ({
