@@ -55,7 +55,8 @@ export { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } f
 export type { GroupWeights } from './planner/placement.js';
 export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
 export { KeyedClient } from './keyed/keyed-client.js';
-export { ShardAdmin, type AdminCallOptions } from './admin/shard-admin.js';
+export { ShardAdmin } from './admin/shard-admin.js';
+export type { AdminCallOptions } from './admin/admin-client.js';
 export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js';
 export type { RecoveryOptions, RecoveryResult } from './recovery/recover.js';
 export type { RecoveredGroup } from './recovery/recovered-groups.js';

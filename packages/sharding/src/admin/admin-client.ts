@@ -1,0 +1,156 @@
+import {
+  AppError,
+  type Clock,
+  DeadlineExceededError,
+  type MaybePromise,
+  MethodNotFoundError,
+  type Outcome,
+  RaftError,
+  systemClock,
+  waitFor,
+} from '@lolraft/raft-core';
+import { DirectoryClient, type DirectoryClientOptions } from '../client/directory-client.js';
+import { GroupClients } from '../client/group-clients.js';
+import { BUSY, STALE } from '../directory/change-map.js';
+import type { MapChange, MapChanged } from '../directory/changes.js';
+import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
+import { ServiceView } from '../survey/service-view.js';
+import { survey } from '../survey/survey.js';
+import { AnyHost } from './any-host.js';
+
+export interface AdminCallOptions {
+  /** Milliseconds to wait for the end: 600,000. What has begun goes on after it. */
+  readonly timeout?: number | undefined;
+  /** Ends the waiting. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** What becomes of a change that was waited for too long. */
+const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as const;
+
+/** Milliseconds between two looks at the map. */
+const LOOK_EVERY = 100;
+export const ADMIN_TIMEOUT = 600_000;
+/** See `DirectoryClientOptions.timeout`. */
+const CALL_TIMEOUT = 10_000;
+
+/** What all jobs of `ShardAdmin` share: it reads the map and the reports of the hosts, changes the map, and waits. */
+export class AdminClient {
+  readonly directory: DirectoryClient;
+  readonly groups: GroupClients;
+  readonly clock: Clock;
+  readonly #anyHost: AnyHost;
+
+  /** @throws {InvalidArgumentError} */
+  constructor(options: DirectoryClientOptions) {
+    const { transport, clock = systemClock(), credential } = options;
+    this.directory = new DirectoryClient(options);
+    const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
+    this.groups = new GroupClients(caller, options.endpoints);
+    this.#anyHost = new AnyHost({ ...caller, endpoints: options.endpoints }, options.timeout ?? CALL_TIMEOUT);
+    this.clock = clock;
+  }
+
+  map(): Promise<ShardMap> {
+    return this.directory.read();
+  }
+
+  async viewIfSharded(): Promise<ServiceView | undefined> {
+    try {
+      const view = await this.view();
+      return view.map.epoch === 0 ? undefined : view;
+    } catch (error) {
+      if (error instanceof MethodNotFoundError) return undefined;
+      throw error;
+    }
+  }
+
+  /** @throws {MethodNotFoundError} if the hosts run without shards. */
+  async view(): Promise<ServiceView> {
+    const { map, reports = await survey(map, this.groups) } = await this.#anyHost.survey();
+    return new ServiceView(map, reports);
+  }
+
+  /** As `view`, with every change of the map that was made before the call. */
+  async currentView(): Promise<ServiceView> {
+    const { epoch } = await this.map();
+    const view = await this.view();
+    // A host shares a survey that it has begun for another caller.
+    return view.map.epoch >= epoch ? view : new ServiceView(await this.map(), (await this.view()).reports);
+  }
+
+  founded(options: AdminCallOptions = {}): Promise<ShardMap> {
+    return this.until('the service has shards', options, ({ epoch }) => epoch > 0, {
+      outcome: 'not_applied',
+      hint: 'its hosts have not founded it yet: nothing was changed',
+    });
+  }
+
+  /**
+   * Makes a change once it can be made: it waits while a group is busy with another one. If the change expects a map that is not there any more,
+   * it asks for another one. Undefined: there is nothing to change.
+   */
+  async change(
+    options: AdminCallOptions,
+    changeOf: () => MaybePromise<MapChange | undefined>,
+  ): Promise<MapChanged | undefined> {
+    const deadline = this.clock.now() + (options.timeout ?? ADMIN_TIMEOUT);
+    let busy: unknown;
+    for (;;) {
+      try {
+        const change = await changeOf();
+        return change === undefined ? undefined : await this.directory.change(change);
+      } catch (error) {
+        const why = error instanceof AppError ? error.appCode : undefined;
+        if (why !== BUSY && why !== STALE) throw error;
+        if (why === BUSY) busy = error;
+        if (this.clock.now() >= deadline) throw busy ?? error;
+        if (why === STALE) continue;
+      }
+      await waitFor(this.clock, LOOK_EVERY, options.signal);
+      options.signal?.throwIfAborted();
+    }
+  }
+
+  /** Waits until `holds` is true of the map. */
+  async until(
+    what: string,
+    { timeout = ADMIN_TIMEOUT, signal }: AdminCallOptions,
+    holds: (map: ShardMap) => MaybePromise<boolean>,
+    { outcome, hint }: { readonly outcome: Outcome; readonly hint: string } = UNDER_WAY,
+  ): Promise<ShardMap> {
+    const deadline = this.clock.now() + timeout;
+    for (;;) {
+      const map = await this.#mapOrNone();
+      if (await holds(map)) return map;
+      if (this.clock.now() >= deadline)
+        throw new DeadlineExceededError(outcome, `not within ${timeout} ms: ${what}; ${hint}`);
+      await waitFor(this.clock, LOOK_EVERY, signal);
+      signal?.throwIfAborted();
+    }
+  }
+
+  /** While a service gets its shards, its hosts have no directory yet. */
+  async #mapOrNone(): Promise<ShardMap> {
+    try {
+      return await this.map();
+    } catch (error) {
+      if (!(error instanceof RaftError) || error.code !== 'GROUP_NOT_FOUND' || this.directory.known.epoch > 0)
+        throw error;
+      if ((await mapOfAnyHost(this.#anyHost))?.epoch !== 0) throw error;
+      return EMPTY_MAP;
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.groups.close(), this.directory.close(), this.#anyHost.close()]);
+  }
+}
+
+/** Undefined if the host runs without shards. */
+function mapOfAnyHost(host: AnyHost): Promise<ShardMap | undefined> {
+  return host.map().catch((error: unknown) => {
+    if (error instanceof MethodNotFoundError) return undefined;
+    throw error;
+  });
+}

@@ -1,0 +1,68 @@
+import { type ErrorCode, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { planLeaders, type PlannedLeader } from '../planner/plan.js';
+import { transferLeader } from '../reconcile/spread-leaders.js';
+import type { AdminClient } from './admin-client.js';
+import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
+
+const OF_THE_CALLER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  ...(['ABORTED', 'CLOSED', 'PERMISSION_DENIED', 'UNAUTHENTICATED'] as const),
+]);
+
+/** Spreads the leaders over the hosts. `ShardAdmin` describes the calls. */
+export class LeaderBalance {
+  readonly #client: AdminClient;
+
+  constructor(client: AdminClient) {
+    this.#client = client;
+  }
+
+  async plan(): Promise<PlannedLeader[]> {
+    const map = await this.#client.map();
+    const leaders = new Map<string, string>();
+    await Promise.all(
+      Object.keys(map.groups).map(async (group) => {
+        try {
+          const { leader } = await this.#client.groups.call(group, map, (client) => client.status());
+          if (leader !== undefined) leaders.set(group, hostOfReplica(leader));
+        } catch (error) {
+          // It has none to hand over.
+          if (!isOfGroup(error)) throw error;
+        }
+      }),
+    );
+    return planLeaders(map, leaders);
+  }
+
+  async apply(changes: readonly PlannedLeader[]): Promise<void> {
+    const left: LeftChange<PlannedLeader>[] = [];
+    for (const change of changes) {
+      try {
+        await this.#handOver(change);
+      } catch (error) {
+        if (!isOfGroup(error)) throw error;
+        left.push({ change, error });
+      }
+    }
+    if (left.length > 0) throw new UnfinishedPlanError(left, changes.length);
+  }
+
+  async #handOver(change: PlannedLeader): Promise<void> {
+    const map = await this.#client.map();
+    try {
+      await transferLeader(map, this.#client.groups, change);
+    } catch (error) {
+      if (isDueStill(change, await this.#client.groups.call(change.group, map, (client) => client.status())))
+        throw error;
+    }
+  }
+}
+
+/** Not one that every other group would meet too. */
+const isOfGroup = (error: unknown): error is Error => error instanceof RaftError && !OF_THE_CALLER.has(error.code);
+
+/** Whether the host that is to hand over leads still, and the other one could. */
+function isDueStill({ from, to }: PlannedLeader, { leader, membership }: NodeStatus): boolean {
+  const isVoter = membership.members.some(({ id, role }) => hostOfReplica(id) === to && role === 'voter');
+  return hostOfReplica(leader ?? '') === from && isVoter;
+}
