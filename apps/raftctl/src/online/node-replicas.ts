@@ -1,5 +1,5 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { type Setting, UnavailableError } from '@lolraft/raft-core';
+import { RaftError, type Setting, UnavailableError } from '@lolraft/raft-core';
 import { GroupClients } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere } from './group-hosts.js';
@@ -27,7 +27,10 @@ export async function forNodes<T>(
         results.push(await clients.call(group, map, (client) => run(client, address)));
       } catch (error) {
         // The replica has left the host, or has not arrived yet.
-        if (!isGroupElsewhere(error)) throw error;
+        if (isGroupElsewhere(error)) continue;
+        if (!(error instanceof RaftError) || results.length === 0) throw error;
+        const message = `in group ${group}, but changed in ${results.length} others: ${error.message}`;
+        throw new RaftError(error.code, message, { cause: error, outcome: 'unknown' });
       }
     }
     if (results[0] !== undefined) return results[0];
