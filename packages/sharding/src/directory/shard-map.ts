@@ -1,3 +1,4 @@
+import type { RecoveryRecord } from '../group/orders.js';
 import type { MemberOption } from '@lolraft/raft-core';
 import { ALL_KEYS, commonRange, type Key, type KeyRange } from '../keys/key-range.js';
 import type { ShardPolicy } from './policy.js';
@@ -77,6 +78,8 @@ export interface ShardMap {
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The epoch and the groups with which a recovery has last rebuilt the directory. */
   readonly rebuilt?: { readonly epoch: number; readonly groups: readonly string[] } | undefined;
+  /** Of the last recovery of the directory itself. */
+  readonly recovery?: RecoveryRecord | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */
@@ -95,6 +98,11 @@ export interface ShardMap {
 export const EMPTY_MAP: ShardMap = {
   ...{ epoch: 0, hosts: {}, groups: {}, first: '', shards: [], moves: [], replicas: 3 },
 };
+
+/** A service on one host is not meant to have redundancy, whatever the default number of replicas says. */
+export function replicasWanted({ replicas }: Pick<ShardMap, 'replicas'>, usableHosts: number): number {
+  return usableHosts > 1 ? replicas : usableHosts;
+}
 
 /** A shard with its end. */
 export interface ShardRange extends KeyRange {

@@ -19,6 +19,7 @@ import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
 import type { KeyRange } from '../keys/key-range.js';
+import { isBlank } from '../survey/blank-replica.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -45,6 +46,7 @@ export interface ReplicaState {
   readonly id: NodeId;
   readonly term: number;
   readonly lastTerm: number;
+  /** 0 also if it has only the backup that it was to bootstrap from: that says nothing about the group as it is. */
   readonly lastIndex: number;
   readonly configuration: Configuration;
   /** The code of the error with which it has stopped. */
@@ -132,11 +134,13 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
-  const replicas = groups.map(({ id: group, failure, consensusState: { identity, term, log, configuration } }) => ({
-    ...{ group, id: identity.node, term, lastTerm: log.lastTerm, lastIndex: log.lastIndex, configuration },
-    ...{ failure: failure?.code, lastMove: shardApp(group)?.holdings.standing().last ?? 0 },
-    held: shardApp(group)?.holdings.standing().held ?? [],
-  }));
+  const replicas = groups.map((replica): ReplicaState => {
+    const { id: group, failure, consensusState } = replica;
+    const { identity, term, log, configuration } = consensusState;
+    const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+    const { last: lastMove = 0, held = [] } = shardApp(group)?.holdings.standing() ?? {};
+    return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove, held };
+  });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
   return { id, address, store, zone, mapId, hostIds, addresses, maps, peers: [...new Set(peers)], replicas };
@@ -158,7 +162,8 @@ async function createEmpty(
 ): Promise<Pick<ReplicaState, 'lastTerm' | 'lastIndex'>> {
   const { host } = running();
   if (host.listGroups().some(({ id }) => id === group)) {
-    if (host.groups.get(groupId(group))?.consensusState.log.lastIndex !== 0)
+    const present = host.groups.get(groupId(group));
+    if (present === undefined || !isBlank(present))
       throw new UnavailableError(
         `${host.id} has data of group ${group}, which an empty group would replace`,
         'not_applied',
