@@ -13,6 +13,8 @@ interface Stored {
   readonly isNewService?: true | undefined;
   /** Hosts of the map, those of the directory first. */
   readonly hosts?: readonly KnownHost[];
+  /** Of the first map that the host has seen with these hosts. */
+  readonly epoch?: number;
 }
 
 type NotingHost = Pick<RaftHost, 'id' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
@@ -37,12 +39,13 @@ export class HostNote {
   }
 
   get hasSeenMap(): boolean {
-    return this.hostIds.length > 0;
+    return this.knownHosts.ids.length > 0;
   }
 
-  /** Of the last map that the host has seen, as many as fit. */
-  get hostIds(): string[] {
-    return (this.#stored.hosts ?? []).map(([id]) => id);
+  /** The hosts of the last map that the host has seen, as many as fit, and an epoch in which the map had them. */
+  get knownHosts(): { readonly epoch: number; readonly ids: readonly string[] } {
+    const { epoch = 0, hosts = [] } = this.#stored;
+    return { epoch, ids: hosts.map(([id]) => id) };
   }
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
@@ -79,7 +82,9 @@ export class HostNote {
   /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
   async record(map: ShardMap): Promise<void> {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
-    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts: knownHosts(map) };
+    const hosts = hostsToNote(map);
+    const epoch = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) ? this.knownHosts.epoch : map.epoch;
+    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts, epoch };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
     // A full disk fails this only once, so that the host goes on to delete obsolete replicas.
@@ -88,7 +93,7 @@ export class HostNote {
   }
 }
 
-function knownHosts(map: ShardMap): KnownHost[] {
+function hostsToNote(map: ShardMap): KnownHost[] {
   const ids = new Set([...(groupOf(map, map.directory ?? '')?.hosts ?? []), ...Object.keys(map.hosts)]);
   let bytes = 0;
   return [...ids]

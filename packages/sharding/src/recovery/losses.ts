@@ -77,10 +77,16 @@ export function assessLosses(
 function possibleHosts({ id, hasMajority, newest }: GroupLoss, map: ShardMap, hosts: readonly HostState[]): string[] {
   const members = newest === undefined ? [] : membersOf(newest.configuration).map((member) => hostOfReplica(member.id));
   if (hasMajority) return members;
-  // Without the directory, any host may have a group that no known map has. A note may be newer than any such map.
-  if (id === DIRECTORY) return [...members, ...Object.keys(map.hosts), ...hosts.flatMap(({ hostIds }) => hostIds)];
+  // Without the directory, any host may have a group that no known map has.
+  if (id === DIRECTORY) return [...members, ...Object.keys(map.hosts), ...laterHosts(hosts, map)];
   const record = groupOf(map, id);
   return [...members, ...(record === undefined ? [] : hostsOf(record))];
+}
+
+/** A host that has restarted has no map, but its note may be newer than the maps of all others. */
+function laterHosts(hosts: readonly HostState[], map: ShardMap): readonly string[] {
+  const [newest] = hosts.map(({ knownHosts }) => knownHosts).sort((a, b) => b.epoch - a.epoch);
+  return newest !== undefined && newest.epoch > map.epoch ? newest.ids : [];
 }
 
 function hasData({ lastIndex, failure }: ReplicaState): boolean {

@@ -32,7 +32,7 @@ export interface HostState {
   readonly zone: string | undefined;
   /** Of its note. */
   readonly mapId: string | undefined;
-  readonly hostIds: readonly string[];
+  readonly knownHosts: HostNote['knownHosts'];
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
@@ -130,7 +130,7 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const { host, directory } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, hostIds, addresses } = new HostNote(host);
+  const { mapId, knownHosts, addresses } = new HostNote(host);
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
@@ -143,7 +143,7 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
-  return { id, address, store, zone, mapId, hostIds, addresses, maps, peers: [...new Set(peers)], replicas };
+  return { id, address, store, zone, mapId, knownHosts, addresses, maps, peers: [...new Set(peers)], replicas };
 }
 
 async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {
