@@ -125,8 +125,8 @@ const HELP = `
 Without a prefix, all metrics are shown; with --group, those of this group and those that belong to no group. For a histogram you see
 the number of values, their mean, and upper bounds for half of them and for 99%. With --json, each sample is one line.
 
-With shards, --node and --all mean hosts, unless --group is given. The default is the leader of the first group, or of the
-directory if that group is gone.
+With shards, --node and --all mean hosts, unless --group is given. The default is the leader of the first group, or of
+the directory if that group is gone.
 `;
 
 export function metricsCommand(calls: Calls): Command {

@@ -87,8 +87,8 @@ export class AdminClient {
   }
 
   /**
-   * Makes a change once it can be made: it waits while a group is busy with another one. If the change expects a map that is not there any more,
-   * it asks for another one. Undefined: there is nothing to change.
+   * Makes a change once it can be made: it waits while a group is busy with another one. If the change expects a map
+   * that is not there any more, it asks for another one. Undefined: there is nothing to change.
    */
   async change(
     options: AdminCallOptions,

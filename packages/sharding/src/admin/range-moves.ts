@@ -64,7 +64,7 @@ export class RangeMoves {
     return this.#moveBy(options, () => ({ range, to }));
   }
 
-  /** Moves what is to move by the map as of when the move begins: others may change it meanwhile. Undefined: nothing is to. */
+  /** Asks `wishOf` anew whenever others have changed the map. If it returns undefined, nothing has to move. */
   async #moveBy(
     options: AdminCallOptions,
     wishOf: (map: ShardMap) => MaybePromise<Wish | undefined>,
