@@ -38,6 +38,15 @@ describe('raftctl with hosts that lack the first group', function () {
     expect((await service.raftctl(['config', '--node', 'n9'])).err).to.include('the hosts are n1, n2, n3, n4, n5');
   });
 
+  it('adds no member to a shard that the map does not place on that host', async () => {
+    const group = service.hosts.get('n1')?.directory.known.shards[1]?.group ?? '';
+    service.endpoint = 'n1';
+    const { code, err } = await service.raftctl(['add', 'n5', 'mem:n5', '--learner', '--group', group]);
+    expect(err).to.include(`the map does not place ${group} on n5`);
+    expect(code).not.to.equal(0);
+    expect(await service.succeeds('members', '--group', group)).not.to.include('n5');
+  });
+
   it('reads the metrics of each host', async () => {
     const nodesOf = async (...flags: string[]): Promise<string[]> =>
       (await service.succeeds('metrics', '--json', ...flags))

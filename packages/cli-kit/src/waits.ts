@@ -75,6 +75,9 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
     'status' in answer && answer.status.failure === undefined ? [answer.status] : [],
   );
   if (running.some(({ role }) => role === 'leader')) return undefined;
+  // Through a tunnel, the command may reach only a follower.
+  if (running.some(({ leader, peers }) => peers.some(({ id, connected }) => id === leader && connected)))
+    return undefined;
   const voters = best.membership.members.filter(({ role }) => role !== 'learner');
   if (voters.length === 0) return 'no node that responds is a member of a cluster yet';
   // A node with another data directory than the one that the cluster knows has no vote.

@@ -126,6 +126,9 @@ describe('asking every node', () => {
       'there is no majority: of 2 voters, n1 (ws://n1:1) is missing',
     );
     expect(await waits({ ...ALL, 'ws://n1:1': status('n1') })).to.match(/^no node leads yet/);
+    const leader = { id: nodeId('n1'), address: 'ws://n1:1', role: 'voter', connected: true } as const;
+    const peers = [{ ...leader, versions: undefined, replication: undefined }];
+    expect(await waits({ 'ws://n2:1': status('n2', { peers }) }), 'a tunnel').to.equal(undefined);
     const strict: StatusClient = { status: () => Promise.reject(new UnauthenticatedError('who are you?')) };
     expect(waitingFor(await survey(strict, ['ws://n2:1']))).to.match(/^ws:\/\/n2:1 .* a token is needed/);
   });

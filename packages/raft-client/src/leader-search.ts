@@ -51,7 +51,7 @@ export class LeaderSearch {
   #leader: Link | undefined;
   /** Latest term in which a leader was heard of since the search began. */
   #term = 0;
-  #cluster: string | undefined;
+  #cluster: { readonly id: string; readonly address: string } | undefined;
   #running = false;
   #stopped = false;
   /** Who was found to lead last, while it tells of the members; it may do so for longer than it leads. */
@@ -196,10 +196,9 @@ export class LeaderSearch {
 
   /** Returns the address of the leader that the node believes in, if that is another. */
   #learn(link: Link, status: NodeStatus): string | undefined {
-    this.#cluster ??= status.clusterId;
-    if (status.clusterId !== this.#cluster) {
-      throw new IdentityMismatchError(`${link.address} belongs to another cluster than the nodes that were met before`);
-    }
+    this.#cluster ??= { id: status.clusterId, address: link.address };
+    if (status.clusterId !== this.#cluster.id)
+      throw new IdentityMismatchError(`${link.address} belongs to another cluster than ${this.#cluster.address}`);
     this.#options.addresses.learnMembers(status.membership);
     const leads = status.role === 'leader' && status.failure === undefined;
     if (!leads && status.leader === undefined) {
@@ -239,7 +238,7 @@ export class LeaderSearch {
     const request = { type: 'watchStatus', group, interval: FOLLOW_INTERVAL } as const;
     try {
       for await (const item of link.stream(request, { signal: followed.end.signal }))
-        if (item.type === 'status' && item.status.clusterId === this.#cluster)
+        if (item.type === 'status' && item.status.clusterId === this.#cluster?.id)
           addresses.learnMembers(item.status.membership);
     } catch {
       // Whoever watches the connection, or the call itself, will tell what is wrong with it.

@@ -43,6 +43,11 @@ export async function makeChangeAsked(
   changes: readonly MemberChange[],
 ): Promise<number> {
   const { client, terminal, json, options } = call;
+  const added = changes.flatMap((change) =>
+    change.type === 'add' ? [change.id] : change.type === 'replace' ? [change.by.id] : [],
+  );
+  if (added.length > 0 && call.namedGroup !== undefined)
+    await (await import('./hosts.js')).checkNewMembers(call, added);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
   if (json || options.yes === true || !isAttended || !changes.some(isForEver)) return makeChange(call, changes);
   const status = await client.status();
