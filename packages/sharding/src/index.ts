@@ -48,7 +48,8 @@ export {
 export { nextStep, type MoveStep } from './moves/next-step.js';
 export { advanceMove, type MoveSite } from './moves/advance-move.js';
 export { Conductor, CONDUCTOR_TIMES, type ConductorOptions, type ConductorTimes } from './moves/conductor.js';
-export { ShardDuties, type HostCallOptions, type ShardDutyOptions } from './host/shard-duties.js';
+export { ShardDuties } from './host/shard-duties.js';
+export type { HostCallOptions, ShardDutyOptions } from './host/shard-duty-options.js';
 export { ShardHost, type ShardHostOptions } from './host/shard-host.js';
 export { nextCut } from './moves/next-cut.js';
 export { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } from './planner/plan.js';

@@ -6,6 +6,20 @@ const driver = mutantsOf('packages/raft-core/src/node');
 
 /** Faults of changes of membership. */
 const CHANGES: readonly Mutant[] = [
+  core(
+    'a-follower-does-not-stop-a-lost-member',
+    'rule 11',
+    'removal',
+    'if (s.term - term < RESTORE_TERM_GAP / 2 || !isRemoved(s, from)) return false;',
+    'if (s.term - term < Infinity || !isRemoved(s, from)) return false;',
+  ),
+  core(
+    'the-version-goes-up-without-an-absent-member',
+    'rule 20',
+    'builds',
+    'if (!ignoresAbsent) obstacles',
+    'if (ignoresAbsent) obstacles',
+  ),
   model(
     'joint-is-skipped',
     'rule 7',

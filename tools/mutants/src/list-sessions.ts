@@ -6,6 +6,20 @@ const client = mutantsOf('packages/raft-client/src');
 /** Faults of sessions: in the table, on its way through snapshots, and in the client. */
 export const SESSIONS: readonly Mutant[] = [
   core(
+    'a-recovered-group-gives-a-session-id-out-again',
+    'rule 15',
+    'sessions/session-id',
+    'return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * IDS_PER_RECOVERY;',
+    'return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * 0;',
+  ),
+  core(
+    'the-sessions-of-a-recovered-group-are-unreadable',
+    'rule 15',
+    'sessions/session-id',
+    'return session % IDS_PER_RECOVERY;',
+    'return session;',
+  ),
+  core(
     'the-response-with-the-lowest-number-goes-first',
     'rule 15',
     'sessions/sequence-map',

@@ -306,8 +306,15 @@ export const SHARDING: readonly Mutant[] = [
     'a-lost-directory-ignores-a-silent-host',
     'a recovery keeps the newest log',
     'recovery/losses',
-    '[...members, ...Object.keys(map.hosts)]',
-    'members',
+    '...Object.keys(map.hosts), ...laterHosts(hosts, map)]',
+    '...laterHosts(hosts, map)]',
+  ),
+  sharding(
+    'a-lost-directory-ignores-the-hosts-of-a-note',
+    'a recovery keeps the newest log',
+    'recovery/losses',
+    'newest.epoch > map.epoch ? newest.ids',
+    'newest.epoch < map.epoch ? newest.ids',
   ),
   sharding(
     'a-stale-claim-wins-a-range',

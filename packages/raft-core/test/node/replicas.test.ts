@@ -8,6 +8,8 @@ import { memberId, replicaId } from '../../src/model/replica-ids.js';
 import { checkEnvelopeGroup } from '../../src/model/replica-names.js';
 import type { RaftGroup } from '../../src/node/group.js';
 import type { RaftHost } from '../../src/node/host.js';
+import { RECOVERY_TERMS } from '../../src/sessions/session-id.js';
+import { Net, storeOf } from '../support/net.js';
 import { ListApp, type NodeSettings, SnapshotCluster, watch } from '../support/snapshot-cluster.js';
 
 const X = groupId('x');
@@ -323,6 +325,63 @@ describe('a group that returns to a host', () => {
     const cluster = await hosts();
     const reserved = cluster.host('a').createGroup('x_-_1', { initial: 'existing', app: new ListApp() });
     expect(await cluster.outcome(reserved)).to.equal('INVALID_ARGUMENT');
+    await cluster.close();
+  });
+});
+
+describe('a group that is recovered while its host runs', () => {
+  async function recover(cluster: Hosts): Promise<void> {
+    const { lastIndex, lastTerm, term } = cluster.x('a').status();
+    const recovery = { lastIndex, lastTerm, term, removed: [], clusterVersion: 5, commands: [] };
+    await cluster.end(cluster.host('a').recoverGroup(X, recovery, () => ({ app: cluster.newApp('a') })));
+    await cluster.until('a leads', () => cluster.x('a').status().role === 'leader');
+  }
+
+  it('gives no session the id that a lost entry has given out', async () => {
+    const cluster = await hosts();
+    await cluster.lead('b');
+    cluster.cut('a');
+    const lost: number[] = [];
+    for (let i = 0; i < 8; i++) lost.push((await cluster.end(cluster.x('b').session('open', 0))).session);
+    for (const name of 'bc') await cluster.stop(name);
+    await recover(cluster);
+    const { session, index } = await cluster.end(cluster.x('a').session('open', 0));
+    expect(lost).to.include(index).and.not.to.include(session);
+    await cluster.close();
+  });
+
+  it('stops a lost member that comes back, also if it reaches only a follower', () => {
+    const net = new Net(['a', 'b', 'c', 'd']);
+    net.elect('a');
+    net.advance(300);
+    net.cut(['d'], ['a', 'b', 'c']);
+    const changes = [{ type: 'remove', id: id('d') }] as const;
+    net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
+    net.advance(300);
+    const isDismissed = (from: string, term: number): boolean => {
+      const message = { type: 'heartbeat', term, commit: 0, round: 1 } as const;
+      const effects = net.step('b', { type: 'message', now: net.now, from: id(from), store: storeOf(from), message });
+      return JSON.stringify(effects).includes('memberRemoved');
+    };
+    expect(isDismissed('d', 1), 'without a recovery, only the leader dismisses it').to.equal(false);
+    expect(isDismissed('a', RECOVERY_TERMS)).to.equal(false);
+    net.settle();
+    expect(isDismissed('d', 1)).to.equal(true);
+  });
+});
+
+describe('the cluster version of a group with a member that is down', () => {
+  it('goes up only if the caller ignores absent members', async () => {
+    const cluster = await hosts({ version: 4 });
+    await cluster.stop('c');
+    await cluster.until('c is not connected', () =>
+      cluster
+        .x('a')
+        .status()
+        .peers.some(({ connected }) => !connected),
+    );
+    expect(await cluster.change({ type: 'clusterVersion', version: 5 } as never)).to.equal('CLUSTER_VERSION');
+    expect(await cluster.change({ type: 'clusterVersion', version: 5, ignoresAbsent: true } as never)).to.equal('done');
     await cluster.close();
   });
 });

@@ -1,32 +1,25 @@
 import {
-  type ClientTransport,
   type Clock,
   groupId,
-  GroupNotFoundError,
   type GroupOptions,
-  type MaybePromise,
-  type MemberOption,
   type MountedService,
   type RaftHost,
-  type RestoreSource,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
-import { DIRECTORY, directoryApp, directoryCodec } from '../directory/directory-app.js';
-import { type Leads, mapService, type Survey } from '../directory/map-service.js';
-import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
-import { EMPTY_MAP, isLaterGroup, type ShardMap } from '../directory/shard-map.js';
-import type { PartedApp } from '../group/parted-app.js';
+import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
+import { mapService } from '../directory/map-service.js';
+import { checkPolicy } from '../directory/policy.js';
+import { isLaterGroup } from '../directory/shard-map.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
-import { Conductor, CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
+import { Conductor, CONDUCTOR_TIMES } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { compareMaps } from '../recovery/compare-maps.js';
 import { recoveryService } from '../recovery/recovery-service.js';
@@ -34,65 +27,17 @@ import { type MapClaim, refuseSecondMap } from '../recovery/second-map.js';
 import { type RelayCaller, relayService } from '../relay/relay-service.js';
 import { relayedRole } from '../relay/relayed-role.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
-import { hostReport } from '../survey/host-report.js';
-import type { HostQuota, HostReport } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
-import { type SplitBy, splitKey } from '../survey/split-key.js';
-import { survey, surveyHost } from '../survey/survey.js';
+import { surveyHost } from '../survey/survey.js';
 import { Conversion, groupsBeforeMap } from './conversion.js';
 import { HostNote } from './host-note.js';
+import { HostReports } from './host-reports.js';
 import { InitialGroups } from './initial-groups.js';
 import { LocalReplicas } from './local-replicas.js';
+import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
 import { Steward } from './steward.js';
 
-export interface ShardDutyOptions {
-  /** As of `RaftHost`: whether this host is one of those that found the service. */
-  readonly initial: 'new' | 'existing';
-  /**
-   * The hosts that found the service, the same list on each: the directory is on all of them, and so is the first group. A host that joins
-   * (`initial: 'existing'`) finds the directory by them. Members with stores are the bootstrap record of both groups:
-   * a host with `initial: 'new'` writes it, and the others get it from that host.
-   */
-  readonly members: readonly MemberOption[];
-  /** Addresses of any hosts of the service, by which this one finds the directory. Default: those of `members`. */
-  readonly endpoints?: readonly string[];
-  /** Makes the app of each group that runs here. The host mounts its `services`, if it has any. */
-  readonly app: ((group: string) => PartedApp) & { readonly services?: readonly MountedService[] };
-  /** Failure domain of this host, such as a rack. By default each host is one. */
-  readonly zone?: string;
-  /** How many replicas a group is to have: 3. Read when the service is founded, once the first group runs here. */
-  readonly replicas?: number | ((host: RaftHost) => MaybePromise<number>);
-  /** What a new service does by itself. Read when the service is founded; later, use `ShardAdmin.configure`. */
-  readonly policy?: Partial<ShardPolicy>;
-  /** The memory of this host for its shards. The host gets no replica that would fill more than 90% of it. */
-  readonly quota?: () => HostQuota;
-  /** The group that begins with all keys: `main`. A store that has run such a group goes on with its state. */
-  readonly first?: string;
-  /**
-   * Keys at which shards are to begin, in order: asked for when the service is founded, once the first group runs here. They are cut one after
-   * the other, while the service is used.
-   */
-  readonly cuts?: (host: RaftHost) => MaybePromise<readonly Key[]>;
-  /** A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys. */
-  readonly restore?: RestoreSource | undefined;
-  readonly times?: Partial<ConductorTimes>;
-  readonly clock?: Clock;
-  /** Told what does not go on, and is tried again. */
-  readonly onTrouble?: (what: string, error: unknown) => void;
-  /** Gets warnings about the host, such as that it has no snapshot store. Default: `console.warn`. */
-  readonly log?: ((line: string) => void) | undefined;
-}
-
-export interface HostCallOptions {
-  /** How hosts call each other: with the certificates of this transport. */
-  readonly clients: ClientTransport;
-  /** The token that hosts show each other. If the hosts check who calls, hosts need the role `admin`, by this or by a certificate. */
-  readonly credential?: string;
-}
-
-/** Milliseconds for which a survey waits for the directory, before it takes the map that the host has. */
-const MAP_WAIT = 2_000;
 /** Milliseconds in which a leader says whether it would refuse a replica on this host. */
 const STATUS_TIMEOUT = 1_000;
 
@@ -122,11 +67,10 @@ export class ShardDuties implements AsyncDisposable {
   readonly storedGroups: (group: string) => GroupOptions;
   readonly services: readonly MountedService[];
   readonly #options: ShardDutyOptions;
+  readonly #reports: HostReports;
   readonly #apps = new Map<string, ShardApp>();
   #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
-  /** All callers at a time share one. */
-  #survey: Promise<Survey> | undefined;
   #monitor: SurveyMonitor | undefined;
   #closing: Promise<void> | undefined;
 
@@ -141,21 +85,19 @@ export class ShardDuties implements AsyncDisposable {
       this.#apps.set(group, app);
       return { app };
     };
+    this.#reports = new HostReports({
+      ...{ running: () => this.#running, begun: () => this.#begun },
+      ...{ appOf: (group) => this.#apps.get(group), quota: options.quota },
+    });
     this.services = [
-      mapService({
-        known: () => this.#knownMap(),
-        leads: () => leadsOf(this.#running?.host),
-        report: () => this.#report(),
-        survey: () => this.#sharedSurvey(),
-        splitKey: (group, by, signal) => this.#splitKey(group, by, signal),
-      }),
+      mapService(this.#reports),
       recoveryService({
         ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
         ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
         onClaim: (claim) => this.#begun.onClaim(claim),
       }),
       relayService({
-        ...{ map: () => this.#knownMap(), caller: () => this.#begun.caller },
+        ...{ map: () => this.#reports.known(), caller: () => this.#begun.caller },
         roleOf: (request) => relayedRole(request, this.#begun.host.services, this.#apps.values()),
       }),
       ...(options.app.services ?? []),
@@ -179,7 +121,7 @@ export class ShardDuties implements AsyncDisposable {
 
   /** @internal As `ShardAdmin.health`. */
   async health(): Promise<ServiceHealth> {
-    const { map, reports } = await this.#sharedSurvey();
+    const { map, reports } = await this.#reports.survey();
     return healthOf(new ServiceView(map, reports));
   }
 
@@ -205,49 +147,6 @@ export class ShardDuties implements AsyncDisposable {
   get #begun(): Running {
     if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
     return this.#running;
-  }
-
-  #report(): Promise<HostReport> {
-    const { host, clock, sizes, steward } = this.#begun;
-    const appOf = (group: string): ShardApp | undefined => this.#apps.get(group);
-    return hostReport({ host, clock, appOf, sizes, quota: this.#options.quota?.(), problem: steward.problem });
-  }
-
-  #sharedSurvey(): Promise<Survey> {
-    this.#survey ??= this.#askHosts().finally(() => (this.#survey = undefined));
-    return this.#survey;
-  }
-
-  /** It works without the directory too: then it is needed most. */
-  async #askHosts(): Promise<Survey> {
-    const { host, directory, groups, clock } = this.#begun;
-    const wait = new AbortController();
-    // A failure of the directory is no error here: the reports show it.
-    const read = directory.read().catch(() => undefined);
-    const current = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
-    wait.abort();
-    const map = current ?? (await this.#knownMap());
-    if (current === undefined && map.epoch === 0 && new HostNote(host).hasSeenMap)
-      throw new UnavailableError('the directory is unavailable, and no host that responds has its map', 'not_applied');
-    return { map, reports: await survey(map, groups) };
-  }
-
-  /** A host that has restarted while the directory is down has the map of its own replica, or that of another host. */
-  async #knownMap(): Promise<ShardMap> {
-    const { host, directory } = this.#running ?? {};
-    if (directory === undefined) return EMPTY_MAP;
-    const own = host?.groups.get(groupId(DIRECTORY));
-    if (directory.known.epoch > 0 || own === undefined || own.failure !== undefined) return directory.recent;
-    const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
-    const stored = directoryCodec.answer.decode(value) ?? EMPTY_MAP;
-    return stored.epoch > directory.recent.epoch ? stored : directory.recent;
-  }
-
-  #splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {
-    const { host, clock, sizes } = this.#begun;
-    const app = this.#apps.get(group);
-    if (app === undefined) throw new GroupNotFoundError(group);
-    return splitKey(app, by, sizes.of(app, host.group(group).status().appliedIndex) ?? Infinity, { clock, signal });
   }
 
   /** The map of shards. Undefined until `begin`. */
@@ -364,12 +263,4 @@ export class ShardDuties implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
-}
-
-function leadsOf(host: RaftHost | undefined): Leads {
-  const led = [...(host?.groups.values() ?? [])].filter(({ consensusState }) => consensusState.role === 'leader');
-  const prioritized = led.filter(({ consensusState: { configuration } }) =>
-    configuration.voters.some(({ priority = 0 }) => priority > 0),
-  );
-  return { groups: led.map(({ id }) => id), prioritized: prioritized.map(({ id }) => id) };
 }

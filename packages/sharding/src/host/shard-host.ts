@@ -2,7 +2,8 @@ import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
-import { type HostCallOptions, ShardDuties, type ShardDutyOptions } from './shard-duties.js';
+import { ShardDuties } from './shard-duties.js';
+import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
 
 /** As of `RaftHost`, which the groups are left out of: the map of shards says what runs here. */
 export interface ShardHostOptions

@@ -43,7 +43,8 @@ export async function compareMaps(options: CompareMapsOptions): Promise<void> {
   const repeats = (index: number): boolean => index < FIRST_HOSTS && isUnconfirmed(options);
   await askAll(otherHosts(options), options, repeats);
   let askedAt = clock.now();
-  for (let round = 0; !signal.aborted; await waitFor(clock, interval, signal)) {
+  for (let round = 0; !signal.aborted; ) {
+    await waitFor(clock, interval, signal);
     if (isUnconfirmed(options)) await askAll(otherHosts(options).slice(0, FIRST_HOSTS), options, repeats);
     else if (clock.now() - askedAt >= ROTATION) {
       const others = otherHosts(options);
