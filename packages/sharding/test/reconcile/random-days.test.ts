@@ -1,4 +1,4 @@
-import { RaftError } from '@lolraft/raft-core';
+import { membersOf, RaftError, type RaftHost } from '@lolraft/raft-core';
 import { SimRandom } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -10,10 +10,33 @@ const EVENTS = 10;
 const ALL = ['h1', 'h2', 'h3', 'h4', 'h5'];
 const POLICY = { replaceAfter: 400, balanceAfter: 100, splitBytes: 4_000, mergeAfter: 300 };
 
+/**
+ * Rule 24: a host deletes a replica with entries only if its group is retired, or the newest log of the group lacks the
+ * member. At most one host is down, so that log has the last committed configuration.
+ */
+function checkDeletions(hosts: () => Hosts, violations: string[]): (host: RaftHost) => void {
+  return (host) => {
+    const removeGroup = host.removeGroup.bind(host);
+    host.removeGroup = (group, call) => {
+      const own = hosts().replica(host.id, group)?.consensusState;
+      const [newest] = ALL.flatMap((id) => hosts().replica(id, group)?.consensusState ?? []).sort(
+        (a, b) => b.log.lastTerm - a.log.lastTerm || b.log.lastIndex - a.log.lastIndex,
+      );
+      const isMember =
+        newest !== undefined && membersOf(newest.configuration).some(({ id }) => id === own?.identity.node);
+      const isInUse = hosts().duties(host.id)?.directory?.known.groups[group] !== undefined;
+      if (isMember && isInUse && own?.log.lastIndex !== 0) violations.push(`${host.id} deletes ${group}`);
+      return removeGroup(group, call);
+    };
+  };
+}
+
 /** Failures and commands in a random order. They overlap with the repairs, splits and merges that follow from them. */
 async function run(seed: number, log: string[]): Promise<void> {
   const random = new SimRandom(seed);
-  await using hosts = new Hosts(ALL.slice(0, 3), { policy: POLICY, cuts: () => ['g', 'p'] });
+  const violations: string[] = [];
+  const prepare = checkDeletions(() => hosts, violations);
+  await using hosts: Hosts = new Hosts(ALL.slice(0, 3), { policy: POLICY, cuts: () => ['g', 'p'], prepare });
   await hosts.start(ALL);
   await hosts.untilHealthy(3, (health) => health.hosts.length === ALL.length && health.map.shards.length >= 3);
   const written = new Map<string, string>();
@@ -84,6 +107,7 @@ async function run(seed: number, log: string[]): Promise<void> {
         .every((group) => map.groups[group.id]?.hosts.includes(id)),
     ),
   );
+  expect(violations).to.deep.equal([]);
   await hosts.stop(random.pick(ALL));
   for (const [key, value] of written) expect(await hosts.get(key), key).to.equal(value);
 }
