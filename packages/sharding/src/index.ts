@@ -18,6 +18,7 @@ export {
   type Shard,
   type ShardGroup,
   type ShardHostRecord,
+  type RebuiltMap,
   type ShardMap,
   type ShardRange,
   shardsOf,

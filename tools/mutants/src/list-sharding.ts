@@ -348,8 +348,8 @@ export const SHARDING: readonly Mutant[] = [
     'a-second-map-stops-the-older-one',
     'a second map stops',
     'recovery/second-map',
-    'map.hosts[claim.host]?.store === undefined',
-    'map.hosts[claim.host]?.store !== null',
+    'return hosts[id]?.store !== undefined;',
+    'return hosts[id]?.store === undefined;',
   ),
   sharding(
     'a-replica-that-a-recovery-has-not-seen-is-deleted',
@@ -359,11 +359,25 @@ export const SHARDING: readonly Mutant[] = [
     'if (hasKeys || !isUnrecovered(map, id)) return',
   ),
   sharding(
+    'a-host-that-a-recovery-did-not-know-takes-part',
+    'rule 24',
+    'directory/shard-map',
+    'followed < rebuilt.epoch',
+    'followed > rebuilt.epoch',
+  ),
+  sharding(
+    'a-second-map-stops-a-recovered-one',
+    'a second map stops',
+    'recovery/second-map',
+    'return map.rebuilt === undefined && !hasHadHost',
+    'return !hasHadHost',
+  ),
+  sharding(
     'lost-replicas-go-on',
     'removed members get no majority',
     'recovery/compare-maps',
-    'id === note.mapId',
-    'id !== note.mapId',
+    'other.id === note.mapId',
+    'other.id !== note.mapId',
   ),
   sharding(
     'a-plan-takes-a-group-back-to-a-host',

@@ -58,6 +58,14 @@ export interface Move {
   readonly phase: MovePhase;
 }
 
+/** A recovery rebuilds the map from survivors, which may not know of all groups and hosts. */
+export interface RebuiltMap {
+  readonly epoch: number;
+  readonly groups: readonly string[];
+  /** Those that responded, and those that were declared lost. */
+  readonly hosts: readonly string[];
+}
+
 /**
  * Who serves what, and where: the state of the directory. It is a plain value that is replaced, never changed.
  *
@@ -76,8 +84,8 @@ export interface ShardMap {
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
-  /** The epoch and the groups with which a recovery has last rebuilt the directory. */
-  readonly rebuilt?: { readonly epoch: number; readonly groups: readonly string[] } | undefined;
+  /** What the last recovery of the directory knew. */
+  readonly rebuilt?: RebuiltMap | undefined;
   /** Of the last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
@@ -175,6 +183,19 @@ export function isUnrecovered(map: ShardMap, group: string): boolean {
   const { rebuilt } = map;
   if (rebuilt === undefined || !isRetired(map, group) || rebuilt.groups.includes(group)) return false;
   return epochOfGroup(group) < rebuilt.epoch;
+}
+
+/**
+ * Whether a host has replicas from before a recovery that did not know the host. They have no tombstones, and their logs
+ * may differ from those of the recovered groups under the same member ids.
+ * @param followed See `HostNote.followedRebuild`.
+ */
+export function isUnknownHost(
+  { rebuilt }: Pick<ShardMap, 'rebuilt'>,
+  host: string,
+  followed: number | undefined,
+): boolean {
+  return rebuilt !== undefined && followed !== undefined && followed < rebuilt.epoch && !rebuilt.hosts.includes(host);
 }
 
 /** The epoch in which a group was created. 0 for the first group and the directory. */

@@ -15,6 +15,8 @@ interface Stored {
   readonly hosts?: readonly KnownHost[];
   /** Of the first map that the host has seen with these hosts. */
   readonly epoch?: number;
+  /** The epoch of `ShardMap.rebuilt`. */
+  readonly rebuilt?: number | undefined;
 }
 
 type NotingHost = Pick<RaftHost, 'id' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
@@ -46,6 +48,14 @@ export class HostNote {
   get knownHosts(): { readonly epoch: number; readonly ids: readonly string[] } {
     const { epoch = 0, hosts = [] } = this.#stored;
     return { epoch, ids: hosts.map(([id]) => id) };
+  }
+
+  /**
+   * The epoch of the last recovery of the directory that the host has followed, or 0. Undefined if the host has no
+   * replicas from any map.
+   */
+  get followedRebuild(): number | undefined {
+    return this.hasSeenMap && this.#host.listGroups().length > 0 ? (this.#stored.rebuilt ?? 0) : undefined;
   }
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
@@ -84,7 +94,8 @@ export class HostNote {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
     const hosts = hostsToNote(map);
     const epoch = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) ? this.knownHosts.epoch : map.epoch;
-    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts, epoch };
+    const rebuilt = map.rebuilt?.epoch ?? this.#stored.rebuilt;
+    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts, epoch, rebuilt };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
     // A full disk fails this only once, so that the host goes on to delete obsolete replicas.

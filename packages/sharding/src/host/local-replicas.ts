@@ -1,4 +1,5 @@
 import {
+  type GroupId,
   groupId,
   type GroupOptions,
   type HostedGroup,
@@ -113,11 +114,10 @@ export class LocalReplicas {
   }
 
   async #deleteIfObsolete(replica: HostedGroup, map: ShardMap): Promise<void> {
-    const { host, ownStanding, warn } = this.#options;
+    const { host, warn } = this.#options;
     const { id, state } = replica;
     if (!(await this.#isObsolete(replica, map))) return;
-    const own = state === 'removing' ? undefined : ownStanding(id);
-    const hasKeys = own !== undefined && (own.held.length > 0 || own.leaving !== undefined);
+    const hasKeys = state !== 'removing' && this.#mayHaveKeys(id);
     if (!hasKeys || !isUnrecovered(map, id)) return host.removeGroup(id);
     // The new owner may have got the keys from the recovery, with older values or with none.
     await host.stopGroup(id);
@@ -126,6 +126,14 @@ export class LocalReplicas {
       `${host.id} has a replica of ${id}, which a recovery has not seen. Other groups serve its keys, so it is ` +
         'stopped and kept. IT MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md.',
     );
+  }
+
+  /** Without a leader, a replica does not apply the end of its log, which may give it keys. */
+  #mayHaveKeys(id: GroupId): boolean {
+    const { host, ownStanding } = this.#options;
+    const { log, appliedIndex = 0 } = host.groups.get(id)?.consensusState ?? {};
+    const { held = [], leaving, coming } = ownStanding(id) ?? {};
+    return held.length > 0 || (leaving ?? coming) !== undefined || appliedIndex < (log?.lastIndex ?? 0);
   }
 
   /** A tombstone alone deletes nothing. A log must confirm it: the replica's own, or that of its successors. */

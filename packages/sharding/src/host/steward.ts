@@ -14,7 +14,7 @@ import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import type { ShardPolicy } from '../directory/policy.js';
-import type { ShardMap } from '../directory/shard-map.js';
+import { isUnknownHost, type ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
@@ -24,7 +24,7 @@ import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
 
 export interface StewardOptions {
-  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups'>;
+  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
   readonly directory: DirectoryClient;
   readonly note: HostNote;
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
@@ -62,6 +62,8 @@ export class Steward {
   #otherCluster: string | undefined;
   /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
   #duplicate: string | undefined;
+  /** It lasts until the host restarts, because its groups are stopped. */
+  #unknown: string | undefined;
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
@@ -76,7 +78,7 @@ export class Steward {
 
   /** Why the host is no part of the service, for people. */
   get refusal(): string | undefined {
-    return this.#otherCluster ?? this.#duplicate ?? this.#removal;
+    return this.#unknown ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
   }
 
   /** The time of the clock at which the directory last responded with the map of this host. */
@@ -105,6 +107,8 @@ export class Steward {
     this.#conflict = note.conflictWith(map);
     if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
     this.#confirmedAt = this.#options.clock.now();
+    await this.leaveIfUnknown(map);
+    if (this.#unknown !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#unknown);
     if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
     this.#removal =
       map.forgotten?.includes(host.storeId) === true
@@ -123,6 +127,23 @@ export class Steward {
     await this.#register(map);
     await this.#completeMap(map);
     await raiseGroupVersions(host, map);
+  }
+
+  /**
+   * Stops all groups, and deletes nothing, if a recovery has rebuilt the map without knowing this host.
+   * @param map It must have the id of this host's map.
+   */
+  async leaveIfUnknown(map: Pick<ShardMap, 'rebuilt'>): Promise<void> {
+    const { host, note, replicas, warn } = this.#options;
+    if (!isUnknownHost(map, host.id, note.followedRebuild)) return;
+    if (this.#unknown === undefined) {
+      this.#unknown =
+        `the service was recovered without knowing ${host.id}, so ${host.id} stops its groups and takes no part. ITS ` +
+        'DATA DIRECTORY MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md';
+      warn('unknown', this.#unknown);
+    }
+    await replicas.close();
+    await Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
   }
 
   /**

@@ -19,7 +19,7 @@ const BACKOFF = { max: 250 };
 export interface CompareMapsOptions {
   readonly host: Pick<RaftHost, 'id' | 'clusterId' | 'address' | 'groups' | 'stopGroup'>;
   readonly note: Pick<HostNote, 'mapId' | 'hasSeenMap' | 'addresses'>;
-  readonly steward: Pick<Steward, 'confirmedAt'>;
+  readonly steward: Pick<Steward, 'confirmedAt' | 'leaveIfUnknown'>;
   readonly caller: Omit<RaftClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two reads of the map. */
   readonly interval: number;
@@ -31,7 +31,7 @@ export interface CompareMapsOptions {
  * Compares the map of this host with those of other hosts, because a majority can be wrong in two ways:
  *
  * - Hosts with lost disks may bootstrap a second map. The request tells them of this one (`second-map.ts`).
- * - Hosts that a recovery has declared lost may come back as a majority of their old groups and of the old directory.
+ * - Hosts that a recovery has left out may come back as a majority of their old groups and of the old directory.
  *   The response tells this host which of its replicas to stop.
  *
  * The host asks all others at its start, and later one at a time. While the directory does not confirm the map, it
@@ -90,11 +90,16 @@ async function askAll(
 }
 
 async function ask(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
-  const { host, note } = options;
+  const { host, note, steward } = options;
+  // A host of a second map must not stop the older one.
+  if ([...host.groups.values()].some(({ consensusState }) => consensusState.refusal === 'secondCluster')) return;
   const claim = { host: host.id, cluster: host.clusterId, map: note.mapId };
   try {
-    const { id, lostMembers } = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
-    if (id !== undefined && id === note.mapId) await stopLost(lostMembers, options);
+    const other = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
+    if (other.id !== undefined && other.id === note.mapId) {
+      await steward.leaveIfUnknown(other);
+      await stopLost(other.lostMembers, options);
+    }
   } catch (error) {
     // That host is down or has an older build, or this one closes.
     if (!(error instanceof RaftError)) throw error;

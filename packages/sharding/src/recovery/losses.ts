@@ -7,6 +7,7 @@ import {
   groupOf,
   hostsOf,
   isRetired,
+  isUnknownHost,
   isUnrecovered,
   replicaNumberOf,
   type ShardMap,
@@ -53,8 +54,11 @@ export function assessLosses(
   missing: readonly KeyRange[] = [],
 ): Losses {
   const map = newestMap(responding, lost);
-  // A removed host may still run, but its directory is about to be deleted.
-  const hosts = responding.filter(({ store }) => map.forgotten?.includes(store) !== true);
+  // A removed host may still run, and so may one that an earlier recovery did not know. Neither takes part.
+  const hosts = responding.filter(
+    ({ id, store, followedRebuild }) =>
+      map.forgotten?.includes(store) !== true && !isUnknownHost(map, id, followedRebuild),
+  );
   const isNeeded = ({ group, held }: ReplicaState): boolean =>
     !isRetired(map, group) ||
     (isUnrecovered(map, group) && held.some((range) => missing.some((each) => commonRange(range, each) !== undefined)));

@@ -311,7 +311,8 @@ class Recovery {
       const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
       const epoch = highestEpoch(losses) + 2 * EPOCH_GAP;
       map = completed({ ...map, epoch, recovery, groups: { ...groups, [DIRECTORY]: record } });
-      map = { ...map, rebuilt: { epoch, groups: Object.keys(map.groups) } };
+      const hosts = [...new Set([...Object.keys(map.hosts), ...losses.lost])];
+      map = { ...map, rebuilt: { epoch, groups: Object.keys(map.groups), hosts } };
       return directoryCodec.command.encode({ type: 'recover', map });
     });
     return map;

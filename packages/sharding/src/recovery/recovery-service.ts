@@ -33,6 +33,7 @@ export interface HostState {
   /** Of its note. */
   readonly mapId: string | undefined;
   readonly knownHosts: HostNote['knownHosts'];
+  readonly followedRebuild: number | undefined;
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
@@ -73,7 +74,7 @@ interface Methods {
   /** Tells a host where the directory is now. */
   Learn(request: ShardMap): null;
   /** Two hosts tell each other which map they follow. */
-  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'lostMembers'>;
+  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'lostMembers' | 'rebuilt'>;
   /** The app's `commandAfterRestore` in base64; empty if it has none. */
   RestoreCommand(group: string): string;
 }
@@ -105,8 +106,8 @@ export function recoveryService(site: RecoverySite): MountedService {
       Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
       CompareMaps: method(async (claim: MapClaim) => {
         await site.onClaim(claim);
-        const { id, lostMembers } = site.running().directory.known;
-        return { id, lostMembers };
+        const { id, lostMembers, rebuilt } = site.running().directory.known;
+        return { id, lostMembers, rebuilt };
       }),
       RestoreCommand: method((group: string) =>
         Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
@@ -130,7 +131,8 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const { host, directory } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, knownHosts, addresses } = new HostNote(host);
+  const { mapId, knownHosts, followedRebuild, addresses } = new HostNote(host);
+  const noted = { mapId, knownHosts, followedRebuild, addresses };
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
@@ -143,7 +145,7 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
-  return { id, address, store, zone, mapId, knownHosts, addresses, maps, peers: [...new Set(peers)], replicas };
+  return { id, address, store, zone, ...noted, maps, peers: [...new Set(peers)], replicas };
 }
 
 async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {

@@ -1,5 +1,6 @@
 import { nodeId, type RaftHost } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
+import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
 import type { InitialGroups } from '../host/initial-groups.js';
@@ -45,6 +46,14 @@ async function followsSecondMap(claim: MapClaim, { host, note, directory }: Seco
   // A map gets its id after it has begun. Only a linearizable read shows that it has not got the id of the claim.
   const map = note.mapId === undefined ? await directory.read() : directory.known;
   if (map.id === claim.map || note.conflictWith(map) !== undefined) return false;
-  // Hosts of a second map make claims too. The older map knows those hosts, by the stores that they have lost.
-  return !Object.hasOwn(map.hosts, claim.host) || map.hosts[claim.host]?.store === undefined;
+  // Hosts of a second map make claims too. An older map knows those hosts, or has been recovered without them.
+  return map.rebuilt === undefined && !hasHadHost(map, claim.host);
+}
+
+/** An initial member that has never taken part is in the map too, but without a store. */
+function hasHadHost({ hosts, groups }: ShardMap, id: string): boolean {
+  if (Object.hasOwn(hosts, id)) return hosts[id]?.store !== undefined;
+  return Object.values(groups).some(
+    ({ left, founders }) => left.includes(id) || founders.some((each) => each.id === id),
+  );
 }

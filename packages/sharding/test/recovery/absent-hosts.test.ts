@@ -53,3 +53,44 @@ describe('a host that is down during a recovery of the directory', function () {
     expect(state()).to.equal('stopped');
   });
 });
+
+describe('hosts that no survivor knows', function () {
+  this.timeout(120_000);
+
+  for (const moved of [['main'], ['main', 'directory']])
+    it(`stop and keep their replicas, if they return as the majority of ${moved.join(' and ')}`, async () => {
+      const [service] = await started(THREE, []);
+      await using hosts = service;
+      await hosts.stop('h1');
+      await hosts.start(['h4', 'h5']);
+      for (const group of moved) await hosts.place(group, ['h2', 'h4', 'h5']);
+      await hosts.stop('h4', 'h5');
+      for (const id of ['h2', 'h3']) await hosts.wipe(id);
+      await hosts.start(['h1']);
+      await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+      await hosts.put('b', 'after the recovery');
+
+      await hosts.start(['h4', 'h5']);
+      const statesOn = (id: string): unknown[] =>
+        hosts
+          .host(id)
+          ?.listGroups()
+          .map(({ state }) => state) ?? [];
+      for (const id of ['h4', 'h5']) {
+        await until(`${id} has stopped its groups`, () => statesOn(id).every((state) => state === 'stopped'));
+        expect(statesOn(id)).to.have.length(moved.length);
+        expect(hosts.duties(id)?.problem).to.include(`recovered without knowing ${id}`);
+      }
+      expect(Object.keys((await hosts.admin.map()).hosts)).to.deep.equal(['h1']);
+      expect(await refusalOf(hosts.admin.recover({ hosts: ['h2', 'h3'] }))).to.include('nothing to recover');
+
+      for (const id of ['h4', 'h5']) await hosts.wipe(id);
+      await hosts.start(['h4', 'h5']);
+      await hosts.admin.configure({ automatic: true });
+      await hosts.untilHealthy();
+      await hosts.stop('h4');
+      await hosts.start(['h4']);
+      await hosts.untilHealthy();
+      expect(await hosts.get('b')).to.equal('after the recovery');
+    });
+});

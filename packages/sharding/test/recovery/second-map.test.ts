@@ -92,4 +92,16 @@ describe('a host that is told of a map', function () {
     await askHost(client, 'mem:h1', 'CompareMaps', claim, 30_000);
     await untilStopped(hosts, ['h1']);
   });
+
+  it('goes on if its directory has been recovered', async () => {
+    const [service] = await started(['h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h2', 'h3');
+    await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    const claim = { host: 'h9', cluster: hosts.host('h1')?.clusterId ?? '', map: 'f'.repeat(32) };
+    await askHost(client, 'mem:h1', 'CompareMaps', claim, 30_000);
+    expect(hosts.warnings.join('\n')).not.to.include('second map');
+    expect(await hosts.get('a')).to.equal('first');
+  });
 });
