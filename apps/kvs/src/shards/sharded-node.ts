@@ -24,6 +24,7 @@ import { ShardedKvsApp } from './sharded-app.js';
 import type { Seer } from '../watch/sight.js';
 import { WatchService } from '../watch/watch-service.js';
 import { Troubles } from './troubles.js';
+import { tlsOnly } from './tls-only.js';
 
 const STANDING = encodeQuestion({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
@@ -219,8 +220,9 @@ export function composeSharded(
         throw new InvalidArgumentError(
           'accessFile goes with shards only if shardTokenFile names a token of the role admin: nodes move keys',
         );
-      const clients = new AnyClientTransport(security.tls);
-      security.onTls((tls) => clients.reload(tls));
+      const transport = new AnyClientTransport(security.tls);
+      security.onTls((tls) => transport.reload(tls));
+      const clients = security.tls === undefined ? transport : tlsOnly(transport);
       const caller = credential === undefined ? {} : { credential };
       await duties.begin(host, { clients, ...caller });
       const writes = new OwnWrites((group) => host.groups.get(group), STANDING);

@@ -33,7 +33,7 @@ export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promi
   const allowEmpty = options.allowEmpty === true;
   const result = await admin.recover({ hosts, group, allowEmpty, timeout });
   call.show(
-    () => linesOf(result, allowEmpty),
+    () => linesOf(result, hosts, allowEmpty),
     () => result,
   );
   const isLeft = result.unavailable.some((each) => (group ?? each.group) === each.group);
@@ -47,7 +47,11 @@ export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promi
   return EXIT.failed;
 }
 
-function linesOf({ recovered, unavailable, waiting, missing, map }: RecoveryResult, allowEmpty: boolean): string[] {
+function linesOf(
+  { recovered, unavailable, waiting, missing, map }: RecoveryResult,
+  lost: readonly string[],
+  allowEmpty: boolean,
+): string[] {
   const rows = recovered.map(({ group, host, lastIndex }) => [
     ...[group, host],
     lastIndex === 0 ? 'no replica has survived' : `writes after entry ${lastIndex}`,
@@ -61,7 +65,7 @@ function linesOf({ recovered, unavailable, waiting, missing, map }: RecoveryResu
     ...waiting.map((group) => `WAITING: ${group} serves no key until the rest is recovered`),
     ...missing.map((range) => `LOST: no group has all keys from ${describeRange(range)} (${range.group}, ${state})`),
     ...Object.entries(map?.hosts ?? {})
-      .filter(([, { isLost }]) => isLost === true)
+      .filter(([id, { isLost }]) => isLost === true && lost.includes(id))
       .map(
         ([id]) =>
           `DRAINED: ${id} is still a member of groups. It gets replicas again if it joins with an empty directory`,

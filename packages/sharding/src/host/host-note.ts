@@ -19,7 +19,7 @@ interface Stored {
   readonly rebuilt?: number | undefined;
 }
 
-type NotingHost = Pick<RaftHost, 'id' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
+type NotingHost = Pick<RaftHost, 'id' | 'storeId' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
 
 /** What a host stores about its service: which map it follows, and where other hosts are. */
 export class HostNote {
@@ -84,7 +84,11 @@ export class HostNote {
 
   /** A host without an id in its note has shards only of a map that knows the host. */
   #fits(map: ShardMap): boolean {
-    const { id } = this.#host;
+    const { id, storeId, groups } = this.#host;
+    // The map that the host has followed was still without an id. One with an id is that map only if it has this store.
+    const hasData = [...groups.values()].some(({ consensusState }) => consensusState.seated);
+    if (map.id !== undefined && this.hasSeenMap && hasData)
+      return Object.hasOwn(map.hosts, id) && (map.hosts[id]?.store ?? storeId) === storeId;
     if (Object.hasOwn(map.hosts, id) || Object.values(map.groups).some(({ left }) => left.includes(id))) return true;
     return !this.#host.listGroups().some((group) => isLaterGroup(group.id));
   }

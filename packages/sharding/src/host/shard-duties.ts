@@ -218,7 +218,6 @@ export class ShardDuties implements AsyncDisposable {
       askRegistered: (map) => surveyHost(host.id, map, groups),
       askCluster: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
       warn,
-      raiseVersion: (map, version) => groups.call(DIRECTORY, map, (client) => client.raiseClusterVersion(version)),
       founding: {
         ...{
           group: first,

@@ -35,8 +35,6 @@ export interface StewardOptions {
   /** Asks the directory for its cluster id. */
   readonly askCluster: (map: ShardMap) => Promise<string>;
   readonly warn: Warn;
-  /** Asks the leader of the directory to raise its cluster version. */
-  readonly raiseVersion: (map: ShardMap, version: number) => Promise<unknown>;
   /** What the map begins with. */
   readonly founding: {
     readonly group: string;
@@ -117,7 +115,7 @@ export class Steward {
     if (this.#removal === undefined) await this.#refuseDuplicate(map);
     await note.record(map);
     if (map.epoch === 0) {
-      if (this.#ledDirectory !== undefined) await this.#raiseVersion(map);
+      await this.#raiseVersion();
       await this.#createMap();
       return;
     }
@@ -198,7 +196,7 @@ export class Steward {
         await directory.change({ type: 'configure', policy: { automatic: true, ...policy }, unlessSet: true });
     } else if ((this.#ledDirectory?.clusterVersion ?? 0) >= MAP_ID_SINCE)
       await directory.change({ type: 'identify', id: drawHex128(() => clock.random()) });
-    else if (note.isNewService) await this.#raiseVersion(map);
+    else if (note.isNewService) await this.#raiseVersion();
   }
 
   get #ownDirectory(): RaftGroup | undefined {
@@ -212,12 +210,15 @@ export class Steward {
     return state?.role === 'leader' ? state.configuration : undefined;
   }
 
-  /** It succeeds once every member of the directory is connected, and has a build that knows the version. */
-  async #raiseVersion(map: ShardMap): Promise<void> {
-    const own = this.#ownDirectory;
-    if (own === undefined || own.consensusState.configuration.clusterVersion >= MAP_ID_SINCE) return;
+  /**
+   * The leader of a new directory raises its version, unless a connected member has an older build. It waits for no
+   * member that is down: until the map has an id, no host can tell it from a second map.
+   */
+  async #raiseVersion(): Promise<void> {
+    if ((this.#ledDirectory?.clusterVersion ?? MAP_ID_SINCE) >= MAP_ID_SINCE) return;
     try {
-      await (map.epoch === 0 ? own.raiseClusterVersion(MAP_ID_SINCE) : this.#options.raiseVersion(map, MAP_ID_SINCE));
+      const change = { type: 'clusterVersion', version: MAP_ID_SINCE, ignoresAbsent: true } as const;
+      await this.#ownDirectory?.changeConfiguration([change]);
     } catch (error) {
       if (!(error instanceof RaftError) || !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
     }

@@ -146,9 +146,9 @@ describe('the replicas of a host', () => {
 });
 
 describe('the note of a host', () => {
-  function noting(id: string, groups: readonly string[]) {
+  function noting(id: string, groups: readonly string[], running = new Map()) {
     const host = {
-      ...{ id, note: undefined as string | undefined, groups: new Map() },
+      ...{ id, storeId: STORE, note: undefined as string | undefined, groups: running },
       listGroups: () => groups.map((each) => ({ id: each })),
       writeNote: async (note: string) => void (host.note = note),
     };
@@ -170,6 +170,15 @@ describe('the note of a host', () => {
     expect(noting('h9', ['main'])().conflictWith(map)).to.equal(undefined);
     const forgotten = { ...map, groups: { main: group(['h2'], ['h9']) } };
     expect(noting('h9', ['shard-4'])().conflictWith(forgotten)).to.equal(undefined);
+  });
+
+  it('without an id, refuses a map with an id that knows another store of a host with data', async () => {
+    const start = noting('h1', ['main'], new Map([['main', { consensusState: { seated: true } }]]));
+    await start().record(map);
+    const withStore = (store: string): ShardMap => ({ ...map, id: 'one', hosts: { h1: { address: 'mem:h1', store } } });
+    expect(start().conflictWith(withStore(STORE))).to.equal(undefined);
+    for (const other of [withStore('b'.repeat(32)), { ...map, id: 'one', hosts: {} }])
+      expect(start().conflictWith(other)).to.include('belongs to another map');
   });
 
   it('has the addresses of other hosts, as many as fit', async () => {

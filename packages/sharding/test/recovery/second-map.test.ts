@@ -21,7 +21,7 @@ async function withSecondMap(ids: readonly string[]): Promise<Hosts> {
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
   await hosts.start(ids);
-  await until('there is a second map', () => ids.every((id) => hosts.directory(id).known.epoch > 0));
+  await until('there is a second map', () => ids.every((id) => hosts.host(id)?.note?.includes('"map"')));
   return hosts;
 }
 
@@ -51,7 +51,6 @@ describe('initial members that lose their disks together', function () {
 
   it('stop their second map as soon as an older host is back, also after a restart', async () => {
     await using hosts = await withSecondMap(THREE);
-    await until('the second map has an id', () => THREE.every((id) => hosts.host(id)?.note?.includes('"map"')));
     await hosts.start(['h4']);
     await untilStopped(hosts, THREE);
     expect(hosts.warnings.join('\n')).to.include('h4 knows this address from an older map');
@@ -68,11 +67,10 @@ describe('initial members that lose their disks together', function () {
     expect(await hosts.get('z')).to.equal('second');
   });
 
-  it('stop a second map that has no id, because one of them is down', async () => {
+  it('stop their second map on each host, also if one of them was down during its bootstrap', async () => {
     await using hosts = await withSecondMap(['h1', 'h2']);
     await hosts.start(['h4']);
-    await until('the second map has no majority', () => failuresOf(hosts, ['h1', 'h2']).some(Boolean));
-    expect(hosts.warnings.join('\n')).to.include('follows a second map');
+    await untilStopped(hosts, ['h1', 'h2']);
   });
 });
 
