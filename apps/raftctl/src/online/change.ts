@@ -47,7 +47,7 @@ export async function makeChangeAsked(
     change.type === 'add' ? [change.id] : change.type === 'replace' ? [change.by.id] : [],
   );
   if (added.length > 0 && call.namedGroup !== undefined)
-    await (await import('./hosts.js')).checkNewMembers(call, added);
+    await (await import('./new-members.js')).checkNewMembers(call.connection, added);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
   if (json || options.yes === true || !isAttended || !changes.some(isForEver)) return makeChange(call, changes);
   const status = await client.status();

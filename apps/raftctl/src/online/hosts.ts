@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli-kit';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
-import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
 import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import type { ChangeFlags } from './change.js';
@@ -53,23 +52,6 @@ async function advising(call: HostCall, health: ServiceHealth, change: Promise<n
     if (code !== EXIT.ok && !call.json)
       for (const line of recoveryAdvice(health)) call.terminal.note(`raftctl: ${line}`);
   }
-}
-
-/**
- * A host creates the replica of a later shard only if the map places it there. Any other member would never get data.
- * @throws {InvalidArgumentError} if one of the hosts would be such a member.
- */
-export async function checkNewMembers({ connection }: HostCall, ids: readonly string[]): Promise<void> {
-  await using admin = new ShardAdmin(connection);
-  const { map } = (await admin.healthIfSharded()) ?? {};
-  const { group } = connection;
-  const record = map !== undefined && group !== map.first && group !== map.directory ? map.groups[group] : undefined;
-  const unplaced = ids.find((id) => record !== undefined && !hostsOf(record).includes(hostOfReplica(memberId(id))));
-  if (unplaced !== undefined)
-    throw new InvalidArgumentError(
-      `the map does not place ${group} on ${unplaced}, so ${unplaced} would get no replica of it. ` +
-        'Replicas of shards move by "raftctl shards apply", "remove" and "replace"',
-    );
 }
 
 /** Hosts register their own addresses. @throws {InvalidArgumentError} if the map contradicts the given one. */
