@@ -72,3 +72,5 @@ export { readShards, type ReadShardsOptions } from './backup/read-shards.js';
 export { saveBackup } from './backup/save-backup.js';
 /** @internal */
 export { withRelay } from './relay/relay-transport.js';
+/** @internal */
+export { type ForkedHost, forkMap } from './recovery/fork-map.js';

@@ -373,6 +373,20 @@ export const SHARDING: readonly Mutant[] = [
     'return !hasHadHost',
   ),
   sharding(
+    'a-recovery-goes-on-below-an-earlier-one',
+    'rule 24',
+    'recovery/recover',
+    '    knownHosts.epoch,',
+    '    Math.min(0, knownHosts.epoch),',
+  ),
+  sharding(
+    'a-host-with-an-old-map-is-not-told',
+    'a recovery keeps the newest log',
+    'recovery/compare-maps',
+    'map.epoch > other.epoch',
+    'map.epoch < other.epoch',
+  ),
+  sharding(
     'lost-replicas-go-on',
     'removed members get no majority',
     'recovery/compare-maps',

@@ -6,7 +6,7 @@ import type { Call } from '../command.js';
 import { confirmDataLoss } from './confirm-data-loss.js';
 import { recover, type Recovered, type RecoveredMember } from './recover.js';
 import { groupText } from './replicas.js';
-import { recoveredShards, shardLines } from './recovered-shards.js';
+import { shardLines } from './recovered-shards.js';
 import { snapshotFolder } from './snapshot-folder.js';
 
 interface RecoverFlags {
@@ -65,10 +65,10 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
       { from: directory, isDamaged: options.damaged === true, into, snapshots, openSnapshots },
       members,
     );
-    const shards = await recoveredShards(into, newSnapshots ?? path.join(into, 'snapshots'));
+    const { shards } = recovered;
     call.show(
       () => [...linesOf(recovered, into), ...(shards === undefined ? [] : shardLines(shards))],
-      () => ({ ...recovered, shards, directory: path.resolve(into) }),
+      () => ({ ...recovered, directory: path.resolve(into) }),
     );
     return EXIT.ok;
   } finally {

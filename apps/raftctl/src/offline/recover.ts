@@ -32,9 +32,11 @@ import {
   validateConfiguration,
 } from '@lolraft/raft-core';
 import { hostOfReplica, replicaId, resolveMember, storedMemberName } from '@lolraft/raft-core/internal';
+import { DIRECTORY } from '@lolraft/sharding';
 import { checkMemberAddress } from '@lolraft/transport-kit';
+import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from './replicas.js';
-import { type MissingEntries, openDamagedSurvivor, openSurvivor } from './survivor.js';
+import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
 
 /** Who is to be in the recovered cluster beside the survivor: learners, for they have nothing yet. */
 export interface RecoveredMember {
@@ -72,6 +74,8 @@ export interface Recovered {
   readonly missing: readonly MissingEntries[];
   /** What else was wrong with it, for people. */
   readonly problems: readonly string[];
+  /** Undefined if the directory is not of a service with shards. */
+  readonly shards?: RecoveredShards | undefined;
 }
 
 /**
@@ -111,10 +115,13 @@ export async function recover(
     try {
       const { store } = await target.load();
       await target.bind({ cluster, node });
+      const { map, shards } = (await survivingShards(survivor, places.snapshots)) ?? {};
+      const configurationOf = ({ group, configuration }: SurvivingGroup): Configuration =>
+        recoveredConfiguration(configuration, memberIn(group), members, store);
       const recovered: RecoveredGroup[] = [];
       for (const surviving of survivor.groups) {
         const { group, snapshot, term, lastIndex, lastTerm } = surviving;
-        const configuration = recoveredConfiguration(surviving.configuration, memberIn(group), members, store);
+        const configuration = configurationOf(surviving);
         const owner = { cluster, group: shownGroup(group).group, node: storedMemberName(memberIn(group)), store };
         const first = withAgreement(configuration, snapshot.configuration);
         const record = await carrySnapshot(snapshot, first, owner, places.snapshots, snapshots);
@@ -122,8 +129,17 @@ export async function recover(
         await target.write([
           { group, snapshot: record, hardState: { term: term + RESTORE_TERM_GAP, votedFor: undefined } },
         ]);
-        for await (const batch of survivor.entries(surviving))
+        let { time } = snapshot;
+        for await (const batch of survivor.entries(surviving)) {
           await target.write([{ group, entries: withMembers(batch, configuration) }]);
+          time = batch.time(batch.lastIndex);
+        }
+        if (map !== undefined && map.epoch > 0 && owner.group === DIRECTORY) {
+          const groups = new Map(survivor.groups.map((each) => [shownGroup(each.group).group, configurationOf(each)]));
+          const host = { id: node, address: configuration.voters[0]?.address ?? '', store, groups };
+          const last = EntryBatch.pack(lastIndex + 1, lastTerm, time, forkEntries(map, host, configuration));
+          await target.write([{ group, entries: [last] }]);
+        }
         recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();
@@ -131,7 +147,7 @@ export async function recover(
       await syncDirectory(path.dirname(into));
       const { problems } = survivor;
       const missing = survivor.missing.map((each) => ({ ...each, ...shownGroup(each.group) }));
-      return { cluster, formerCluster, node, store, groups: recovered, missing, problems };
+      return { cluster, formerCluster, node, store, groups: recovered, missing, problems, shards };
     } finally {
       await target.close();
       await snapshots.close();

@@ -1,19 +1,30 @@
-import { existingFormat } from '@lolraft/data-directory';
-import { AppFailedError, CorruptionError, EntryKind, openResource, tagged } from '@lolraft/raft-core';
+import { randomBytes } from 'node:crypto';
+import {
+  AppFailedError,
+  type Configuration,
+  CorruptionError,
+  encodeConfiguration,
+  EntryKind,
+  openResource,
+  type Proposal,
+  type SnapshotStore,
+  tagged,
+} from '@lolraft/raft-core';
 import {
   describeRange,
   DIRECTORY,
   directoryApp,
   directoryCodec,
   EMPTY_MAP,
+  type ForkedHost,
+  forkMap,
   isLaterGroup,
   type ShardMap,
   type ShardRange,
   shardsOf,
 } from '@lolraft/sharding';
-import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { shownGroup } from './replicas.js';
-import { openSurvivor, type Survivor, type SurvivingGroup } from './survivor.js';
+import type { Survivor, SurvivingGroup } from './survivor.js';
 
 /** What a recovered data directory has of a service with shards. */
 export interface RecoveredShards {
@@ -24,31 +35,46 @@ export interface RecoveredShards {
   readonly lostHosts: readonly string[];
 }
 
-/** Undefined if the directory is not of a service with shards. */
-export async function recoveredShards(directory: string, snapshots: string): Promise<RecoveredShards | undefined> {
-  const survivor = await openSurvivor(await existingFormat(directory), directory);
-  try {
-    const groups = new Map(survivor.groups.map((each) => [shownGroup(each.group).group as string, each]));
-    const own = groups.get(DIRECTORY);
-    const map = own === undefined ? EMPTY_MAP : await replayMap(survivor, own, snapshots);
-    if (map.epoch === 0 && ![...groups.keys()].some(isLaterGroup)) return undefined;
-    return {
-      hasMap: map.epoch > 0,
-      lacking: shardsOf(map, { from: '' }).filter(({ group }) => !groups.has(group)),
-      lostHosts: Object.keys(map.hosts).filter((id) => id !== survivor.identity.node),
-    };
-  } finally {
-    await survivor.close();
-  }
+/**
+ * Reads the map that a survivor has. Undefined if the survivor is not of a service with shards.
+ * @param snapshots Those of the survivor.
+ */
+export async function survivingShards(
+  survivor: Survivor,
+  snapshots: SnapshotStore | undefined,
+): Promise<{ readonly map: ShardMap; readonly shards: RecoveredShards } | undefined> {
+  const groups = new Map(survivor.groups.map((each) => [shownGroup(each.group).group as string, each]));
+  const own = groups.get(DIRECTORY);
+  const map = own === undefined ? EMPTY_MAP : await replayMap(survivor, own, snapshots);
+  if (map.epoch === 0 && ![...groups.keys()].some(isLaterGroup)) return undefined;
+  const lacking = shardsOf(map, { from: '' }).filter(({ group }) => !groups.has(group));
+  const lostHosts = Object.keys(map.hosts).filter((id) => id !== survivor.identity.node);
+  return { map, shards: { hasMap: map.epoch > 0, lacking, lostHosts } };
+}
+
+/** The entries that end the log of the recovered directory of shards: see `forkMap`. */
+export function forkEntries(map: ShardMap, host: ForkedHost, configuration: Configuration): Proposal[] {
+  const { command, clusterVersion } = forkMap(map, host, randomBytes(16).toString('hex'));
+  const entry = (kind: EntryKind, payload: Uint8Array): Proposal => ({ kind, session: 0, sequence: 0, payload });
+  const raised = encodeConfiguration({ ...configuration, clusterVersion });
+  return [
+    ...(configuration.clusterVersion < clusterVersion ? [entry(EntryKind.Configuration, raised)] : []),
+    entry(EntryKind.Command, command),
+  ];
 }
 
 /** Empty if the group is not a directory of shards: any app may have a group of that name. */
-async function replayMap(survivor: Survivor, group: SurvivingGroup, folder: string): Promise<ShardMap> {
+async function replayMap(
+  survivor: Survivor,
+  group: SurvivingGroup,
+  snapshots: SnapshotStore | undefined,
+): Promise<ShardMap> {
   const app = directoryApp();
-  const snapshots = new FsSnapshots(folder);
   try {
     const record = tagged(group.snapshot);
     if (record !== undefined) {
+      // The recovery fails without them, and says why.
+      if (snapshots === undefined) return EMPTY_MAP;
       const resource = await openResource(snapshots.open(record.tag));
       try {
         await app.install({ ...record, read: () => resource.state });
@@ -71,13 +97,11 @@ async function replayMap(survivor: Survivor, group: SurvivingGroup, folder: stri
   } catch (error) {
     if (error instanceof AppFailedError || error instanceof CorruptionError) return EMPTY_MAP;
     throw error;
-  } finally {
-    await snapshots.close();
   }
 }
 
 export function shardLines({ hasMap, lacking, lostHosts }: RecoveredShards): string[] {
-  const hosts = hasMap ? lostHosts.map((id) => `--host ${id}`).join(' ') : '--host ID';
+  const hosts = lostHosts.length > 0 ? lostHosts.map((id) => `--host ${id}`).join(' ') : '--host ID';
   const lines = hasMap
     ? lacking.map((shard) => `MISSING: the keys from ${describeRange(shard)} (group ${shard.group})`)
     : ['MISSING: the map of shards, and every shard that is not listed above'];

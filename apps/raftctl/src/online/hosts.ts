@@ -76,10 +76,11 @@ async function renew(admin: ShardAdmin, call: HostCall, id: string): Promise<num
 
 async function untilUp(
   admin: ShardAdmin,
-  { namedTimeout = NEW_HOST_TIMEOUT }: HostCall,
+  { namedTimeout = NEW_HOST_TIMEOUT, terminal, json }: HostCall,
   id: string,
 ): Promise<ShardMap> {
-  for (const deadline = performance.now() + namedTimeout; ; ) {
+  const deadline = performance.now() + namedTimeout;
+  for (let isFirst = true; ; isFirst = false) {
     const { map, hosts } = await admin.health();
     if (hosts.some((host) => host.id === id && host.problem === undefined)) return map;
     if (performance.now() >= deadline)
@@ -87,6 +88,7 @@ async function untilUp(
         'not_applied',
         `${id} has not joined the service: start it with --join and --shards, then run this again`,
       );
+    if (isFirst && !json) terminal.note(`raftctl: waits for ${id}: start it with --join and --shards`);
     await sleep(INTERVAL);
   }
 }

@@ -4,6 +4,9 @@ import { groupOf, isLaterGroup, type ShardMap } from '../directory/shard-map.js'
 /** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
 const HOST_BYTES = 2_200;
 
+/** A recovery must go on above the epochs that survivors have seen, but a write for each epoch would cost too much. */
+const EPOCH_LAG = 1_000;
+
 type KnownHost = readonly [id: string, address: string];
 
 /** As JSON in the data directory. */
@@ -13,7 +16,7 @@ interface Stored {
   readonly isNewService?: true | undefined;
   /** Hosts of the map, those of the directory first. */
   readonly hosts?: readonly KnownHost[];
-  /** Of the first map that the host has seen with these hosts. */
+  /** Of a map with these hosts, less than `EPOCH_LAG` before the last one that the host has seen. */
   readonly epoch?: number;
   /** The epoch of `ShardMap.rebuilt`. */
   readonly rebuilt?: number | undefined;
@@ -97,7 +100,9 @@ export class HostNote {
   async record(map: ShardMap): Promise<void> {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
     const hosts = hostsToNote(map);
-    const epoch = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) ? this.knownHosts.epoch : map.epoch;
+    const noted = this.knownHosts.epoch;
+    const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;
+    const epoch = isCurrent ? noted : map.epoch;
     const rebuilt = map.rebuilt?.epoch ?? this.#stored.rebuilt;
     const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts, epoch, rebuilt };
     const text = JSON.stringify(next);

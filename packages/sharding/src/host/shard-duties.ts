@@ -236,8 +236,8 @@ export class ShardDuties implements AsyncDisposable {
     conductor.start();
     steward.start();
     this.#monitor?.start();
-    compareMaps({ host, note, steward, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
-      onTrouble?.('the comparison of maps with other hosts', error),
+    compareMaps({ host, note, steward, directory, caller, interval, warn, signal: end.signal }).catch(
+      (error: unknown) => onTrouble?.('the comparison of maps with other hosts', error),
     );
     return directory;
   }

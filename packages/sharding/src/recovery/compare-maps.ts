@@ -1,13 +1,15 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { type Clock, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { type Clock, groupId, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import type { DirectoryClient } from '../client/directory-client.js';
+import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
 import type { Steward } from '../host/steward.js';
 import { askHost } from './recovery-service.js';
 
-/** Milliseconds between two requests while the directory confirms the map. */
-const ROTATION = 10_000;
+/** Intervals between two requests while the directory confirms the map: 10 s by default. */
+const ROTATION_INTERVALS = 20;
 const TIMEOUT = 2_000;
 /** Intervals without a response of the directory, after which its hosts may have lost their disks. */
 const UNCONFIRMED_INTERVALS = 3;
@@ -20,6 +22,7 @@ export interface CompareMapsOptions {
   readonly host: Pick<RaftHost, 'id' | 'clusterId' | 'address' | 'groups' | 'stopGroup'>;
   readonly note: Pick<HostNote, 'mapId' | 'hasSeenMap' | 'addresses'>;
   readonly steward: Pick<Steward, 'confirmedAt' | 'leaveIfUnknown'>;
+  readonly directory: Pick<DirectoryClient, 'known'>;
   readonly caller: Omit<RaftClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two reads of the map. */
   readonly interval: number;
@@ -34,11 +37,11 @@ export interface CompareMapsOptions {
  * - Hosts that a recovery has left out may come back as a majority of their old groups and of the old directory.
  *   The response tells this host which of its replicas to stop.
  *
- * The host asks all others at its start, and later one at a time. While the directory does not confirm the map, it
- * keeps asking the hosts that could bootstrap.
+ * The host asks all others at its start, and later one at a time, or all if it leads the directory. While the directory
+ * does not confirm the map, it keeps asking the hosts that could bootstrap. It gives its map to a host with an older one.
  */
 export async function compareMaps(options: CompareMapsOptions): Promise<void> {
-  const { caller, interval, signal } = options;
+  const { host, caller, interval, signal } = options;
   const { clock } = caller;
   const repeats = (index: number): boolean => index < FIRST_HOSTS && isUnconfirmed(options);
   await askAll(otherHosts(options), options, repeats);
@@ -46,10 +49,11 @@ export async function compareMaps(options: CompareMapsOptions): Promise<void> {
   for (let round = 0; !signal.aborted; ) {
     await waitFor(clock, interval, signal);
     if (isUnconfirmed(options)) await askAll(otherHosts(options).slice(0, FIRST_HOSTS), options, repeats);
-    else if (clock.now() - askedAt >= ROTATION) {
+    else if (clock.now() - askedAt >= ROTATION_INTERVALS * interval) {
       const others = otherHosts(options);
       const next = round++ % others.length;
-      await askAll(others.slice(next, next + 1), options, () => false);
+      const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
+      await askAll(isLeader ? others : others.slice(next, next + 1), options, () => false);
       askedAt = clock.now();
     }
   }
@@ -90,7 +94,7 @@ async function askAll(
 }
 
 async function ask(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
-  const { host, note, steward } = options;
+  const { host, note, steward, directory } = options;
   // A host of a second map must not stop the older one.
   if ([...host.groups.values()].some(({ consensusState }) => consensusState.refusal === 'secondCluster')) return;
   const claim = { host: host.id, cluster: host.clusterId, map: note.mapId };
@@ -99,6 +103,9 @@ async function ask(client: RaftClient, address: string, options: CompareMapsOpti
     if (other.id !== undefined && other.id === note.mapId) {
       await steward.leaveIfUnknown(other);
       await stopLost(other.lostMembers, options);
+      // The directory may have left all hosts which that one knows. It would then take the directory for lost.
+      const map = directory.known;
+      if (map.id === other.id && map.epoch > other.epoch) await askHost(client, address, 'Learn', map, TIMEOUT);
     }
   } catch (error) {
     // That host is down or has an older build, or this one closes.

@@ -26,7 +26,7 @@ import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecov
 import { askHost, type HostState } from './recovery-service.js';
 
 /** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
-const EPOCH_GAP = 1_000_000;
+export const EPOCH_GAP = 1_000_000;
 /** Times that the map or a log may change under a recovery. */
 const MAX_ATTEMPTS = 20;
 const TIMEOUT = 60_000;
@@ -362,7 +362,8 @@ function isLostTarget({ map, lost }: Losses, id: string): boolean {
 
 /** Numbers of moves, of groups and of replicas are epochs too. */
 function highestEpoch({ hosts }: Losses): number {
-  const numbersOf = ({ maps, replicas }: HostState): number[] => [
+  const numbersOf = ({ maps, knownHosts, replicas }: HostState): number[] => [
+    knownHosts.epoch,
     ...maps.map(({ epoch }) => epoch),
     ...replicas.flatMap(({ lastMove, group, id }) => [lastMove, epochOfGroup(group), numberOfReplica(id)]),
   ];

@@ -74,7 +74,7 @@ interface Methods {
   /** Tells a host where the directory is now. */
   Learn(request: ShardMap): null;
   /** Two hosts tell each other which map they follow. */
-  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'lostMembers' | 'rebuilt'>;
+  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'epoch' | 'lostMembers' | 'rebuilt'>;
   /** The app's `commandAfterRestore` in base64; empty if it has none. */
   RestoreCommand(group: string): string;
 }
@@ -106,8 +106,10 @@ export function recoveryService(site: RecoverySite): MountedService {
       Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
       CompareMaps: method(async (claim: MapClaim) => {
         await site.onClaim(claim);
-        const { id, lostMembers, rebuilt } = site.running().directory.known;
-        return { id, lostMembers, rebuilt };
+        const { host, directory } = site.running();
+        // A host that has restarted has only its note, until it reaches the directory.
+        const { id = new HostNote(host).mapId, epoch, lostMembers, rebuilt } = directory.known;
+        return { id, epoch, lostMembers, rebuilt };
       }),
       RestoreCommand: method((group: string) =>
         Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
@@ -172,7 +174,8 @@ async function createEmpty(
       );
     await host.removeGroup(group);
   }
-  for (let replica = least; ; replica++)
+  // The store does not say which number it has had last, and that may be far ahead.
+  for (let replica = least, step = 1; ; replica += step, step *= 2)
     try {
       await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica });
       return { lastTerm: 0, lastIndex: 0 };

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { ShardAdmin } from '../../src/index.js';
 import { type Hosts, until } from '../support/hosts.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';
 
@@ -56,6 +57,19 @@ describe('a host that is down during a recovery of the directory', function () {
 
 describe('hosts that no survivor knows', function () {
   this.timeout(120_000);
+
+  it('give their map to a host that was away, so that no recovery leaves them out while they run', async () => {
+    const [service] = await started(THREE, []);
+    await using hosts = service;
+    await hosts.stop('h1');
+    await hosts.start(['h4', 'h5']);
+    for (const group of Object.keys((await hosts.admin.map()).groups)) await hosts.place(group, ['h2', 'h4', 'h5']);
+    for (const id of ['h2', 'h3']) await hosts.wipe(id);
+    await hosts.start(['h1']);
+    await until('h1 knows h4', () => hosts.directory('h1').known.hosts['h4']);
+    await using admin = new ShardAdmin({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    expect(await refusalOf(admin.recover({ hosts: ['h2', 'h3'] }))).to.include('nothing to recover');
+  });
 
   for (const moved of [['main'], ['main', 'directory']])
     it(`stop and keep their replicas, if they return as the majority of ${moved.join(' and ')}`, async () => {

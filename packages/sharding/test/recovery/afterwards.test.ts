@@ -44,6 +44,18 @@ describe('after a recovery', function () {
     expect((await hosts.admin.map()).policy?.maxChanges).to.equal(2);
   });
 
+  it('the next one goes on above its epochs, also from a host that has only its note', async () => {
+    const [service] = await started(['h4']);
+    await using hosts = service;
+    await hosts.stop('h2', 'h3');
+    const { epoch = 0 } = (await hosts.admin.recover({ hosts: ['h2', 'h3'] })).map ?? {};
+    await until('h4 has noted the recovery', () => hosts.host('h4')?.note?.includes('"rebuilt"'));
+    await hosts.stop('h1', 'h4', 'h5');
+    await hosts.start(['h4']);
+    const { map } = await hosts.admin.recover({ hosts: ['h1', 'h5'], allowEmpty: true });
+    expect(map?.epoch).to.be.above(epoch + 1_000_000);
+  });
+
   it('a removed host that still runs has no shard', async () => {
     const [service, group] = await started(['h4']);
     await using hosts = service;

@@ -1,0 +1,53 @@
+import { type Configuration, membersOf } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
+import { directoryCodec } from '../directory/directory-app.js';
+import { groupOf, hostsOf, type ShardGroup, type ShardMap } from '../directory/shard-map.js';
+import { RECOVERY_SINCE } from '../group/orders.js';
+import { EPOCH_GAP } from './recover.js';
+
+/** The only host of a cluster that is made of one data directory. */
+export interface ForkedHost {
+  readonly id: string;
+  readonly address: string;
+  readonly store: string;
+  /** By group: the configuration in which the host is the only voter. */
+  readonly groups: ReadonlyMap<string, Configuration>;
+}
+
+/**
+ * The last command of the directory of such a cluster, and the cluster version that it needs. The map gets a new id and
+ * loses all other hosts. Otherwise hosts and clients would take the two clusters for one, and the old one may still run.
+ * @param id Random.
+ */
+export function forkMap(map: ShardMap, host: ForkedHost, id: string): { command: Uint8Array; clusterVersion: number } {
+  const names = new Set([...Object.keys(map.groups), ...host.groups.keys()]);
+  const { address, store } = host;
+  const forked: ShardMap = {
+    ...map,
+    id,
+    // The logs of the groups may know later moves and replicas than the map does.
+    epoch: map.epoch + EPOCH_GAP,
+    hosts: { [host.id]: { address, store, zone: map.hosts[host.id]?.zone } },
+    groups: Object.fromEntries([...names].map((name) => [name, forkGroup(map, name, host)])),
+  };
+  return { command: directoryCodec.command.encode({ type: 'recover', map: forked }), clusterVersion: RECOVERY_SINCE };
+}
+
+/** A group of which the host has no replica is on no host, until a recovery serves its keys again. */
+function forkGroup(map: ShardMap, name: string, host: ForkedHost): ShardGroup {
+  const record = groupOf(map, name);
+  const configuration = host.groups.get(name);
+  const members = configuration === undefined ? [] : membersOf(configuration).map(({ id }) => id);
+  const former = [
+    ...(record === undefined ? [] : [...hostsOf(record), ...record.left]),
+    ...(configuration?.removed ?? []).map(hostOfReplica),
+  ];
+  const numbers = members.map((member) => [hostOfReplica(member), numberOfReplica(member)] as const);
+  const used = Object.entries({ ...record?.replicaNumbers, ...Object.fromEntries(numbers) }).filter(([, n]) => n > 0);
+  return {
+    founders: [],
+    hosts: configuration === undefined ? [] : [host.id],
+    left: [...new Set(former)].filter((id) => !members.some((member) => hostOfReplica(member) === id)),
+    ...(used.length > 0 && { replicaNumbers: Object.fromEntries(used) }),
+  };
+}
