@@ -73,4 +73,4 @@ export { saveBackup } from './backup/save-backup.js';
 /** @internal */
 export { withRelay } from './relay/relay-transport.js';
 /** @internal */
-export { type ForkedHost, forkMap } from './recovery/fork-map.js';
+export { forkCommands, type ForkedHost } from './recovery/fork-map.js';

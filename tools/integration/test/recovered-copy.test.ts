@@ -7,43 +7,70 @@ import { describe, it } from 'mocha';
 import { OpenShell } from './runbooks/open-shell.js';
 import { blocksOf } from './runbooks/pages.js';
 
+/** Runs commands after the functions of the runbooks, and returns what they have printed. */
+async function transcriptOf(commands: string): Promise<string> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'lol-copy-'));
+  const shell = new OpenShell(folder, { CLUSTER: folder, PORT: String((await freePortRange(24)) - 1) });
+  const [functions = ''] = blocksOf('README.md', { hasShards: true, section: undefined });
+  try {
+    await shell.run(functions);
+    await shell.run(commands);
+    return shell.transcript;
+  } catch (error) {
+    throw new Error(`${String(error)}\n${shell.transcript.slice(-4_000)}`, { cause: error });
+  } finally {
+    await shell.close();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
 describe('a copy of one host of a store with shards', function () {
   this.timeout(300_000);
 
   it('runs at another address beside the store, and neither reads nor changes it', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'lol-copy-'));
-    const shell = new OpenShell(folder, { CLUSTER: folder, PORT: String((await freePortRange(24)) - 1) });
-    const [functions = ''] = blocksOf('README.md', { hasShards: true, section: undefined });
-    try {
-      await shell.run(functions);
-      await shell.run(`
-        settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1
-        settings h2 2 "KVS_JOIN=$(address 1)" KVS_SHARDS=1
-        export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
-        start h1; raftctl init; start h2
-        until raftctl shards ls | grep -q '^h2 .* up'; do sleep 0.1; done
-        raftctl shards split m
-        kvs put a live; kvs put z live
-        stop h1
-        raftctl recover "$CLUSTER/h1/data" --into "$CLUSTER/copy" --members "h1=$(address 3)" --yes-i-know | tee said
-        start h1; ready h1
-        settings c 3 KVS_ID=h1 "KVS_DATA_DIR=$CLUSTER/copy" KVS_SHARDS=1 "KVS_MEMBERS=h1=$(address 3)"
-        start c
-        until [ "$(kvs get a --endpoints "$(address 3)")" = live ]; do sleep 0.1; done
-        $(sed -n 's/.*and run: //p' said) --yes-i-know --endpoints "$(address 3)"
-        for key in a z; do kvs put "$key" copy --endpoints "$(address 3)"; done
-        for n in 1 3; do echo "at $n: $(kvs get a --endpoints "$(address $n)") $(kvs get z --endpoints "$(address $n)")"; done
-        for n in c h1 h2; do stop "$n"; done
-      `);
-      expect(shell.transcript)
-        .to.match(/^MISSING: the keys from "m"/m)
-        .and.to.match(/^at 1: live live$/m)
-        .and.to.match(/^at 3: copy copy$/m);
-    } catch (error) {
-      throw new Error(`${String(error)}\n${shell.transcript.slice(-4_000)}`, { cause: error });
-    } finally {
-      await shell.close();
-      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-    }
+    const transcript = await transcriptOf(`
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1
+      settings h2 2 "KVS_JOIN=$(address 1)" KVS_SHARDS=1
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      start h1; raftctl init; start h2
+      until raftctl shards ls | grep -q '^h2 .* up'; do sleep 0.1; done
+      raftctl shards split m
+      kvs put a live; kvs put z live
+      stop h1
+      raftctl recover "$CLUSTER/h1/data" --into "$CLUSTER/copy" --members "h1=$(address 3)" --yes-i-know | tee said
+      start h1; ready h1
+      settings c 3 KVS_ID=h1 "KVS_DATA_DIR=$CLUSTER/copy" KVS_SHARDS=1 "KVS_MEMBERS=h1=$(address 3)"
+      start c
+      until [ "$(kvs get a --endpoints "$(address 3)")" = live ]; do sleep 0.1; done
+      $(sed -n 's/.*and run: //p' said) --yes-i-know --endpoints "$(address 3)"
+      for key in a z; do kvs put "$key" copy --endpoints "$(address 3)"; done
+      for n in 1 3; do echo "at $n: $(kvs get a --endpoints "$(address $n)") $(kvs get z --endpoints "$(address $n)")"; done
+      for n in c h1 h2; do stop "$n"; done
+    `);
+    expect(transcript)
+      .to.match(/^MISSING: the keys from "m"/m)
+      .and.to.match(/^at 1: live live$/m)
+      .and.to.match(/^at 3: copy copy$/m);
+  });
+
+  it('serves a range from the target of a split, if the log of the source lacks its end', async () => {
+    const transcript = await transcriptOf(`
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      start h1; raftctl init; ready h1
+      kvs put z old
+      raftctl shards split m
+      kvs put z new
+      stop h1
+      LC_ALL=C sed -i 's/"type":"round"/"type":"rounD"/' "$CLUSTER"/h1/data/log/*.log
+      raftctl recover "$CLUSTER/h1/data" --into "$CLUSTER/copy" --damaged --yes-i-know
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 "KVS_DATA_DIR=$CLUSTER/copy"
+      start h1
+      kvs dump --timeout 60s
+      stop h1
+    `);
+    expect(transcript)
+      .to.match(/^MISSING: entries \d+ to \d+ of group main/m)
+      .and.to.match(/^{"key":"z","value":"new"}$/m);
   });
 });

@@ -32,7 +32,6 @@ import {
   validateConfiguration,
 } from '@lolraft/raft-core';
 import { hostOfReplica, replicaId, resolveMember, storedMemberName } from '@lolraft/raft-core/internal';
-import { DIRECTORY } from '@lolraft/sharding';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from './replicas.js';
@@ -104,10 +103,14 @@ export async function recover(
       : await openSurvivor(format, places.from);
   try {
     const { node, cluster: formerCluster } = survivor.identity;
-    // Before anything is written.
+    const { map, replicas = survivor.groups, shards } = (await survivingShards(survivor, places.snapshots)) ?? {};
     const memberIn = (group: GroupId): NodeId => replicaId(node, shownGroup(group).replica ?? 0);
-    for (const { group, configuration } of survivor.groups)
-      recoveredConfiguration(configuration, memberIn(group), members, undefined);
+    // The log of a replica that is still catching up does not name its host yet.
+    const [known] = replicas.flatMap(({ group, configuration }) => findMember(configuration, memberIn(group)) ?? []);
+    const named = members ?? (shards && known && [{ id: node, address: known.address }]);
+    // Before anything is written.
+    for (const { group, configuration } of replicas)
+      recoveredConfiguration(configuration, memberIn(group), named, undefined);
     await mkdir(path.dirname(into), { recursive: true });
     const cluster = clusterId(randomBytes(16).toString('hex'));
     const target = await format.open(draft);
@@ -115,11 +118,13 @@ export async function recover(
     try {
       const { store } = await target.load();
       await target.bind({ cluster, node });
-      const { map, shards } = (await survivingShards(survivor, places.snapshots)) ?? {};
       const configurationOf = ({ group, configuration }: SurvivingGroup): Configuration =>
-        recoveredConfiguration(configuration, memberIn(group), members, store);
+        recoveredConfiguration(configuration, memberIn(group), named, store);
+      const groups = new Map(replicas.map((each) => [shownGroup(each.group).group as string, configurationOf(each)]));
+      const address = [...groups.values()][0]?.voters[0]?.address ?? '';
+      const lastEntries = map && forkEntries(map, { id: node, address, store, groups });
       const recovered: RecoveredGroup[] = [];
-      for (const surviving of survivor.groups) {
+      for (const surviving of replicas) {
         const { group, snapshot, term, lastIndex, lastTerm } = surviving;
         const configuration = configurationOf(surviving);
         const owner = { cluster, group: shownGroup(group).group, node: storedMemberName(memberIn(group)), store };
@@ -134,12 +139,9 @@ export async function recover(
           await target.write([{ group, entries: withMembers(batch, configuration) }]);
           time = batch.time(batch.lastIndex);
         }
-        if (map !== undefined && map.epoch > 0 && owner.group === DIRECTORY) {
-          const groups = new Map(survivor.groups.map((each) => [shownGroup(each.group).group, configurationOf(each)]));
-          const host = { id: node, address: configuration.voters[0]?.address ?? '', store, groups };
-          const last = EntryBatch.pack(lastIndex + 1, lastTerm, time, forkEntries(map, host, configuration));
-          await target.write([{ group, entries: [last] }]);
-        }
+        const last = lastEntries?.get(owner.group);
+        if (last !== undefined)
+          await target.write([{ group, entries: [EntryBatch.pack(lastIndex + 1, Math.max(lastTerm, 1), time, last)] }]);
         recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();

@@ -1,23 +1,24 @@
 import { randomBytes } from 'node:crypto';
 import {
   AppFailedError,
-  type Configuration,
   CorruptionError,
   encodeConfiguration,
   EntryKind,
+  isBlank,
   openResource,
   type Proposal,
   type SnapshotStore,
   tagged,
 } from '@lolraft/raft-core';
+import { replicaId } from '@lolraft/raft-core/internal';
 import {
   describeRange,
   DIRECTORY,
   directoryApp,
   directoryCodec,
   EMPTY_MAP,
+  forkCommands,
   type ForkedHost,
-  forkMap,
   isLaterGroup,
   type ShardMap,
   type ShardRange,
@@ -35,6 +36,14 @@ export interface RecoveredShards {
   readonly lostHosts: readonly string[];
 }
 
+export interface SurvivingShards {
+  /** Empty if the survivor has none. */
+  readonly map: ShardMap;
+  /** The groups of the survivor that can be recovered. */
+  readonly replicas: readonly SurvivingGroup[];
+  readonly shards: RecoveredShards;
+}
+
 /**
  * Reads the map that a survivor has. Undefined if the survivor is not of a service with shards.
  * @param snapshots Those of the survivor.
@@ -42,25 +51,34 @@ export interface RecoveredShards {
 export async function survivingShards(
   survivor: Survivor,
   snapshots: SnapshotStore | undefined,
-): Promise<{ readonly map: ShardMap; readonly shards: RecoveredShards } | undefined> {
-  const groups = new Map(survivor.groups.map((each) => [shownGroup(each.group).group as string, each]));
+): Promise<SurvivingShards | undefined> {
+  // A host may end just after it has created a replica, or before it has deleted one.
+  const replicas = survivor.groups.filter(({ group, configuration }) => {
+    const member = replicaId(survivor.identity.node, shownGroup(group).replica ?? 0);
+    return !isBlank(configuration) && configuration.removed?.includes(member) !== true;
+  });
+  const groups = new Map(replicas.map((each) => [shownGroup(each.group).group as string, each]));
   const own = groups.get(DIRECTORY);
   const map = own === undefined ? EMPTY_MAP : await replayMap(survivor, own, snapshots);
   if (map.epoch === 0 && ![...groups.keys()].some(isLaterGroup)) return undefined;
   const lacking = shardsOf(map, { from: '' }).filter(({ group }) => !groups.has(group));
   const lostHosts = Object.keys(map.hosts).filter((id) => id !== survivor.identity.node);
-  return { map, shards: { hasMap: map.epoch > 0, lacking, lostHosts } };
+  return { map, replicas, shards: { hasMap: map.epoch > 0, lacking, lostHosts } };
 }
 
-/** The entries that end the log of the recovered directory of shards: see `forkMap`. */
-export function forkEntries(map: ShardMap, host: ForkedHost, configuration: Configuration): Proposal[] {
-  const { command, clusterVersion } = forkMap(map, host, randomBytes(16).toString('hex'));
+/** By group: the entries that end its recovered log. See `forkCommands`. */
+export function forkEntries(map: ShardMap, host: ForkedHost): Map<string, Proposal[]> {
+  const { commands, clusterVersion } = forkCommands(map, host, randomBytes(16).toString('hex'));
   const entry = (kind: EntryKind, payload: Uint8Array): Proposal => ({ kind, session: 0, sequence: 0, payload });
-  const raised = encodeConfiguration({ ...configuration, clusterVersion });
-  return [
-    ...(configuration.clusterVersion < clusterVersion ? [entry(EntryKind.Configuration, raised)] : []),
-    entry(EntryKind.Command, command),
-  ];
+  const entries = new Map<string, Proposal[]>();
+  for (const [group, configuration] of host.groups) {
+    const command = commands.get(group);
+    if (command === undefined) continue;
+    const raised = entry(EntryKind.Configuration, encodeConfiguration({ ...configuration, clusterVersion }));
+    const last = entry(EntryKind.Command, command);
+    entries.set(group, configuration.clusterVersion < clusterVersion ? [raised, last] : [last]);
+  }
+  return entries;
 }
 
 /** Empty if the group is not a directory of shards: any app may have a group of that name. */
@@ -105,7 +123,11 @@ export function shardLines({ hasMap, lacking, lostHosts }: RecoveredShards): str
   const lines = hasMap
     ? lacking.map((shard) => `MISSING: the keys from ${describeRange(shard)} (group ${shard.group})`)
     : ['MISSING: the map of shards, and every shard that is not listed above'];
-  if (lines.length === 0) return ['This directory has all shards. Start the node with shards, as before.'];
+  if (lines.length === 0)
+    return [
+      'This directory has all shards. Start the node with shards, as before.',
+      'If "raftctl shards ls" then shows keys that are not served, read docs/runbooks/losing-a-majority.md.',
+    ];
   return [
     ...lines,
     'If other data directories have survived, they may have more: start their nodes, and recover with --host instead.',

@@ -49,7 +49,8 @@ export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource
 /** The app's state in the snapshot of one group. The group's moves are left out: a new map numbers its own from 1. */
 async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>): Promise<AsyncIterable<Uint8Array>> {
   const { shard, app, close } = await openShardState(state);
-  if (group !== DIRECTORY && (shard === undefined || new KeySet(shard.holdings.held).covers(ALL_KEYS))) return app;
+  const { held = [ALL_KEYS], isForced } = shard?.holdings ?? {};
+  if (group !== DIRECTORY && isForced !== true && new KeySet(held).covers(ALL_KEYS)) return app;
   await close();
   throw new InvalidArgumentError(
     `restore: this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +

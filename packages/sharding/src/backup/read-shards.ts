@@ -82,7 +82,9 @@ export async function readShards(
  */
 async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
   const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
-  rangeAround(decodeAnswer<Standing>(value).value.held, key);
+  const { held, halted } = decodeAnswer<Standing>(value).value;
+  // A group that waits for the end of a recovery only claims its ranges, and may have given them away.
+  rangeAround(halted?.isForced === true ? [] : held, key);
   return index;
 }
 
@@ -104,7 +106,8 @@ async function readShard(
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
       const { shard, app } = await openShardState(state);
       // A snapshot from before the first move has all keys.
-      const { to } = rangeAround(shard?.holdings.held ?? [ALL_KEYS], key);
+      const { held = [ALL_KEYS], isForced } = shard?.holdings ?? {};
+      const { to } = rangeAround(isForced === true ? [] : held, key);
       const snapshot = { header, range: { from: key, to }, state: app };
       await visit(snapshot);
       return snapshot;

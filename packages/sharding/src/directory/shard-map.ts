@@ -84,6 +84,8 @@ export interface ShardMap {
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** The epoch at which the map was last made of one data directory. */
+  readonly forked?: number | undefined;
   /** What the last recovery of the directory knew. */
   readonly rebuilt?: RebuiltMap | undefined;
   /** Of the last recovery of the directory itself. */

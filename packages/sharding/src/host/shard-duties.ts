@@ -15,6 +15,7 @@ import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
 import { mapService } from '../directory/map-service.js';
 import { checkPolicy } from '../directory/policy.js';
 import { isLaterGroup } from '../directory/shard-map.js';
+import type { Standing } from '../group/orders.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
@@ -24,6 +25,7 @@ import { readGroupState } from '../reconcile/reconcile-group.js';
 import { compareMaps } from '../recovery/compare-maps.js';
 import { recoveryService } from '../recovery/recovery-service.js';
 import { type MapClaim, refuseSecondMap } from '../recovery/second-map.js';
+import { settleFork } from '../recovery/settle-fork.js';
 import { type RelayCaller, relayService } from '../relay/relay-service.js';
 import { relayedRole } from '../relay/relayed-role.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
@@ -239,6 +241,8 @@ export class ShardDuties implements AsyncDisposable {
     compareMaps({ host, note, steward, directory, caller, interval, warn, signal: end.signal }).catch(
       (error: unknown) => onTrouble?.('the comparison of maps with other hosts', error),
     );
+    const standings = (): Standing[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
+    void settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal });
     return directory;
   }
 

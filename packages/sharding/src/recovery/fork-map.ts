@@ -1,8 +1,8 @@
 import { type Configuration, membersOf } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
-import { directoryCodec } from '../directory/directory-app.js';
+import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { groupOf, hostsOf, type ShardGroup, type ShardMap } from '../directory/shard-map.js';
-import { RECOVERY_SINCE } from '../group/orders.js';
+import { encodeOrder, RECOVERY_SINCE } from '../group/orders.js';
 import { EPOCH_GAP } from './recover.js';
 
 /** The only host of a cluster that is made of one data directory. */
@@ -15,22 +15,38 @@ export interface ForkedHost {
 }
 
 /**
- * The last command of the directory of such a cluster, and the cluster version that it needs. The map gets a new id and
- * loses all other hosts. Otherwise hosts and clients would take the two clusters for one, and the old one may still run.
+ * The last command of each group of such a cluster, and the cluster version that these need.
+ *
+ * - The map gets a new id and loses all other hosts. Otherwise hosts and clients would take the two clusters for one,
+ *   and the old one may still run.
+ * - Each shard is halted until `settleFork`, because the logs may end at different points of a move.
+ * @param map Empty if the host has none. An administrator then has to recover the directory.
  * @param id Random.
  */
-export function forkMap(map: ShardMap, host: ForkedHost, id: string): { command: Uint8Array; clusterVersion: number } {
+export function forkCommands(
+  map: ShardMap,
+  host: ForkedHost,
+  id: string,
+): { commands: Map<string, Uint8Array>; clusterVersion: number } {
+  const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop: [], isForced: true });
+  const shards = [...host.groups.keys()].filter((group) => group !== DIRECTORY);
+  const commands = new Map(shards.map((group) => [group, halt]));
+  if (map.epoch > 0)
+    commands.set(DIRECTORY, directoryCodec.command.encode({ type: 'recover', map: forkMap(map, host, id) }));
+  return { commands, clusterVersion: RECOVERY_SINCE };
+}
+
+function forkMap(map: ShardMap, host: ForkedHost, id: string): ShardMap {
   const names = new Set([...Object.keys(map.groups), ...host.groups.keys()]);
   const { address, store } = host;
-  const forked: ShardMap = {
+  // The logs of the groups may know later moves and replicas than the map does.
+  const epoch = map.epoch + EPOCH_GAP;
+  return {
     ...map,
-    id,
-    // The logs of the groups may know later moves and replicas than the map does.
-    epoch: map.epoch + EPOCH_GAP,
+    ...{ id, epoch, forked: epoch, lostMembers: undefined },
     hosts: { [host.id]: { address, store, zone: map.hosts[host.id]?.zone } },
     groups: Object.fromEntries([...names].map((name) => [name, forkGroup(map, name, host)])),
   };
-  return { command: directoryCodec.command.encode({ type: 'recover', map: forked }), clusterVersion: RECOVERY_SINCE };
 }
 
 /** A group of which the host has no replica is on no host, until a recovery serves its keys again. */

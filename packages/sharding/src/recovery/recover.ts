@@ -57,17 +57,30 @@ export interface RecoveryResult {
 
 /** See `ShardAdmin.recover`. */
 export async function recover(connection: DirectoryClientOptions, options: RecoveryOptions): Promise<RecoveryResult> {
+  if (options.hosts.length === 0) throw new InvalidArgumentError('name the hosts that are lost');
+  for (const id of options.hosts) nodeId(id);
+  return runRecovery(connection, options);
+}
+
+/** As `recover`, also without lost hosts. @param signal Ends all calls. */
+export async function runRecovery(
+  connection: DirectoryClientOptions,
+  options: RecoveryOptions,
+  signal?: AbortSignal,
+): Promise<RecoveryResult> {
   const { transport, endpoints, credential, clock = systemClock() } = connection;
-  const { hosts, timeout = TIMEOUT } = options;
-  if (hosts.length === 0) throw new InvalidArgumentError('name the hosts that are lost');
-  for (const id of hosts) nodeId(id);
+  const { timeout = TIMEOUT } = options;
   const caller = { transport, clock, timeout, ...(credential !== undefined && { credential }) };
   const client = new RaftClient({ ...caller, endpoints });
   const groups = new GroupClients(caller);
+  const close = (): Promise<unknown> => Promise.all([client.close(), groups.close()]);
+  const abort = (): void => void close();
+  signal?.addEventListener('abort', abort);
   try {
     return await new Recovery({ client, groups, endpoints, timeout }, options).run();
   } finally {
-    await Promise.all([client.close(), groups.close()]);
+    signal?.removeEventListener('abort', abort);
+    await close();
   }
 }
 

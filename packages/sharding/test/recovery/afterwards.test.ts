@@ -2,7 +2,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ShardClient } from '../../src/index.js';
+import { readShards, ShardClient } from '../../src/index.js';
 import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started } from '../support/recovery.js';
@@ -22,6 +22,13 @@ describe('after a recovery', function () {
     await hosts.start(['h1', 'h4']);
     const lost = { hosts: ['h2', 'h3', 'h5'] };
     expect((await hosts.admin.recover(lost)).waiting).to.include(group);
+    const client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'], timeout: 1_000 });
+    const options = { timeout: 1_000, signal: new AbortController().signal, onProgress: () => undefined };
+    const saved: string[] = [];
+    const backup = readShards(client, async ({ range }) => void saved.push(range.from), options);
+    expect(await refusalOf(backup), 'a backup').to.include('with the keys from');
+    expect(saved.filter((from) => from >= 'm')).to.deep.equal([]);
+    await client.close();
     // No event shows that a group is not removed. These hosts remove an empty one after 50 ms.
     const begun = performance.now();
     await until('an empty group would be removed', () => performance.now() - begun > 1_500);

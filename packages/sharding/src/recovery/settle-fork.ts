@@ -1,0 +1,51 @@
+import { type Clock, groupId, membersOf, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { DirectoryClient, DirectoryClientOptions } from '../client/directory-client.js';
+import { DIRECTORY } from '../directory/directory-app.js';
+import type { Standing } from '../group/orders.js';
+import { runRecovery } from './recover.js';
+
+export interface SettleForkOptions {
+  readonly host: Pick<RaftHost, 'id' | 'address' | 'groups'>;
+  readonly directory: Pick<DirectoryClient, 'known'>;
+  /** Of the shards on this host. */
+  readonly standings: () => readonly Standing[];
+  readonly caller: Omit<DirectoryClientOptions, 'endpoints'> & { readonly clock: Clock };
+  /** Milliseconds between two attempts. */
+  readonly interval: number;
+  readonly signal: AbortSignal;
+  readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
+}
+
+/**
+ * Ends the recovery that `forkCommands` has begun: it decides from the logs of the groups which of them serves each
+ * key. It serves no missing range, because only an administrator gives data up. For any other map, it does nothing.
+ */
+export async function settleFork(options: SettleForkOptions): Promise<void> {
+  const { host, directory, standings, caller, interval, signal, onTrouble } = options;
+  while (!signal.aborted) {
+    const { epoch, forked = 0 } = directory.known;
+    const unsettled = standings().filter(({ last }) => last < forked);
+    if (epoch > 0 && unsettled.length === 0) return;
+    const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
+    if (isLeader && unsettled.some(({ halted }) => halted?.isForced === true))
+      try {
+        await runRecovery({ ...caller, endpoints: [host.address] }, { hosts: learnersOf(host) }, signal);
+        return;
+      } catch (error) {
+        if (!isAborted(signal)) onTrouble?.('the recovery of the shards', error);
+      }
+    await waitFor(caller.clock, interval, signal);
+  }
+}
+
+/** The new members of the cluster have no data yet, so the recovery does not wait for them. */
+function learnersOf({ id, groups }: SettleForkOptions['host']): string[] {
+  const members = [...groups.values()].flatMap(({ consensusState }) => membersOf(consensusState.configuration));
+  return [...new Set(members.map((member) => hostOfReplica(member.id) as string))].filter((each) => each !== id);
+}
+
+/** The compiler does not know that an `await` can change `aborted`. */
+function isAborted(signal: AbortSignal): boolean {
+  return signal.aborted;
+}
