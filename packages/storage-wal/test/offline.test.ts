@@ -8,6 +8,12 @@ import { QUIET } from './support/damaged-store.js';
 import { copyStore, temporaryFolder } from './support/folder.js';
 import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
 
+/** The checksum of a record depends on the random id of the store, so no fixed value is sure to change it. */
+function damageHeaderBefore(log: Buffer, at: number): void {
+  const checksum = log.lastIndexOf('LOLR', at) + 5;
+  log.writeUInt8(log.readUInt8(checksum) ^ 0xff, checksum);
+}
+
 describe('a damaged directory of a node that does not run', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory = '';
@@ -89,7 +95,7 @@ describe('a damaged directory of a node that does not run', () => {
     const run = entries(21, 10).bytes;
     await damage(run, (log, at) => {
       // The header of the record comes before the change and its entries.
-      log[log.lastIndexOf('LOLR', at) + 5] = 0;
+      damageHeaderBefore(log, at);
       return undefined;
     });
     const seen = await look();
@@ -138,7 +144,7 @@ describe('a damaged directory of a node that does not run', () => {
     await storage.close();
     expect(await segments()).to.have.length(2);
     await damage(entries(6, 5, 2).bytes, (log, at) => {
-      log[log.lastIndexOf('LOLR', at) + 5] = 0;
+      damageHeaderBefore(log, at);
       return undefined;
     });
     const seen = await look();
