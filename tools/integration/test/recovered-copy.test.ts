@@ -53,6 +53,47 @@ describe('a copy of one host of a store with shards', function () {
       .and.to.match(/^at 3: copy copy$/m);
   });
 
+  it('serves all keys of a source whose target was to be on another host', async () => {
+    const transcript = await transcriptOf(`
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1
+      settings h2 2 "KVS_JOIN=$(address 1)" KVS_SHARDS=1
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      start h1; raftctl init; start h2
+      until raftctl shards ls | grep -q '^h2 .* up'; do sleep 0.1; done
+      kvs put z kept
+      stop h2
+      node --input-type=module -e "
+        import { DirectoryClient } from '${import.meta.resolve('@lolraft/sharding')}';
+        import { WsClientTransport } from '${import.meta.resolve('@lolraft/transport-ws')}';
+        const directory = new DirectoryClient({ transport: new WsClientTransport(), endpoints: ['$(address 1)'] });
+        await directory.change({ type: 'move', range: { from: 'm' }, to: ['h2'] });
+        await directory.close();"
+      stop h1
+      raftctl recover "$CLUSTER/h1/data" --into "$CLUSTER/copy" --yes-i-know
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 "KVS_DATA_DIR=$CLUSTER/copy"
+      start h1
+      kvs get z --timeout 60s
+      stop h1
+    `);
+    expect(transcript).to.match(/^kept$/m);
+  });
+
+  it('is not confused with a store without shards whose group has the name of a shard', async () => {
+    const transcript = await transcriptOf(`
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_GROUPS=shard-1 KVS_BOOTSTRAP=auto
+      start h1; ready h1
+      kvs put z kept --group shard-1 --endpoints "$(address 1)"
+      stop h1
+      raftctl recover "$CLUSTER/h1/data" --into "$CLUSTER/copy" --yes-i-know | tee said
+      cluster=$(sed -n 's/.* is now cluster \\([0-9a-f]*\\),.*/\\1/p' said)
+      settings h1 1 "KVS_CLUSTER_ID=$cluster" KVS_GROUPS=shard-1 "KVS_DATA_DIR=$CLUSTER/copy"
+      start h1; ready h1
+      kvs get z --group shard-1 --endpoints "$(address 1)"
+      stop h1
+    `);
+    expect(transcript).to.match(/^kept$/m);
+  });
+
   it('serves a range from the target of a split, if the log of the source lacks its end', async () => {
     const transcript = await transcriptOf(`
       settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1

@@ -122,7 +122,8 @@ export async function recover(
         recoveredConfiguration(configuration, memberIn(group), named, store);
       const groups = new Map(replicas.map((each) => [shownGroup(each.group).group as string, configurationOf(each)]));
       const address = [...groups.values()][0]?.voters[0]?.address ?? '';
-      const lastEntries = map && forkEntries(map, { id: node, address, store, groups });
+      // Without a map, the names of the groups are no proof that their apps take the orders of shards.
+      const lastEntries = map && map.epoch > 0 ? forkEntries(map, { id: node, address, store, groups }) : undefined;
       const recovered: RecoveredGroup[] = [];
       for (const surviving of replicas) {
         const { group, snapshot, term, lastIndex, lastTerm } = surviving;

@@ -20,7 +20,6 @@ export interface ForkedHost {
  * - The map gets a new id and loses all other hosts. Otherwise hosts and clients would take the two clusters for one,
  *   and the old one may still run.
  * - Each shard is halted until `settleFork`, because the logs may end at different points of a move.
- * @param map Empty if the host has none. An administrator then has to recover the directory.
  * @param id Random.
  */
 export function forkCommands(
@@ -31,8 +30,7 @@ export function forkCommands(
   const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop: [], isForced: true });
   const shards = [...host.groups.keys()].filter((group) => group !== DIRECTORY);
   const commands = new Map(shards.map((group) => [group, halt]));
-  if (map.epoch > 0)
-    commands.set(DIRECTORY, directoryCodec.command.encode({ type: 'recover', map: forkMap(map, host, id) }));
+  commands.set(DIRECTORY, directoryCodec.command.encode({ type: 'recover', map: forkMap(map, host, id) }));
   return { commands, clusterVersion: RECOVERY_SINCE };
 }
 
@@ -44,6 +42,8 @@ function forkMap(map: ShardMap, host: ForkedHost, id: string): ShardMap {
   return {
     ...map,
     ...{ id, epoch, forked: epoch, lostMembers: undefined },
+    // Without its target, a move cannot go on, and its source would wait for it.
+    moves: map.moves.filter(({ target }) => host.groups.has(target)),
     hosts: { [host.id]: { address, store, zone: map.hosts[host.id]?.zone } },
     groups: Object.fromEntries([...names].map((name) => [name, forkGroup(map, name, host)])),
   };

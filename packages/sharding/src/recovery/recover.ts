@@ -65,7 +65,7 @@ export async function recover(connection: DirectoryClientOptions, options: Recov
 /** As `recover`, also without lost hosts. @param signal Ends all calls. */
 export async function runRecovery(
   connection: DirectoryClientOptions,
-  options: RecoveryOptions,
+  options: RunOptions,
   signal?: AbortSignal,
 ): Promise<RecoveryResult> {
   const { transport, endpoints, credential, clock = systemClock() } = connection;
@@ -82,6 +82,11 @@ export async function runRecovery(
     signal?.removeEventListener('abort', abort);
     await close();
   }
+}
+
+interface RunOptions extends RecoveryOptions {
+  /** No group is forced, so no write can be lost: halted groups only get their ranges. */
+  readonly onlySettles?: true;
 }
 
 interface Site {
@@ -102,11 +107,11 @@ interface Site {
  */
 class Recovery {
   readonly #site: Site;
-  readonly #options: RecoveryOptions;
+  readonly #options: RunOptions;
   /** See `RecoveryRecord.id`. Undefined until this run forces a group, or finds one that an earlier run has forced. */
   #id: number | undefined;
 
-  constructor(site: Site, options: RecoveryOptions) {
+  constructor(site: Site, options: RunOptions) {
     this.#site = site;
     this.#options = options;
   }
@@ -167,8 +172,9 @@ class Recovery {
   }
 
   #isDue(losses: Losses, { id, hasMajority, newest }: GroupLoss): boolean {
-    const { group = id, allowEmpty = false } = this.#options;
+    const { group = id, allowEmpty = false, onlySettles = false } = this.#options;
     return (
+      !onlySettles &&
       !hasMajority &&
       group === id &&
       (newest !== undefined || id === DIRECTORY || allowEmpty || isLostTarget(losses, id))

@@ -1,4 +1,4 @@
-import { type Clock, groupId, membersOf, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { type Clock, type Configuration, groupId, type Member, type RaftHost, waitFor } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { DirectoryClient, DirectoryClientOptions } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
@@ -19,19 +19,23 @@ export interface SettleForkOptions {
 
 /**
  * Ends the recovery that `forkCommands` has begun: it decides from the logs of the groups which of them serves each
- * key. It serves no missing range, because only an administrator gives data up. For any other map, it does nothing.
+ * key. It serves no missing range and forces no group, because only an administrator gives data up. It does nothing
+ * for any other map, or once a group of the host has another voter.
  */
 export async function settleFork(options: SettleForkOptions): Promise<void> {
   const { host, directory, standings, caller, interval, signal, onTrouble } = options;
   while (!signal.aborted) {
     const { epoch, forked = 0 } = directory.known;
     const unsettled = standings().filter(({ last }) => last < forked);
-    if (epoch > 0 && unsettled.length === 0) return;
+    if ((epoch > 0 && unsettled.length === 0) || otherHosts(host, (each) => each.voters).length > 0) return;
     const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
     if (isLeader && unsettled.some(({ halted }) => halted?.isForced === true))
       try {
-        await runRecovery({ ...caller, endpoints: [host.address] }, { hosts: learnersOf(host) }, signal);
-        return;
+        // The new members of the cluster have no data yet, so the recovery does not wait for them.
+        const settling = { hosts: otherHosts(host, (each) => each.learners), onlySettles: true } as const;
+        const { unavailable, map } = await runRecovery({ ...caller, endpoints: [host.address] }, settling, signal);
+        // A split may have begun meanwhile. Its source waits until the new group has a leader.
+        if (!unavailable.some(({ group }) => map?.groups[group]?.hosts.includes(host.id))) return;
       } catch (error) {
         if (!isAborted(signal)) onTrouble?.('the recovery of the shards', error);
       }
@@ -39,9 +43,11 @@ export async function settleFork(options: SettleForkOptions): Promise<void> {
   }
 }
 
-/** The new members of the cluster have no data yet, so the recovery does not wait for them. */
-function learnersOf({ id, groups }: SettleForkOptions['host']): string[] {
-  const members = [...groups.values()].flatMap(({ consensusState }) => membersOf(consensusState.configuration));
+function otherHosts(
+  { id, groups }: SettleForkOptions['host'],
+  membersIn: (configuration: Configuration) => readonly Member[],
+): string[] {
+  const members = [...groups.values()].flatMap(({ consensusState }) => membersIn(consensusState.configuration));
   return [...new Set(members.map((member) => hostOfReplica(member.id) as string))].filter((each) => each !== id);
 }
 

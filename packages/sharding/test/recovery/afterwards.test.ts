@@ -3,6 +3,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readShards, ShardClient } from '../../src/index.js';
+import { runRecovery } from '../../src/recovery/recover.js';
 import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started } from '../support/recovery.js';
@@ -61,6 +62,24 @@ describe('after a recovery', function () {
     await hosts.start(['h4']);
     const { map } = await hosts.admin.recover({ hosts: ['h1', 'h5'], allowEmpty: true });
     expect(map?.epoch).to.be.above(epoch + 1_000_000);
+  });
+
+  it('a host that only settles its groups forces none that has lost its majority', async () => {
+    const [service, group] = await started(['h1', 'h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await until(
+      'h1 has noticed',
+      () =>
+        hosts
+          .replica('h1', group)
+          ?.status()
+          .peers.filter((p) => p.connected).length === 0,
+    );
+    const connection = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    const refusal = await refusalOf(runRecovery(connection, { hosts: ['h4', 'h5'], onlySettles: true }));
+    expect(refusal).to.include(`group ${group} has lost its majority`);
+    expect(hosts.replica('h1', group)?.consensusState.configuration.voters).to.have.length(3);
   });
 
   it('a removed host that still runs has no shard', async () => {
