@@ -16,7 +16,7 @@ interface Stored {
   readonly isNewService?: true | undefined;
   /** Hosts of the map, those of the directory first. */
   readonly hosts?: readonly KnownHost[];
-  /** Of a map with these hosts, less than `EPOCH_LAG` before the last one that the host has seen. */
+  /** An epoch in which the map had these hosts. It is less than `EPOCH_LAG` behind the last one that was seen. */
   readonly epoch?: number;
   /** The epoch of `ShardMap.rebuilt`. */
   readonly rebuilt?: number | undefined;

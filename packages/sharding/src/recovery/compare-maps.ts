@@ -38,7 +38,8 @@ export interface CompareMapsOptions {
  *   The response tells this host which of its replicas to stop.
  *
  * The host asks all others at its start, and later one at a time, or all if it leads the directory. While the directory
- * does not confirm the map, it keeps asking the hosts that could bootstrap. It gives its map to a host with an older one.
+ * does not confirm the map, it keeps asking the hosts that could bootstrap.
+ * It gives its map to a host with an older one.
  */
 export async function compareMaps(options: CompareMapsOptions): Promise<void> {
   const { host, caller, interval, signal } = options;
@@ -103,7 +104,7 @@ async function ask(client: RaftClient, address: string, options: CompareMapsOpti
     if (other.id !== undefined && other.id === note.mapId) {
       await steward.leaveIfUnknown(other);
       await stopLost(other.lostMembers, options);
-      // The directory may have left all hosts which that one knows. It would then take the directory for lost.
+      // The other host may know only former hosts of the directory, and would then report the directory as lost.
       const map = directory.known;
       if (map.id === other.id && map.epoch > other.epoch) await askHost(client, address, 'Learn', map, TIMEOUT);
     }
