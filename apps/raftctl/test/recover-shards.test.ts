@@ -23,6 +23,7 @@ describe('raftctl recover --host', function () {
 
     const mixed = await service.raftctl(['recover', 'data', '--into', 'new', '--group', 'main', '--yes-i-know']);
     expect(mixed.err).to.include('recovered with all its groups');
-    expect((await service.raftctl(['recover', '--yes-i-know'])).err).to.include('give either a data directory');
+    expect((await service.raftctl(['recover', '--into', 'x'])).err).to.include('give either a data directory');
+    expect((await service.raftctl(['recover', '--yes-i-know'])).err).to.include('nothing to recover');
   });
 });

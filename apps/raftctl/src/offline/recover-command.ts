@@ -2,9 +2,9 @@ import { Command } from 'commander';
 import { type Calls, late } from '../command.js';
 
 const HELP = `
-With --host, for a service with shards: each group that has lost its majority to these hosts goes on from its newest
-replica, and so does the directory. The other shards go on serving. All other hosts must run. --group limits it to one
-group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
+Without a directory, for a service with shards: each group that has lost its majority goes on from its newest replica,
+and so does the directory. The other shards go on serving. Name each lost host with --host. All other hosts must run.
+--group limits it to one group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
 
 With a directory:
 Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
@@ -29,7 +29,7 @@ export function recoverCommand(calls: Calls): Command {
       'with shards: a host that is lost for good; repeat it for each',
       (id, ids: string[] | undefined) => [...(ids ?? []), id],
     )
-    .option('--allow-empty', 'with --host: serve keys again of which no replica has survived, without their data')
+    .option('--allow-empty', 'with shards: serve keys again of which no replica has survived, without their data')
     .option('--into <dir>', 'new data directory to create')
     .option(
       '--members <list>',

@@ -13,7 +13,7 @@ interface RecoverShardsFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[numbe
 }
 
 const warning = (hosts: readonly string[]): string[] => [
-  `!! UNSAFE: this is only for data directories that are lost for good: those of ${hosts.join(', ')}.`,
+  `!! UNSAFE: this is only for data directories that are lost for good${hosts.length > 0 ? `: those of ${hosts.join(', ')}` : ''}.`,
   '!! Each group that has lost its majority goes on from its newest surviving replica. Acknowledged writes that this',
   '!! replica lacks are LOST. Writes in its log that were never acknowledged BECOME committed.',
   '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
@@ -23,7 +23,7 @@ const warning = (hosts: readonly string[]): string[] => [
 export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promise<number> {
   const { options, terminal, connection, namedGroup: group, namedTimeout: timeout } = call;
   const hosts = (options.host ?? []).flatMap(commaList);
-  if (hosts.length === 0 || OFFLINE_FLAGS.some((flag) => options[flag] !== undefined))
+  if (OFFLINE_FLAGS.some((flag) => options[flag] !== undefined))
     throw new InvalidArgumentError('give either a data directory and --into, or --host for each lost host of shards');
   if (!(await confirmDataLoss(call, warning(hosts)))) {
     terminal.note('raftctl: nothing was changed');

@@ -106,6 +106,13 @@ async function move(admin: ShardAdmin, call: OnlineCall<ShardFlags>, at = '', gr
   return done(call, await admin.move(range, group, timeoutOf(call)));
 }
 
+async function cancel(admin: ShardAdmin, call: OnlineCall, text = ''): Promise<number> {
+  const id = wholeNumber(text, 'the number of the move');
+  if (!(await admin.map()).moves.some((each) => each.id === id))
+    throw new AppError('SHARD_MOVE_NOT_FOUND', `there is no move ${id}. It may have ended: see "raftctl shards ls"`);
+  return done(call, await admin.cancel(id, timeoutOf(call)));
+}
+
 async function drain(admin: ShardAdmin, call: OnlineCall, host: string, isLeaving: boolean): Promise<number> {
   const { hosts } = await admin.founded(timeoutOf(call));
   if (!Object.hasOwn(hosts, host)) throw new InvalidArgumentError(`there is no host ${host}`);
@@ -123,8 +130,7 @@ const ACTIONS: Readonly<
   move,
   split: async (admin, call, at = '') => done(call, await admin.split(at, timeoutOf(call))),
   merge: async (admin, call, at = '') => done(call, await admin.merge(at, timeoutOf(call))),
-  cancel: async (admin, call, id = '') =>
-    done(call, await admin.cancel(wholeNumber(id, 'the number of the move'), timeoutOf(call))),
+  cancel,
   drain: (admin, call, host = '') => drain(admin, call, host, true),
   undrain: (admin, call, host = '') => drain(admin, call, host, false),
   forget: async (admin, call, host = '') => {

@@ -76,7 +76,8 @@ export class AdminClient {
     const { epoch } = await this.map();
     const view = await this.view();
     // A host shares a survey that it has begun for another caller.
-    return view.map.epoch >= epoch ? view : new ServiceView(await this.map(), (await this.view()).reports);
+    const isCurrent = view.map.epoch >= epoch && view.map.isInferred !== true;
+    return isCurrent ? view : new ServiceView(await this.map(), (await this.view()).reports);
   }
 
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {

@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor } from '@lolraft/raft-core';
-import { askForMap, askForSurvey, type Survey } from '../directory/map-service.js';
+import { askForRoutes, askForSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 
 /** Milliseconds in which a host gives its map, and in which it asks all others, with its wait for dead ones. */
@@ -47,7 +47,7 @@ export class AnyHost {
   async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {
     const responses = this.#endpoints.map(async (address) => ({
       address,
-      map: await askForMap(this.#client, address, MAP_TIMEOUT),
+      map: await askForRoutes(this.#client, address, MAP_TIMEOUT),
     }));
     try {
       // A host with an empty directory has no map yet, so it counts only if no other has one.

@@ -1,10 +1,11 @@
-import type { ShardMap } from '../directory/shard-map.js';
+import { type ShardMap, shardsWith, UNKNOWN_GROUP } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
 
 /** Groups with the same problem that a line names. */
 const NAMED = 3;
+const RUNBOOK = 'docs/runbooks/losing-a-majority.md';
 
 /** Lays rows out as columns. */
 type Table = (rows: string[][]) => string;
@@ -18,7 +19,7 @@ function sizeText(bytes: number): string {
 export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, table: Table): string[] {
   const groups = new Map(health?.groups.map((group) => [group.id, group]));
   const hosts = new Map(health?.hosts.map((host) => [host.id, host]));
-  const unserved = new Set(health?.unserved.map(({ from }) => from));
+  const unserved = new Set(shardsWith(map, health?.unserved ?? []).map(({ from }) => from));
   const more = (...cells: string[]): string[] => (health === undefined ? [] : cells);
   const groupRow = (from: string, id: string, isServed: boolean): string[] => {
     const { hosts: on = [], wanted } = map.groups[id] ?? {};
@@ -75,13 +76,25 @@ function noteLines({ map, hosts }: ServiceHealth): string[] {
   const learners = hosts.filter(({ learnerOf }) => learnerOf.length > 0);
   return [
     ...learners.map(({ id, learnerOf }) => `${id} is a learner of ${namesText(learnerOf)}`),
+    ...hosts.flatMap(unrecoveredLines),
     ...(hosts.length === 1 && map.replicas > 1
       ? [`the service has one host, so each group has 1 of ${map.replicas} replicas`]
       : []),
   ];
 }
 
+/** @internal A warning if the data directory of the host must not be deleted unread. */
+export function unrecoveredLines({ id, unrecovered }: HostHealth): string[] {
+  if (unrecovered.length === 0) return [];
+  return [
+    `${id} keeps a replica of ${namesText(unrecovered)}, which a recovery has not seen. It may have writes that the ` +
+      `service lacks: read ${RUNBOOK}`,
+  ];
+}
+
 function policyLines(map: ShardMap): string[] {
+  if (map.isInferred === true)
+    return ['this map is made from the reports of the shards, and may lack groups and hosts'];
   if (policyOf(map).automatic) return [];
   const how = map.id === undefined ? 'see docs/upgrade.md' : '"raftctl shards resume" switches it on';
   return [`the service does not repair or balance itself: ${how}`];
@@ -101,12 +114,33 @@ export function problemsOf(health: ServiceHealth): string[] {
     }
   const isDirectoryDown = used.some(({ id, state }) => id === map.directory && state === 'unavailable');
   return [
-    ...unserved.map((shard) => `the keys from ${describeRange(shard)} are not served: ${shard.group} is unavailable`),
+    ...unserved.map(
+      (shard) => `the keys from ${describeRange(shard)} are not served: ${whyUnserved(health, shard.group)}`,
+    ),
     ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
     ...down.map(({ id, problem = '' }) => `${id} is down (${problem}): start it, or "raftctl remove ${id}"`),
     ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
     ...shortageLines(health),
     ...recoveryAdvice(health),
+    ...haltedLines(health),
+  ];
+}
+
+function whyUnserved({ groups, moves }: ServiceHealth, id: string): string {
+  if (id === UNKNOWN_GROUP) return 'no group with a leader has them';
+  const group = groups.find((each) => each.id === id);
+  if (group === undefined || group.state === 'unavailable') return `${id} is unavailable`;
+  if (group.isHalted) return `${id} waits for a recovery`;
+  const move = moves.find(({ source, target }) => source === id || target === id);
+  if (move !== undefined) return `${id} waits for move ${move.id}`;
+  return `${id} does not have them. If that lasts, "raftctl recover" looks for them (read ${RUNBOOK})`;
+}
+
+function haltedLines({ groups }: ServiceHealth): string[] {
+  const halted = groups.filter(({ isHalted }) => isHalted).map(({ id }) => id);
+  if (halted.length === 0) return [];
+  return [
+    `a recovery has halted ${namesText(halted)}, and has not ended: run "raftctl recover" again (read ${RUNBOOK})`,
   ];
 }
 
@@ -119,7 +153,7 @@ function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
 function shortageLines(health: ServiceHealth): string[] {
   const { map } = health;
   const short = usedGroups(health).filter(({ live, missing, wanted }) => live.length + missing.length < wanted);
-  if (short.length === 0) return [];
+  if (short.length === 0 || map.isInferred === true) return [];
   const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
   const advice =
     usable < map.replicas
@@ -130,7 +164,7 @@ function shortageLines(health: ServiceHealth): string[] {
 
 /** @internal What to do about groups whose majority is down. Empty if there are none. */
 export function recoveryAdvice(health: ServiceHealth): string[] {
-  const lost = usedGroups(health).filter(({ live, missing }) => live.length <= missing.length);
+  const lost = usedGroups(health).filter(({ live, missing }) => missing.length > 0 && live.length <= missing.length);
   const down = health.hosts
     .filter(
       ({ id, problem }) => problem !== undefined && lost.some(({ missing }) => missing.some(({ host }) => host === id)),
@@ -140,7 +174,7 @@ export function recoveryAdvice(health: ServiceHealth): string[] {
   const command = `raftctl recover ${down.map((id) => `--host ${id}`).join(' ')}`;
   return [
     `no majority of ${namesText(lost.map(({ id }) => id))}: start ${down.join(', ')}. Only for hosts that are lost ` +
-      `for good: "${command}" (unsafe: read docs/runbooks/losing-a-majority.md)`,
+      `for good: "${command}" (unsafe: read ${RUNBOOK})`,
   ];
 }
 

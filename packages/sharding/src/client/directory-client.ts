@@ -35,6 +35,8 @@ export class DirectoryClient implements AsyncDisposable {
   #map = EMPTY_MAP;
   /** The newest map that a host has given since the directory last responded. It only says where to send requests. */
   #hint = EMPTY_MAP;
+  /** As `#hint`, of the inferred maps. */
+  #inferred = EMPTY_MAP;
   readonly #hintListeners = new Set<() => void>();
   #reading: Promise<ShardMap> | undefined;
   #locating: Promise<ShardMap> | undefined;
@@ -49,7 +51,7 @@ export class DirectoryClient implements AsyncDisposable {
     this.#client = new RaftClient(options);
     this.#endpoints = endpoints;
     this.#group = directory;
-    this.#hosts = new HostMaps(options, (map) => this.#takeHint(map));
+    this.#hosts = new HostMaps(options, (map) => this.takeHint(map));
   }
 
   async #call<T>(run: (client: RaftClient) => Promise<T>): Promise<T> {
@@ -74,8 +76,11 @@ export class DirectoryClient implements AsyncDisposable {
     }
   }
 
-  #takeHint(map: ShardMap): void {
-    if (map.epoch > this.#hint.epoch) this.#hint = map;
+  /** @internal Offers a map for `recent`, until the directory responds. */
+  takeHint(map: ShardMap): void {
+    if (map.isInferred !== true) {
+      if (map.epoch > this.#hint.epoch) this.#hint = map;
+    } else if (map.epoch >= this.#inferred.epoch) this.#inferred = map;
     this.#updateEndpoints();
     for (const listener of this.#hintListeners) listener();
   }
@@ -97,6 +102,11 @@ export class DirectoryClient implements AsyncDisposable {
 
   /** @internal As `known`, or a newer map from a host. Good for routing, since groups refuse keys that they lack. */
   get recent(): ShardMap {
+    return this.#inferred.epoch > this.committed.epoch ? this.#inferred : this.committed;
+  }
+
+  /** @internal As `recent`, but never an inferred map. */
+  get committed(): ShardMap {
     return this.#hint.epoch > this.#map.epoch ? this.#hint : this.#map;
   }
 
@@ -125,7 +135,7 @@ export class DirectoryClient implements AsyncDisposable {
     const map = directoryCodec.answer.decode(value);
     const { id } = this.#map;
     if (id !== undefined && map?.id !== undefined && map.id !== id) throw new OtherMapError(map);
-    this.#hint = EMPTY_MAP;
+    this.#hint = this.#inferred = EMPTY_MAP;
     return this.learn(map);
   }
 

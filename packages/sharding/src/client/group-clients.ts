@@ -7,8 +7,9 @@ import {
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
-import type { ShardMap } from '../directory/shard-map.js';
+import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
+import type { KeyRange } from '../keys/key-range.js';
 import { addressesOf } from './host-maps.js';
 import { SharedConnections } from './shared-connections.js';
 
@@ -17,10 +18,12 @@ export type GroupClientOptions = Omit<RaftClientOptions, 'endpoints' | 'group'>;
 
 interface Entry {
   readonly client: RaftClient;
-  /** Of the map that the client has its endpoints from. */
-  epoch: number;
+  /** The map that the client has its endpoints from. Two inferred maps may differ in one epoch. */
+  map: ShardMap;
   /** Calls that are under way. */
   calls: number;
+  /** The keys of those that were routed by key. */
+  readonly routed: Set<KeyRange>;
 }
 
 /** Nobody at the addresses that the client knows runs the group. */
@@ -49,11 +52,13 @@ export class GroupClients {
 
   /**
    * Calls a group of the map.
+   * @param keys An object of this call alone. See `withdrawMisrouted`.
    * @throws {UnavailableError} if the map has no such group.
    */
-  async call<T>(group: string, map: ShardMap, run: (client: RaftClient) => Promise<T>): Promise<T> {
+  async call<T>(group: string, map: ShardMap, run: (client: RaftClient) => Promise<T>, keys?: KeyRange): Promise<T> {
     const entry = this.#entries.get(group) ?? this.#open(group, map);
     entry.calls++;
+    if (keys !== undefined) entry.routed.add(keys);
     try {
       return await run(entry.client);
     } catch (error) {
@@ -62,6 +67,7 @@ export class GroupClients {
       throw error;
     } finally {
       entry.calls--;
+      if (keys !== undefined) entry.routed.delete(keys);
       this.#endIfIdle(entry);
     }
   }
@@ -72,10 +78,10 @@ export class GroupClients {
    */
   retain(map: ShardMap): void {
     for (const [group, entry] of this.#entries) {
-      if (map.epoch === entry.epoch) continue;
-      entry.epoch = map.epoch;
+      if (map === entry.map) continue;
+      entry.map = map;
       if (Object.hasOwn(map.groups, group)) entry.client.setEndpoints(this.#endpointsOf(group, map));
-      else {
+      else if (map.isInferred !== true) {
         // With one dead address among the others, the client would never find out by itself.
         entry.client.onLeaderless = () => entry.client.withdraw(new GroupNotFoundError(groupId(group)), () => true);
         this.#retire(group, entry);
@@ -95,8 +101,11 @@ export class GroupClients {
     const endpoints = this.#endpointsOf(group, map);
     if (endpoints.length === 0) throw new UnavailableError(`no host of group ${group} is known`, 'not_applied');
     const client = new RaftClient({ ...this.#options, endpoints, group });
-    client.onLeaderless = this.#onLeaderless;
-    const entry = { client, epoch: map.epoch, calls: 0 };
+    const entry = { client, map, calls: 0, routed: new Set<KeyRange>() };
+    client.onLeaderless = () => {
+      this.#onLeaderless?.();
+      withdrawMisrouted(group, entry);
+    };
     this.#entries.set(group, entry);
     return entry;
   }
@@ -120,4 +129,13 @@ export class GroupClients {
     this.#entries.clear();
     await Promise.all([...clients, ...this.#ends]);
   }
+}
+
+/**
+ * A group without a leader cannot respond that keys have moved. So if a newer map has the keys of a waiting call in
+ * another group, the calls that have had no effect fail, and their callers route them again.
+ */
+function withdrawMisrouted(group: string, { client, map, routed }: Entry): void {
+  if ([...routed].every((keys) => shardsOf(map, keys)[0]?.group === group)) return;
+  client.withdraw(new UnavailableError(`group ${group} has no leader`, 'not_applied'), () => true);
 }

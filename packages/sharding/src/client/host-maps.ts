@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
-import { askForMap } from '../directory/map-service.js';
+import { askForRoutes } from '../directory/map-service.js';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 
 /** Hosts that are asked at once. The next round asks the next ones. */
@@ -60,7 +60,7 @@ export class HostMaps {
 /** The map that one host knows. Undefined if it has none or does not respond: the caller's own request reports why. */
 export async function mapAt(client: Pick<RaftClient, 'call'>, address: string): Promise<ShardMap | undefined> {
   try {
-    const map = await askForMap(client, address);
+    const map = await askForRoutes(client, address);
     return map.epoch > 0 ? map : undefined;
   } catch (error) {
     if (error instanceof RaftError) return undefined;

@@ -208,7 +208,7 @@ export class ShardClient implements AsyncDisposable {
       if (part !== undefined && (isOne || !isWhole)) {
         try {
           const timeout = this.#left(call);
-          return [await this.#groups.call(part.group, map, (client) => run(client, part, timeout)), part];
+          return [await this.#groups.call(part.group, map, (client) => run(client, part, timeout), part), part];
         } catch (error) {
           if (!isElsewhere(error)) throw error;
         }

@@ -8,6 +8,8 @@ import type { ShardMap } from './shard-map.js';
 /** The service by which every host says what it knows of the map: also one that has no replica of the directory. */
 const MAP_SERVICE = 'lol.sharding.v1.Map';
 const NOTHING = new Uint8Array();
+/** A request for the map that accepts an inferred one. Older builds would take that for the map of the directory. */
+const ACCEPTS_INFERRED = Uint8Array.of(1);
 /** Milliseconds in which a host reads a shard through, to find its middle. */
 const SPLIT_KEY_TIMEOUT = 120_000;
 
@@ -29,6 +31,8 @@ export interface Survey {
 export interface MapServiceSite {
   /** The newest map that the host has seen. */
   known(): Promise<ShardMap>;
+  /** As `known`, or an inferred map if that is newer. */
+  routes(): Promise<ShardMap>;
   /** Leaders of a directory with an older build ask for it. */
   leads(): Leads;
   report(): Promise<HostReport>;
@@ -37,14 +41,14 @@ export interface MapServiceSite {
 }
 
 export function mapService(site: MapServiceSite): MountedService {
-  const reading = (respond: () => unknown): UnaryMethod => ({
+  const reading = (respond: (request: Uint8Array) => unknown): UnaryMethod => ({
     ...{ kind: 'unary', role: 'read' },
-    handle: async () => encode(await respond()),
+    handle: async (request) => encode(await respond(request)),
   });
   return {
     name: MAP_SERVICE,
     methods: {
-      Known: reading(() => site.known()),
+      Known: reading((request) => (request.length > 0 ? site.routes() : site.known())),
       Leads: reading(() => site.leads()),
       Report: reading(() => site.report()),
       Survey: reading(() => site.survey()),
@@ -64,8 +68,13 @@ export function mapService(site: MapServiceSite): MountedService {
  * @param address the host to ask; undefined: any that the client knows.
  * @throws {MethodNotFoundError} if the host does not take part in a sharded service.
  */
-export function askForMap(client: Pick<RaftClient, 'call'>, address?: string, timeout?: number): Promise<ShardMap> {
-  return ask<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout });
+export function askForMap(client: Pick<RaftClient, 'call'>, address?: string): Promise<ShardMap> {
+  return ask<ShardMap>(client, 'Known', address);
+}
+
+/** As `askForMap`, but the map may be inferred. */
+export function askForRoutes(client: Caller, address: string, timeout?: number): Promise<ShardMap> {
+  return ask<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout }, ACCEPTS_INFERRED);
 }
 
 /** @throws {MethodNotFoundError} if the host takes no part in a sharded service, or is of an older build. */

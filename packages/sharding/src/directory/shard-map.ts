@@ -90,6 +90,11 @@ export interface ShardMap {
   readonly rebuilt?: RebuiltMap | undefined;
   /** Of the last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;
+  /**
+   * A host has made this map from the reports of the shards, because the directory is unavailable. It may lack groups
+   * and hosts, so it serves only for routing and for the status.
+   */
+  readonly isInferred?: true | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
   /** The group that everything began with. */
@@ -104,6 +109,9 @@ export interface ShardMap {
   /** How many replicas a group is to have. */
   readonly replicas: number;
 }
+
+/** In an inferred map: stands for the groups of the ranges that no leader has reported. */
+export const UNKNOWN_GROUP = 'unknown';
 
 export const EMPTY_MAP: ShardMap = {
   ...{ epoch: 0, hosts: {}, groups: {}, first: '', shards: [], moves: [], replicas: 3 },

@@ -125,6 +125,7 @@ export class Holdings {
           ? undefined
           : { round: leaving.round, isReleased: leaving.isReleased, touched: this.#touched.size },
       coming: coming === undefined ? undefined : { round: coming.round, next: coming.next },
+      ...(leaving?.isReleased === true && { released: leaving.range }),
       isUnswept: this.#unswept !== undefined,
       held: this.#held.ranges,
       ...(this.#isHalted && {
@@ -186,7 +187,7 @@ export class Holdings {
       case 'halt':
         this.#isHalted = true;
         this.#isForced ||= order.isForced === true;
-        this.#recovery = order.recovery ?? this.#recovery;
+        if (order.isForced === true) this.#recovery = order.recovery;
         for (const range of order.drop) this.#held.delete(range);
         return;
       case 'settle':

@@ -1,5 +1,7 @@
-import type { RaftHost } from '@lolraft/raft-core';
-import { groupOf, isLaterGroup, type ShardMap } from '../directory/shard-map.js';
+import type { Member, RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { DIRECTORY } from '../directory/directory-app.js';
+import { groupOf, isLaterGroup, type ShardHostRecord, type ShardMap, UNKNOWN_GROUP } from '../directory/shard-map.js';
 
 /** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
 const HOST_BYTES = 2_200;
@@ -16,6 +18,8 @@ interface Stored {
   readonly isNewService?: true | undefined;
   /** Hosts of the map, those of the directory first. */
   readonly hosts?: readonly KnownHost[];
+  /** How many of `hosts` have the directory. */
+  readonly directoryHosts?: number;
   /** An epoch in which the map had these hosts. It is less than `EPOCH_LAG` behind the last one that was seen. */
   readonly epoch?: number;
   /** The epoch of `ShardMap.rebuilt`. */
@@ -63,11 +67,25 @@ export class HostNote {
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
   get addresses(): string[] {
-    const members = [...this.#host.groups.values()].flatMap(
-      ({ consensusState }) => consensusState.configuration.voters,
-    );
     const stored = (this.#stored.hosts ?? []).map(([, address]) => address);
-    return [...new Set([...stored, ...members.map(({ address }) => address)])];
+    return [...new Set([...stored, ...this.#voters.map(({ address }) => address)])];
+  }
+
+  get #voters(): Member[] {
+    return [...this.#host.groups.values()].flatMap(({ consensusState }) => consensusState.configuration.voters);
+  }
+
+  /** Adds the hosts that an old or empty map lacks, so that a survey reaches them. See `inferMap`. */
+  completeMap(map: ShardMap): ShardMap {
+    const { map: id, epoch = 0, hosts: noted = [], directoryHosts = map.replicas } = this.#stored;
+    const hosts: Record<string, ShardHostRecord> = { ...map.hosts };
+    if (epoch > map.epoch) for (const [host, address] of noted) hosts[host] = { ...hosts[host], address };
+    for (const voter of this.#voters) hosts[hostOfReplica(voter.id)] ??= { address: voter.address };
+    if (map.epoch > 0) return { ...map, hosts };
+    const directory = { founders: [], hosts: this.knownHosts.ids.slice(0, directoryHosts), left: [] };
+    const shards = [{ from: '', group: UNKNOWN_GROUP }];
+    const groups = { [DIRECTORY]: directory };
+    return { ...map, id, epoch, hosts, groups, shards, directory: DIRECTORY, replicas: directoryHosts };
   }
 
   /**
@@ -104,7 +122,15 @@ export class HostNote {
     const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;
     const epoch = isCurrent ? noted : map.epoch;
     const rebuilt = map.rebuilt?.epoch ?? this.#stored.rebuilt;
-    const next: Stored = { map: map.id, isNewService: isNewService || undefined, hosts, epoch, rebuilt };
+    const directoryHosts = groupOf(map, map.directory ?? '')?.hosts.length ?? 0;
+    const next: Stored = {
+      map: map.id,
+      isNewService: isNewService || undefined,
+      hosts,
+      directoryHosts,
+      epoch,
+      rebuilt,
+    };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
     // A full disk fails this only once, so that the host goes on to delete obsolete replicas.

@@ -1,4 +1,4 @@
-import { type Clock, groupId, GroupNotFoundError, type RaftHost, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { type Clock, ClosedError, groupId, GroupNotFoundError, type RaftHost, waitFor } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
@@ -7,11 +7,13 @@ import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { Key } from '../keys/key-range.js';
 import { hostReport } from '../survey/host-report.js';
+import { inferMap } from '../survey/infer-map.js';
 import type { HostQuota, HostReport } from '../survey/reports.js';
+import { ServiceView } from '../survey/service-view.js';
 import type { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
 import { survey } from '../survey/survey.js';
-import { HostNote } from './host-note.js';
+import type { HostNote } from './host-note.js';
 import type { Steward } from './steward.js';
 
 /** Milliseconds for which a survey waits for the directory, before it takes the map that the host has. */
@@ -21,7 +23,8 @@ interface RunningHost {
   readonly host: RaftHost;
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
-  readonly steward: Pick<Steward, 'problem'>;
+  readonly steward: Pick<Steward, 'problem' | 'confirmedAt'>;
+  readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
 }
@@ -33,6 +36,7 @@ export interface HostReportsOptions {
   readonly begun: () => RunningHost;
   readonly appOf: (group: string) => ShardApp | undefined;
   readonly quota: (() => HostQuota) | undefined;
+  readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
 }
 
 /** What a host tells others of its map, of its replicas, and of the other hosts. */
@@ -46,9 +50,9 @@ export class HostReports implements MapServiceSite {
   }
 
   report(): Promise<HostReport> {
-    const { host, clock, sizes, steward } = this.#options.begun();
+    const { host, clock, sizes, steward, note } = this.#options.begun();
     const { appOf, quota } = this.#options;
-    return hostReport({ host, clock, appOf, sizes, quota: quota?.(), problem: steward.problem });
+    return hostReport({ host, clock, appOf, sizes, quota: quota?.(), problem: steward.problem, mapId: note.mapId });
   }
 
   survey(): Promise<Survey> {
@@ -58,16 +62,42 @@ export class HostReports implements MapServiceSite {
 
   /** It works without the directory too: then it is needed most. */
   async #askHosts(): Promise<Survey> {
-    const { host, directory, groups, clock } = this.#options.begun();
+    const { directory, groups, clock, note } = this.#options.begun();
     const wait = new AbortController();
     // A failure of the directory is no error here: the reports show it.
     const read = directory.read().catch(() => undefined);
     const current = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
     wait.abort();
     const map = current ?? (await this.known());
-    if (current === undefined && map.epoch === 0 && new HostNote(host).hasSeenMap)
-      throw new UnavailableError('the directory is unavailable, and no host that responds has its map', 'not_applied');
-    return { map, reports: await survey(map, groups) };
+    if (current !== undefined || !note.hasSeenMap) return { map, reports: await survey(map, groups) };
+    // The last inferred map may have hosts that only the leaders of other shards know.
+    const completed = note.completeMap({ ...map, hosts: { ...directory.recent.hosts, ...map.hosts } });
+    const reports = await survey(completed, groups);
+    // The epoch must not fall if a leader is gone, or clients would keep the previous inferred map.
+    const epoch = Math.max(completed.epoch, directory.recent.epoch);
+    const inferred = inferMap(map, new ServiceView({ ...completed, epoch }, reports));
+    if (this.#isUnconfirmed) directory.takeHint(inferred);
+    return { map: inferred, reports };
+  }
+
+  get #isUnconfirmed(): boolean {
+    const { steward, clock, note } = this.#options.begun();
+    return note.hasSeenMap && clock.now() - steward.confirmedAt >= MAP_WAIT;
+  }
+
+  /** A survey waits for dead hosts, so it runs in the background. The caller's next request gets its result. */
+  async routes(): Promise<ShardMap> {
+    if (this.#options.running() === undefined) return EMPTY_MAP;
+    const { directory, note } = this.#options.begun();
+    if (this.#isUnconfirmed && this.#survey === undefined)
+      this.survey().catch((error: unknown) => {
+        if (!(error instanceof ClosedError)) this.#options.onTrouble?.('the routes to the shards', error);
+      });
+    const known = await this.known();
+    if (directory.recent.epoch > known.epoch) return directory.recent;
+    if (known.epoch > 0 || !note.hasSeenMap) return known;
+    // The note says where the directory is. With the lowest epoch, any other map replaces this one.
+    return { ...inferMap(known, new ServiceView(note.completeMap(known), {})), epoch: 1 };
   }
 
   /** A host that has restarted while the directory is down has the map of its own replica, or that of another host. */
@@ -75,10 +105,10 @@ export class HostReports implements MapServiceSite {
     const { host, directory } = this.#options.running() ?? {};
     if (directory === undefined) return EMPTY_MAP;
     const own = host?.groups.get(groupId(DIRECTORY));
-    if (directory.known.epoch > 0 || own === undefined || own.failure !== undefined) return directory.recent;
+    if (directory.known.epoch > 0 || own === undefined || own.failure !== undefined) return directory.committed;
     const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
     const stored = directoryCodec.answer.decode(value) ?? EMPTY_MAP;
-    return stored.epoch > directory.recent.epoch ? stored : directory.recent;
+    return stored.epoch > directory.committed.epoch ? stored : directory.committed;
   }
 
   splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {

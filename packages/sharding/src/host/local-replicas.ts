@@ -25,6 +25,7 @@ import {
 import type { Standing } from '../group/orders.js';
 import type { Warn } from '../group/warnings.js';
 import { KeySet } from '../keys/key-set.js';
+import { possibleRanges } from '../recovery/possible-ranges.js';
 import { isBlank } from '../survey/blank-replica.js';
 import { createReplica } from './initial-groups.js';
 
@@ -148,11 +149,13 @@ export class LocalReplicas {
     const { loading, appliedIndex, commitIndex } = group.consensusState;
     if (group.failure === undefined && (loading || appliedIndex < commitIndex)) return false;
     const own = ownStanding(id);
-    return own !== undefined && (await this.#haveMoved(own, map));
+    if (own === undefined) return false;
+    // The next recovery needs the replica running, if it may have a range that is missing.
+    return this.#haveMoved(isUnrecovered(map, id) ? { last: 0, held: possibleRanges(group, own) } : own, map);
   }
 
   /** Whether other groups serve all that a replica has. It may have been away while its group gave its keys away. */
-  async #haveMoved({ held, last }: Standing, map: ShardMap): Promise<boolean> {
+  async #haveMoved({ held, last }: Pick<Standing, 'held' | 'last'>, map: ShardMap): Promise<boolean> {
     for (const part of held.flatMap((range) => shardsOf(map, range))) {
       const owner = await this.#options.standing(map, part.group);
       if (owner.last < last || !new KeySet(owner.held).covers(part)) return false;

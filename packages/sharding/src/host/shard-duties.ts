@@ -51,6 +51,7 @@ interface Running {
   readonly groups: GroupClients;
   readonly conductor: Conductor;
   readonly steward: Steward;
+  readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
   /** Of this host and of others, as it had them at its start. */
@@ -89,7 +90,7 @@ export class ShardDuties implements AsyncDisposable {
     };
     this.#reports = new HostReports({
       ...{ running: () => this.#running, begun: () => this.#begun },
-      ...{ appOf: (group) => this.#apps.get(group), quota: options.quota },
+      ...{ appOf: (group) => this.#apps.get(group), quota: options.quota, onTrouble: options.onTrouble },
     });
     this.services = [
       mapService(this.#reports),
@@ -99,7 +100,7 @@ export class ShardDuties implements AsyncDisposable {
         onClaim: (claim) => this.#begun.onClaim(claim),
       }),
       relayService({
-        ...{ map: () => this.#reports.known(), caller: () => this.#begun.caller },
+        ...{ map: () => this.#reports.routes(), caller: () => this.#begun.caller },
         roleOf: (request) => relayedRole(request, this.#begun.host.services, this.#apps.values()),
       }),
       ...(options.app.services ?? []),
@@ -140,10 +141,11 @@ export class ShardDuties implements AsyncDisposable {
 
   #ownGroups(): readonly string[] | undefined {
     if (this.#running === undefined) return undefined;
-    const { host, directory, steward } = this.#running;
-    // A host that does not follow the map goes on with the groups that it has.
-    if (steward.problem !== undefined) return [...host.groups.keys()];
-    return settledGroups(directory.recent, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');
+    const { host, directory, steward, note } = this.#running;
+    // A host that does not follow the map, or has only an inferred one, goes on with the groups that it has.
+    if (steward.problem !== undefined || (note.hasSeenMap && directory.recent.isInferred === true))
+      return [...host.groups.keys()];
+    return settledGroups(directory.committed, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');
   }
 
   get #begun(): Running {
@@ -230,7 +232,7 @@ export class ShardDuties implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    const parts = { directory, groups, conductor, steward, conversion, sizes };
+    const parts = { directory, groups, conductor, steward, note, conversion, sizes };
     const onClaim = (claim: MapClaim): Promise<void> =>
       refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
     this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
@@ -242,7 +244,9 @@ export class ShardDuties implements AsyncDisposable {
       (error: unknown) => onTrouble?.('the comparison of maps with other hosts', error),
     );
     const standings = (): Standing[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
-    void settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal });
+    settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal }).catch(
+      (error: unknown) => onTrouble?.('the recovery of the shards', error),
+    );
     return directory;
   }
 

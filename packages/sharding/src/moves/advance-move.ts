@@ -22,8 +22,14 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
   const { id, range, source: from, target: to } = move;
   let source = await standingFor(id, from, orders, signal);
   let target = await standingFor(id, to, orders, signal);
+  let previous: string | undefined;
   while (!signal.aborted) {
     const step = nextStep(move, source, target);
+    // Only a sweep takes several equal orders. Any other step that comes again had no effect.
+    const current = JSON.stringify(step);
+    if (current === previous && !(step.type === 'order' && step.order === 'sweep'))
+      throw new UnavailableError(`move ${id} makes no progress in phase ${move.phase}`, 'not_applied');
+    previous = current;
     switch (step.type) {
       case 'look':
         return;

@@ -50,10 +50,12 @@ export interface Losses {
  */
 export function assessLosses(
   responding: readonly HostState[],
-  lost: readonly string[],
+  declared: readonly string[],
   missing: readonly KeyRange[] = [],
 ): Losses {
-  const map = newestMap(responding, lost);
+  const map = newestMap(responding, declared);
+  const responds = (id: string): boolean => responding.some((host) => host.id === id);
+  const lost = [...new Set([...declared, ...formerlyLost(map).filter((id) => !responds(id))])];
   // A removed host may still run, and so may one that an earlier recovery did not know. Neither takes part.
   const hosts = responding.filter(
     ({ id, store, followedRebuild }) =>
@@ -65,7 +67,6 @@ export function assessLosses(
   const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).filter(isNeeded));
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.map(({ group }) => group)]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
-  const responds = (id: string): boolean => responding.some((host) => host.id === id);
   const used = groups.flatMap((loss) => possibleHosts(loss, map, hosts));
   const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
   if (silent.length > 0)
@@ -75,6 +76,11 @@ export function assessLosses(
     if (witness !== undefined) refuse(`${id} is not lost: it is connected to ${witness.id}`);
   }
   return { hosts, lost, map, groups };
+}
+
+/** The hosts that the last recovery of the directory knew, and that have left the service by now. */
+function formerlyLost({ hosts, rebuilt }: ShardMap): string[] {
+  return (rebuilt?.hosts ?? []).filter((id) => !Object.hasOwn(hosts, id));
 }
 
 /** The hosts that may have data of a group. A survivor may be a former member, and the map may be stale. */
@@ -124,7 +130,10 @@ function assessGroup(id: string, hosts: readonly HostState[], lost: readonly str
   const hasMajority = isMajority(voters) && (outgoing.length === 0 || isMajority(outgoing));
   if (!hasMajority) {
     const declared = all.find(({ host }) => lost.includes(host.id));
-    if (declared !== undefined) refuse(`${declared.host.id} is not lost: it responds, and has data of group ${id}`);
+    if (declared !== undefined)
+      refuse(
+        `${declared.host.id} is not lost: it responds, and has data of group ${id}. Repeat the recovery without declaring it`,
+      );
     const stopped = all.find(({ failure }) => failure !== undefined);
     if (stopped !== undefined && (newest === undefined || isNewer(stopped, newest)))
       refuse(

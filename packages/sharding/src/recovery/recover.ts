@@ -21,9 +21,10 @@ import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
 import { assessLosses, type GroupLoss, type Losses, refuse } from './losses.js';
+import { completeRanges } from './possible-ranges.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
-import { askHost, type HostState } from './recovery-service.js';
+import { askHost, type HostState, type ReplicaState } from './recovery-service.js';
 
 /** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
 export const EPOCH_GAP = 1_000_000;
@@ -32,7 +33,10 @@ const MAX_ATTEMPTS = 20;
 const TIMEOUT = 60_000;
 
 export interface RecoveryOptions {
-  /** The hosts whose data directories are lost for good. They may run again with empty ones. */
+  /**
+   * The hosts whose data directories are lost for good. They may run again with empty ones. A host that an earlier
+   * recovery of the directory has removed need not be named again.
+   */
   readonly hosts: readonly string[];
   /** Only this group. By default each one that has lost its majority. */
   readonly group?: string | undefined;
@@ -55,19 +59,13 @@ export interface RecoveryResult {
   readonly map: ShardMap | undefined;
 }
 
-/** See `ShardAdmin.recover`. */
-export async function recover(connection: DirectoryClientOptions, options: RecoveryOptions): Promise<RecoveryResult> {
-  if (options.hosts.length === 0) throw new InvalidArgumentError('name the hosts that are lost');
-  for (const id of options.hosts) nodeId(id);
-  return runRecovery(connection, options);
-}
-
-/** As `recover`, also without lost hosts. @param signal Ends all calls. */
-export async function runRecovery(
+/** See `ShardAdmin.recover`. @param signal Ends all calls. */
+export async function recover(
   connection: DirectoryClientOptions,
   options: RunOptions,
   signal?: AbortSignal,
 ): Promise<RecoveryResult> {
+  for (const id of options.hosts) nodeId(id);
   const { transport, endpoints, credential, clock = systemClock() } = connection;
   const { timeout = TIMEOUT } = options;
   const caller = { transport, clock, timeout, ...(credential !== undefined && { credential }) };
@@ -150,7 +148,15 @@ class Recovery {
     const { hosts, lost, map } = losses;
     if (!hosts.some(({ replicas }) => replicas.some(({ group }) => isUnrecovered(map, group)))) return losses;
     const { missing } = assignRanges(map, await this.#standings(losses), false);
-    return missing.length === 0 ? losses : assessLosses(hosts, lost, missing);
+    if (missing.length === 0) return losses;
+    // A replica may report any range while it has entries to apply. The leader of its group knows the real ones.
+    const standings = await this.#standings(assessLosses(hosts, lost, missing));
+    const exact = (replica: ReplicaState): ReplicaState => {
+      const standing = standings.get(replica.group);
+      return standing === undefined ? replica : { ...replica, held: completeRanges(standing) };
+    };
+    const states = hosts.map((host) => ({ ...host, replicas: host.replicas.map(exact) }));
+    return assessLosses(states, lost, missing);
   }
 
   /** If the directory has a majority, the map is its present one. */
@@ -163,7 +169,7 @@ class Recovery {
     const map = directoryCodec.answer.decode(value);
     if (map === undefined || map.epoch <= losses.map.epoch) return losses;
     const hosts = losses.hosts.map((host) => ({ ...host, maps: [map] }));
-    return assessLosses(hosts, losses.lost);
+    return assessLosses(hosts, this.#options.hosts);
   }
 
   /** A map that is good for finding the groups. */
@@ -204,7 +210,7 @@ class Recovery {
     if (due.length > 0 || isUnfinished || isMapWrong) return;
     if (groups.some(({ id, hasMajority }) => !hasMajority && (group ?? id) === id)) return;
     const running = hosts.find(({ id, replicas }) => lost.includes(id) && replicas.some((each) => each.lastIndex > 0));
-    const unknown = lost.filter((id) => !Object.hasOwn(map.hosts, id));
+    const unknown = this.#options.hosts.filter((id) => !Object.hasOwn(map.hosts, id));
     const cause = [
       ...(unknown.length === 0 ? [] : [`the map has no host ${unknown.join(', ')}, and `]),
       ...(running === undefined ? [] : [`${running.id} responds with its data, and `]),

@@ -20,6 +20,7 @@ import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { isBlank } from '../survey/blank-replica.js';
+import { possibleRanges } from './possible-ranges.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -54,7 +55,7 @@ export interface ReplicaState {
   readonly failure: string | undefined;
   /** The last move that it has applied. */
   readonly lastMove: number;
-  /** The ranges that it has, as far as it has applied its log. */
+  /** See `possibleRanges`. */
   readonly held: readonly KeyRange[];
 }
 
@@ -142,7 +143,9 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
     const { id: group, failure, consensusState } = replica;
     const { identity, term, log, configuration } = consensusState;
     const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
-    const { last: lastMove = 0, held = [] } = shardApp(group)?.holdings.standing() ?? {};
+    const standing = shardApp(group)?.holdings.standing();
+    const lastMove = standing?.last ?? 0;
+    const held = standing === undefined ? [] : possibleRanges(replica, standing);
     return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove, held };
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];

@@ -3,7 +3,7 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { DirectoryClient, DirectoryClientOptions } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { Standing } from '../group/orders.js';
-import { runRecovery } from './recover.js';
+import { recover } from './recover.js';
 
 export interface SettleForkOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'groups'>;
@@ -33,7 +33,7 @@ export async function settleFork(options: SettleForkOptions): Promise<void> {
       try {
         // The new members of the cluster have no data yet, so the recovery does not wait for them.
         const settling = { hosts: otherHosts(host, (each) => each.learners), onlySettles: true } as const;
-        const { unavailable, map } = await runRecovery({ ...caller, endpoints: [host.address] }, settling, signal);
+        const { unavailable, map } = await recover({ ...caller, endpoints: [host.address] }, settling, signal);
         // A split may have begun meanwhile. Its source waits until the new group has a leader.
         if (!unavailable.some(({ group }) => map?.groups[group]?.hosts.includes(host.id))) return;
       } catch (error) {

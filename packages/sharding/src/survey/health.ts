@@ -1,8 +1,15 @@
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
+import {
+  isUnrecovered,
+  type Move,
+  replicasWanted,
+  type ShardMap,
+  type ShardRange,
+  shardsOf,
+} from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import type { HostQuota } from './reports.js';
+import type { HostQuota, HostReport } from './reports.js';
 import type { ServiceView } from './service-view.js';
 
 export interface HostHealth {
@@ -16,6 +23,8 @@ export interface HostHealth {
   readonly leaders: number;
   /** The groups in which it has a learner that the map does not have as a member. */
   readonly learnerOf: readonly string[];
+  /** The groups of which it keeps a replica that a recovery has not seen. They may have writes that the service lacks. */
+  readonly unrecovered: readonly string[];
 }
 
 export interface GroupHealth {
@@ -33,6 +42,8 @@ export interface GroupHealth {
   /** How many working voters it should have. */
   readonly wanted: number;
   readonly bytes: number;
+  /** Whether it waits for the end of a recovery. */
+  readonly isHalted: boolean;
 }
 
 export interface MoveProgress extends Move {
@@ -50,7 +61,7 @@ export interface ServiceHealth {
   readonly hosts: readonly HostHealth[];
   readonly groups: readonly GroupHealth[];
   readonly moves: readonly MoveProgress[];
-  /** Shards whose keys cannot be read or written now. */
+  /** Shards, or parts of them, whose keys cannot be read or written now. */
   readonly unserved: readonly ShardRange[];
 }
 
@@ -66,13 +77,18 @@ export function healthOf(view: ServiceView): ServiceHealth {
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),
+    unrecovered: storedGroups(view.host(id)).filter((group) => isUnrecovered(map, group)),
   }));
   const moves = map.moves.map((move) => {
     const { round, next } = view.leader(move.target)?.standing?.coming ?? {};
     return { ...move, round, next, targetBytes: view.bytes(move.target) };
   });
   const shards = map.epoch === 0 ? [] : shardsOf(map, ALL_KEYS);
-  return { map, hosts, groups, moves, unserved: shards.filter((shard) => !isServed(view, shard)) };
+  return { map, hosts, groups, moves, unserved: shards.flatMap((shard) => unservedParts(view, shard)) };
+}
+
+function storedGroups({ replicas = [], stopped = [] }: Partial<HostReport> = {}): string[] {
+  return [...replicas.map(({ group }) => group), ...stopped];
 }
 
 function groupHealth(view: ServiceView, id: string, replicas: number): GroupHealth {
@@ -90,18 +106,19 @@ function groupHealth(view: ServiceView, id: string, replicas: number): GroupHeal
   const leader = view.leader(id)?.id;
   const isComplete = live.length >= wanted && !view.isChanging(id);
   const state = view.isAvailable(id) ? (isComplete ? 'healthy' : 'under-replicated') : 'unavailable';
-  return { id, state, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
+  const isHalted = view.leader(id)?.standing?.halted !== undefined;
+  return { id, state, isHalted, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
 }
 
 /** The log of a group decides what it serves. The map and the reports are of different moments, so keys may move. */
-function isServed(view: ServiceView, shard: ShardRange): boolean {
-  if (!view.isAvailable(shard.group)) return false;
+function unservedParts(view: ServiceView, shard: ShardRange): ShardRange[] {
+  if (!view.isAvailable(shard.group)) return [shard];
   const standing = view.leader(shard.group)?.standing;
-  if (standing === undefined) return true;
-  if (standing.halted?.isForced === true) return false;
+  if (standing === undefined) return [];
+  if (standing.halted?.isForced === true) return [shard];
   const moves = view.map.moves.filter(({ source, target }) => source === shard.group || target === shard.group);
   const moving = moves.filter(({ source, target }) => view.isAvailable(source) && view.isAvailable(target));
-  const served = new KeySet(standing.held);
-  for (const { range } of moving) served.add(range);
-  return served.covers(shard);
+  const unserved = new KeySet([shard]);
+  for (const range of [...standing.held, ...moving.map((move) => move.range)]) unserved.delete(range);
+  return unserved.ranges.map(({ from, to }) => ({ from, to, group: shard.group }));
 }

@@ -15,10 +15,12 @@ export interface ReportSources {
   readonly sizes: ShardSizes;
   readonly quota: HostQuota | undefined;
   readonly problem: string | undefined;
+  readonly mapId: string | undefined;
 }
 
 /** It reads only local state, so it wakes no group that is at rest. */
-export async function hostReport({ host, clock, appOf, sizes, quota, problem }: ReportSources): Promise<HostReport> {
+export async function hostReport(sources: ReportSources): Promise<HostReport> {
+  const { host, clock, appOf, sizes, quota, problem, mapId } = sources;
   const replicas: ReplicaReport[] = [];
   for (const group of [...host.groups.values()]) {
     const report = replicaReport(group.status());
@@ -29,5 +31,6 @@ export async function hostReport({ host, clock, appOf, sizes, quota, problem }: 
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
-  return { id, store, address, problem, isDiskFull, quota, replicas };
+  const stopped = host.listGroups().flatMap((group) => (group.state === 'stopped' ? [group.id] : []));
+  return { id, store, address, problem, mapId, stopped, isDiskFull, quota, replicas };
 }

@@ -17,6 +17,10 @@ export interface HostReport {
   readonly address?: string | undefined;
   /** Why it does not follow the map, for people. */
   readonly problem?: string | undefined;
+  /** The id of the map that it follows. */
+  readonly mapId?: string | undefined;
+  /** The groups of which it stores a replica that does not run. */
+  readonly stopped?: readonly string[] | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
   readonly replicas: readonly ReplicaReport[];

@@ -33,6 +33,11 @@ export class ServiceView {
     return 'failure' in report ? report.failure : report.problem;
   }
 
+  /** The groups of which a host that is up runs a replica. The map may lack some. */
+  get reportedGroups(): string[] {
+    return [...this.#replicas.keys()];
+  }
+
   replica(group: string, host: string): ReplicaReport | undefined {
     return this.#replicas.get(group)?.get(host);
   }

@@ -23,7 +23,9 @@ export async function surveyHost(
 ): Promise<Reports[string]> {
   try {
     const report = await reportOf(id, map, groups);
-    return report.id === id ? report : { failure: `${report.id} responds at its address` };
+    if (report.id !== id) return { failure: `${report.id} responds at its address` };
+    const hasOtherMap = map.id !== undefined && (report.mapId ?? map.id) !== map.id;
+    return hasOtherMap ? { ...report, problem: report.problem ?? 'it follows another map of shards' } : report;
   } catch (error) {
     if (!isRemoteFailure(error)) throw error;
     return { failure: error.message };

@@ -1,7 +1,9 @@
+import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { HostMaps } from '../../src/client/host-maps.js';
-import { DirectoryClient, ShardClient, type ShardMap } from '../../src/index.js';
+import { askForMap } from '../../src/directory/map-service.js';
+import { DirectoryClient, ShardAdmin, ShardClient, type ShardMap } from '../../src/index.js';
 import { Hosts, until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 
@@ -36,6 +38,32 @@ describe('the way of a client to the shards', function () {
       expect(await client.inGroup(group, (raft) => raft.status())).to.include({ id: 'h3' });
     }
   });
+
+  for (const hasOldMap of [false, true])
+    it(`leads to healthy shards if the directory is down, and restarted hosts have ${hasOldMap ? 'an old' : 'no'} map`, async () => {
+      await using hosts = new Hosts(['h1', 'h2', 'h3'], { policy: { automatic: false } });
+      await hosts.start(['h1', 'h2', 'h3', 'h4', 'h5']);
+      await knows(hosts, 'h1', (await hosts.untilHealthy(3, (health) => health.hosts.length === 5)).map);
+      await hosts.stop('h1');
+      await hosts.split('m', ['h4']);
+      await hosts.split('t', ['h5']);
+      for (const key of ['a', 'n', 'z']) await hosts.put(key, key);
+      await hosts.stop('h2', 'h3', 'h4', 'h5');
+      await hosts.start(hasOldMap ? ['h1', 'h4', 'h5'] : ['h4', 'h5']);
+
+      const options = { transport: hosts.network.client(), endpoints: ['mem:h4'], timeout: 30_000 };
+      await using client = new ShardClient(options);
+      expect([await get(client, 'n'), await get(client, 'z')]).to.deep.equal(['n', 'z']);
+      await using admin = new ShardAdmin(options);
+      expect((await admin.health()).unserved.map(({ from, to }) => [from, to])).to.deep.equal([['', 'm']]);
+      // A released build would delete the groups that an inferred map lacks.
+      await using released = new RaftClient(options);
+      expect(await askForMap(released, 'mem:h4')).not.to.have.property('isInferred');
+
+      await hosts.start(['h2', 'h3']);
+      expect(await get(client, 'a')).to.equal('a');
+      expect(await client.map()).not.to.have.property('isInferred');
+    });
 
   it('leads through the hosts of the last map once all endpoints are retired', async () => {
     await using hosts = new Hosts(['h1']);

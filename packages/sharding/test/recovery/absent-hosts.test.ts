@@ -2,16 +2,18 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin } from '../../src/index.js';
 import { type Hosts, until } from '../support/hosts.js';
+import { mapApp } from '../support/map-app.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';
 
 const ALL = { hosts: [...THREE, 'h5'] };
 
 /** The directory is lost, and h4 has restarted, so no host has a map. Only h5, which is down, has the key "n". */
-async function withoutMap(): Promise<[Hosts, string]> {
+async function withoutMap(hasSnapshot = false): Promise<[Hosts, string]> {
   const [hosts, group] = await started(['h5']);
   await hosts.split('t', ['h4']);
   await hosts.put('n', 'only on h5');
   await until('the move has ended on h5', async () => (await hosts.admin.map()).moves.length === 0);
+  if (hasSnapshot) await hosts.replica('h5', group)?.takeSnapshot();
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
   await hosts.start(['h4']);
@@ -33,7 +35,7 @@ describe('a host that is down during a recovery of the directory', function () {
     expect((await hosts.admin.recover(ALL)).missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 't']]);
     await hosts.start(['h5']);
     await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
-    const { map, missing } = await hosts.admin.recover({ hosts: THREE, allowEmpty: true });
+    const { map, missing } = await hosts.admin.recover({ hosts: [], allowEmpty: true });
     expect(missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 'm']]);
     expect(map?.shards.find(({ from }) => from === 'm')?.group).to.equal(group);
     expect([await hosts.get('n'), await hosts.get('z')]).to.deep.equal(['only on h5', 'second']);
@@ -52,6 +54,28 @@ describe('a host that is down during a recovery of the directory', function () {
     await until('h5 warns', () => hosts.warnings.some((line) => line.includes('which a recovery has not seen')));
     expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('nothing to recover');
     expect(state()).to.equal('stopped');
+    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
+    expect((await hosts.admin.health()).hosts.find(({ id }) => id === 'h5')?.unrecovered).to.deep.equal([group]);
+  });
+
+  it('gives the next recovery its range while it still loads its snapshot', async () => {
+    const [service] = await withoutMap(true);
+    await using hosts = service;
+    await hosts.admin.recover(ALL);
+    let isReleased = false;
+    const app = () => {
+      const inner = mapApp();
+      const install = inner.install.bind(inner);
+      inner.install = (snapshot) => until('the snapshot may load', () => isReleased).then(() => install(snapshot));
+      return inner;
+    };
+    await hosts.start(['h5'], { app });
+    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
+    // Without the group's response, the recovery must fail, and must not serve the range empty.
+    await refusalOf(hosts.admin.recover({ hosts: [], allowEmpty: true, timeout: 1_000 }));
+    isReleased = true;
+    await hosts.admin.recover({ hosts: [], allowEmpty: true });
+    expect(await hosts.get('n')).to.equal('only on h5');
   });
 });
 

@@ -3,7 +3,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readShards, ShardClient } from '../../src/index.js';
-import { runRecovery } from '../../src/recovery/recover.js';
+import { recover } from '../../src/recovery/recover.js';
 import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started } from '../support/recovery.js';
@@ -77,7 +77,7 @@ describe('after a recovery', function () {
           .peers.filter((p) => p.connected).length === 0,
     );
     const connection = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
-    const refusal = await refusalOf(runRecovery(connection, { hosts: ['h4', 'h5'], onlySettles: true }));
+    const refusal = await refusalOf(recover(connection, { hosts: ['h4', 'h5'], onlySettles: true }));
     expect(refusal).to.include(`group ${group} has lost its majority`);
     expect(hosts.replica('h1', group)?.consensusState.configuration.voters).to.have.length(3);
   });
