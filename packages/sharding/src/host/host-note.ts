@@ -5,6 +5,8 @@ import { groupOf, isLaterGroup, type ShardHostRecord, type ShardMap, UNKNOWN_GRO
 
 /** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
 const HOST_BYTES = 2_200;
+/** Of these, the bytes that the names of kept groups may take. */
+const KEPT_BYTES = 1_600;
 
 /** A recovery must go on above the epochs that survivors have seen, but a write for each epoch would cost too much. */
 const EPOCH_LAG = 1_000;
@@ -24,6 +26,9 @@ interface Stored {
   readonly epoch?: number;
   /** The epoch of `ShardMap.rebuilt`. */
   readonly rebuilt?: number | undefined;
+  /** See `keptGroups`. They take their bytes from `hosts`. */
+  readonly kept?: readonly string[] | undefined;
+  readonly isExcluded?: true | undefined;
 }
 
 type NotingHost = Pick<RaftHost, 'id' | 'storeId' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
@@ -45,6 +50,28 @@ export class HostNote {
 
   get isNewService(): boolean {
     return this.#stored.isNewService === true;
+  }
+
+  /** The groups whose replicas a recovery has not seen. They never run again, and are never deleted. */
+  get keptGroups(): readonly string[] {
+    return this.#stored.kept ?? [];
+  }
+
+  /** Whether all replicas are kept like that, and the host takes no part in the service. */
+  get isExcluded(): boolean {
+    return this.#stored.isExcluded === true;
+  }
+
+  /** If the note has no space for another group, the whole host is excluded. @throws {RaftError} if the disk fails. */
+  keep(group: string): Promise<void> {
+    const kept = [...this.keptGroups, group];
+    if (sizeOf(kept) > KEPT_BYTES) return this.exclude();
+    return this.#write({ kept, hosts: fitting(this.#stored.hosts ?? [], kept) });
+  }
+
+  /** @throws {RaftError} if the disk fails. */
+  exclude(): Promise<void> {
+    return this.#write({ isExcluded: true });
   }
 
   get hasSeenMap(): boolean {
@@ -117,20 +144,17 @@ export class HostNote {
   /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
   async record(map: ShardMap): Promise<void> {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
-    const hosts = hostsToNote(map);
+    const hosts = fitting(hostsToNote(map), this.keptGroups);
     const noted = this.knownHosts.epoch;
     const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;
     const epoch = isCurrent ? noted : map.epoch;
     const rebuilt = map.rebuilt?.epoch ?? this.#stored.rebuilt;
     const directoryHosts = groupOf(map, map.directory ?? '')?.hosts.length ?? 0;
-    const next: Stored = {
-      map: map.id,
-      isNewService: isNewService || undefined,
-      hosts,
-      directoryHosts,
-      epoch,
-      rebuilt,
-    };
+    await this.#write({ map: map.id, isNewService: isNewService || undefined, hosts, directoryHosts, epoch, rebuilt });
+  }
+
+  async #write(changes: Stored): Promise<void> {
+    const next = { ...this.#stored, ...changes };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
     // A full disk fails this only once, so that the host goes on to delete obsolete replicas.
@@ -141,8 +165,15 @@ export class HostNote {
 
 function hostsToNote(map: ShardMap): KnownHost[] {
   const ids = new Set([...(groupOf(map, map.directory ?? '')?.hosts ?? []), ...Object.keys(map.hosts)]);
-  let bytes = 0;
-  return [...ids]
-    .flatMap((id): KnownHost[] => (map.hosts[id] === undefined ? [] : [[id, map.hosts[id].address]]))
-    .filter((host) => (bytes += new TextEncoder().encode(JSON.stringify(JSON.stringify(host))).length) <= HOST_BYTES);
+  return [...ids].flatMap((id): KnownHost[] => (map.hosts[id] === undefined ? [] : [[id, map.hosts[id].address]]));
+}
+
+/** The first hosts, as many as fit beside the kept groups. */
+function fitting(hosts: readonly KnownHost[], kept: readonly string[]): KnownHost[] {
+  let bytes = sizeOf(kept);
+  return hosts.filter((host) => (bytes += sizeOf(host)) <= HOST_BYTES);
+}
+
+function sizeOf(value: unknown): number {
+  return new TextEncoder().encode(JSON.stringify(JSON.stringify(value))).length;
 }

@@ -52,7 +52,16 @@ export class HostReports implements MapServiceSite {
   report(): Promise<HostReport> {
     const { host, clock, sizes, steward, note } = this.#options.begun();
     const { appOf, quota } = this.#options;
-    return hostReport({ host, clock, appOf, sizes, quota: quota?.(), problem: steward.problem, mapId: note.mapId });
+    return hostReport({
+      host,
+      clock,
+      appOf,
+      sizes,
+      quota: quota?.(),
+      problem: steward.problem,
+      mapId: note.mapId,
+      kept: note.keptGroups,
+    });
   }
 
   survey(): Promise<Survey> {

@@ -24,9 +24,11 @@ import {
 } from '../directory/shard-map.js';
 import type { Standing } from '../group/orders.js';
 import type { Warn } from '../group/warnings.js';
+import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { possibleRanges } from '../recovery/possible-ranges.js';
+import { completeRanges, hasUnappliedState } from '../recovery/complete-ranges.js';
 import { isBlank } from '../survey/blank-replica.js';
+import type { HostNote } from './host-note.js';
 import { createReplica } from './initial-groups.js';
 
 /** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
@@ -37,6 +39,7 @@ export interface LocalReplicasOptions {
     RaftHost,
     'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'stopGroup' | 'removeGroup'
   >;
+  readonly note: Pick<HostNote, 'keptGroups' | 'keep'>;
   readonly groupOptions: (group: string) => GroupOptions;
   /** What the replica on this host has applied. */
   readonly ownStanding: (group: string) => Standing | undefined;
@@ -77,6 +80,7 @@ export class LocalReplicas {
     for (const [id, replica] of present)
       if (this.#hasTombstone(replica, map)) changes.set(id, () => this.#deleteIfObsolete(replica, map));
       else if (isRefusedBlank(host.groups.get(replica.id))) changes.set(id, () => this.#restart(replica, map));
+    for (const id of this.#options.note.keptGroups) changes.delete(id);
     for (const id of this.#waiting.keys()) if (!changes.has(id)) this.#waiting.delete(id);
     for (const [id, change] of changes) if (!this.#running.has(id)) this.#waiting.set(id, change);
     this.#beginNext();
@@ -115,16 +119,17 @@ export class LocalReplicas {
   }
 
   async #deleteIfObsolete(replica: HostedGroup, map: ShardMap): Promise<void> {
-    const { host, warn } = this.#options;
+    const { host, note, warn } = this.#options;
     const { id, state } = replica;
     if (!(await this.#isObsolete(replica, map))) return;
     const hasKeys = state !== 'removing' && this.#mayHaveKeys(id);
     if (!hasKeys || !isUnrecovered(map, id)) return host.removeGroup(id);
     // The new owner may have got the keys from the recovery, with older values or with none.
     await host.stopGroup(id);
+    await note.keep(id);
     warn(
       'unrecovered',
-      `${host.id} has a replica of ${id}, which a recovery has not seen. Other groups serve its keys, so it is ` +
+      `${host.id} has a replica of ${id}, which a recovery has not seen. Other groups serve keys of it, so it is ` +
         'stopped and kept. IT MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md.',
     );
   }
@@ -150,13 +155,19 @@ export class LocalReplicas {
     if (group.failure === undefined && (loading || appliedIndex < commitIndex)) return false;
     const own = ownStanding(id);
     if (own === undefined) return false;
-    // The next recovery needs the replica running, if it may have a range that is missing.
-    return this.#haveMoved(isUnrecovered(map, id) ? { last: 0, held: possibleRanges(group, own) } : own, map);
+    if (!isUnrecovered(map, id)) return this.#haveMoved(own.held, own.last, map);
+    // The next recovery uses the replica if all its ranges are missing, so it must run as long as that is possible.
+    if (group.consensusState.leader === undefined && hasUnappliedState(group))
+      return this.#haveMoved([ALL_KEYS], 0, map);
+    const parts = completeRanges(own).flatMap((range) => shardsOf(map, range));
+    for (const part of parts)
+      if (new KeySet((await this.#options.standing(map, part.group)).held).within(part).length > 0) return true;
+    return parts.length === 0;
   }
 
-  /** Whether other groups serve all that a replica has. It may have been away while its group gave its keys away. */
-  async #haveMoved({ held, last }: Pick<Standing, 'held' | 'last'>, map: ShardMap): Promise<boolean> {
-    for (const part of held.flatMap((range) => shardsOf(map, range))) {
+  /** Whether other groups serve all these ranges. A replica may have been away while its group gave its keys away. */
+  async #haveMoved(ranges: readonly KeyRange[], last: number, map: ShardMap): Promise<boolean> {
+    for (const part of ranges.flatMap((range) => shardsOf(map, range))) {
       const owner = await this.#options.standing(map, part.group);
       if (owner.last < last || !new KeySet(owner.held).covers(part)) return false;
     }

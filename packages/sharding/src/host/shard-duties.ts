@@ -207,7 +207,7 @@ export class ShardDuties implements AsyncDisposable {
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
     const localReplicas = new LocalReplicas({
-      ...{ host, warn, onTrouble, groupOptions: this.storedGroups },
+      ...{ host, note, warn, onTrouble, groupOptions: this.storedGroups },
       ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
       members: async (map, group) =>
@@ -236,6 +236,7 @@ export class ShardDuties implements AsyncDisposable {
     const onClaim = (claim: MapClaim): Promise<void> =>
       refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
     this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
+    await steward.stopKeptReplicas();
     conversion.start();
     conductor.start();
     steward.start();

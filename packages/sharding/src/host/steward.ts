@@ -60,7 +60,7 @@ export class Steward {
   #otherCluster: string | undefined;
   /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
   #duplicate: string | undefined;
-  /** It lasts until the host restarts, because its groups are stopped. */
+  /** See `HostNote.isExcluded`. */
   #unknown: string | undefined;
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
@@ -82,6 +82,13 @@ export class Steward {
   /** The time of the clock at which the directory last responded with the map of this host. */
   get confirmedAt(): number {
     return this.#confirmedAt;
+  }
+
+  /** Stops the replicas that were kept before a restart. It needs no map: the directory may be down. */
+  async stopKeptReplicas(): Promise<void> {
+    const { host, note } = this.#options;
+    await Promise.all(note.keptGroups.map((id) => host.stopGroup(id)));
+    await this.leaveIfUnknown({});
   }
 
   start(): void {
@@ -133,7 +140,7 @@ export class Steward {
    */
   async leaveIfUnknown(map: Pick<ShardMap, 'rebuilt'>): Promise<void> {
     const { host, note, replicas, warn } = this.#options;
-    if (!isUnknownHost(map, host.id, note.followedRebuild)) return;
+    if (!note.isExcluded && !isUnknownHost(map, host.id, note.followedRebuild)) return;
     if (this.#unknown === undefined) {
       this.#unknown =
         `the service was recovered without knowing ${host.id}, so ${host.id} stops its groups and takes no part. ITS ` +
@@ -142,6 +149,7 @@ export class Steward {
     }
     await replicas.close();
     await Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
+    await note.exclude();
   }
 
   /**

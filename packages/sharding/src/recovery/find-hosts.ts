@@ -7,15 +7,22 @@ import { askHost, type HostState } from './recovery-service.js';
 /** Milliseconds in which a host must respond. */
 const TIMEOUT = 3_000;
 
-/** Asks the endpoints, and every address that one of the hosts knows. It needs no map. */
-export async function findHosts(client: Pick<RaftClient, 'call'>, endpoints: readonly string[]): Promise<HostState[]> {
-  const asked = new Set<string>();
+/**
+ * Asks the endpoints, and every address that one of the hosts knows. It needs no map.
+ * @param silent Addresses that are not asked. Those that do not respond are added.
+ */
+export async function findHosts(
+  client: Pick<RaftClient, 'call'>,
+  endpoints: readonly string[],
+  silent: Set<string>,
+): Promise<HostState[]> {
+  const asked = new Set(silent);
   const found = new Map<string, HostState>();
   const ask = async (address: string): Promise<void> => {
     if (asked.has(address)) return;
     asked.add(address);
     const host = await stateAt(client, address);
-    if (host === undefined) return;
+    if (host === undefined) return void silent.add(address);
     if ((found.get(host.id)?.store ?? host.store) !== host.store) refuse(`two processes run as ${host.id}: stop one`);
     found.set(host.id, host);
     const ofMaps = host.maps.flatMap(({ hosts }) => Object.values(hosts).map((each) => each.address));

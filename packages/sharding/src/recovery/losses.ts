@@ -5,6 +5,7 @@ import { DIRECTORY } from '../directory/directory-app.js';
 import {
   EMPTY_MAP,
   groupOf,
+  groupOfEpoch,
   hostsOf,
   isRetired,
   isUnknownHost,
@@ -12,7 +13,8 @@ import {
   replicaNumberOf,
   type ShardMap,
 } from '../directory/shard-map.js';
-import { commonRange, type KeyRange } from '../keys/key-range.js';
+import type { KeyRange } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
 import type { HostState, ReplicaState } from './recovery-service.js';
 
 export function refuse(why: string): never {
@@ -44,8 +46,8 @@ export interface Losses {
 }
 
 /**
- * @param missing Ranges that no group of the map has. A group that an earlier recovery has not seen counts only if it has
- * such a range. Otherwise the recovery would delete its keys.
+ * @param missing Ranges that no group of the map has. A group that an earlier recovery has not seen counts only if
+ * all its ranges are missing. Otherwise the recovery would delete some of its keys.
  * @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for.
  */
 export function assessLosses(
@@ -55,15 +57,19 @@ export function assessLosses(
 ): Losses {
   const map = newestMap(responding, declared);
   const responds = (id: string): boolean => responding.some((host) => host.id === id);
-  const lost = [...new Set([...declared, ...formerlyLost(map).filter((id) => !responds(id))])];
   // A removed host may still run, and so may one that an earlier recovery did not know. Neither takes part.
   const hosts = responding.filter(
-    ({ id, store, followedRebuild }) =>
-      map.forgotten?.includes(store) !== true && !isUnknownHost(map, id, followedRebuild),
+    ({ id, store, followedRebuild, isExcluded }) =>
+      !isExcluded && map.forgotten?.includes(store) !== true && !isUnknownHost(map, id, followedRebuild),
   );
-  const isNeeded = ({ group, held }: ReplicaState): boolean =>
+  // By a stale map, a host may look removed although it has joined again under its old id.
+  const removed = assessGroup(DIRECTORY, hosts, declared, map).hasMajority ? formerlyLost(map) : [];
+  const lost = [...new Set([...declared, ...removed.filter((id) => !responds(id))])];
+  const missingKeys = new KeySet(missing);
+  // Unknown ranges count as missing ones, until the group has a leader that reports them.
+  const isNeeded = ({ group, held = missing }: ReplicaState): boolean =>
     !isRetired(map, group) ||
-    (isUnrecovered(map, group) && held.some((range) => missing.some((each) => commonRange(range, each) !== undefined)));
+    (isUnrecovered(map, group) && held.length > 0 && held.every((range) => missingKeys.covers(range)));
   const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).filter(isNeeded));
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.map(({ group }) => group)]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
@@ -150,4 +156,17 @@ function assessGroup(id: string, hosts: readonly HostState[], lost: readonly str
 
 function isNewer(a: ReplicaState, b: ReplicaState): boolean {
   return (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
+}
+
+/** The new groups of splits that have no majority yet, but will have one: most of their initial members run. */
+export function startingGroups({ map, hosts, groups }: Losses): string[] {
+  const isStarting = ({ id, hasMajority }: GroupLoss): boolean => {
+    if (hasMajority || !map.moves.some((move) => move.phase === 'copy' && groupOfEpoch(move.id) === id)) return false;
+    const { founders = [] } = groupOf(map, id) ?? {};
+    const running = founders.filter((member) =>
+      hosts.some((host) => host.id === member.id && host.store === (member.initialStore ?? host.store)),
+    );
+    return 2 * running.length > founders.length;
+  };
+  return groups.filter(isStarting).map(({ id }) => id);
 }

@@ -1,5 +1,14 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { AppError, InvalidArgumentError, type NodeId, nodeId, systemClock, UnavailableError } from '@lolraft/raft-core';
+import {
+  AppError,
+  type Clock,
+  InvalidArgumentError,
+  type NodeId,
+  nodeId,
+  systemClock,
+  UnavailableError,
+  waitFor,
+} from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -20,8 +29,8 @@ import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
-import { assessLosses, type GroupLoss, type Losses, refuse } from './losses.js';
-import { completeRanges } from './possible-ranges.js';
+import { assessLosses, type GroupLoss, type Losses, refuse, startingGroups } from './losses.js';
+import { completeRanges } from './complete-ranges.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
 import { askHost, type HostState, type ReplicaState } from './recovery-service.js';
@@ -31,6 +40,8 @@ export const EPOCH_GAP = 1_000_000;
 /** Times that the map or a log may change under a recovery. */
 const MAX_ATTEMPTS = 20;
 const TIMEOUT = 60_000;
+/** Milliseconds between two inspections while a new group starts. */
+const START_POLL = 100;
 
 export interface RecoveryOptions {
   /**
@@ -55,6 +66,8 @@ export interface RecoveryResult {
   readonly waiting: readonly string[];
   /** Ranges of which no group had a complete copy. They are served only with `allowEmpty`. */
   readonly missing: readonly ShardRange[];
+  /** Replicas that an earlier recovery has not seen, and that stay unused because other groups serve keys of them. */
+  readonly kept: readonly { readonly group: string; readonly host: string }[];
   /** The map from now on. Undefined if the directory still has no majority. */
   readonly map: ShardMap | undefined;
 }
@@ -75,7 +88,7 @@ export async function recover(
   const abort = (): void => void close();
   signal?.addEventListener('abort', abort);
   try {
-    return await new Recovery({ client, groups, endpoints, timeout }, options).run();
+    return await new Recovery({ client, groups, endpoints, timeout, clock }, options).run();
   } finally {
     signal?.removeEventListener('abort', abort);
     await close();
@@ -92,6 +105,7 @@ interface Site {
   readonly groups: GroupClients;
   readonly endpoints: readonly string[];
   readonly timeout: number;
+  readonly clock: Clock;
 }
 
 /**
@@ -149,7 +163,7 @@ class Recovery {
     if (!hosts.some(({ replicas }) => replicas.some(({ group }) => isUnrecovered(map, group)))) return losses;
     const { missing } = assignRanges(map, await this.#standings(losses), false);
     if (missing.length === 0) return losses;
-    // A replica may report any range while it has entries to apply. The leader of its group knows the real ones.
+    // A replica reports no ranges while it has entries to apply. The leader of its group knows them.
     const standings = await this.#standings(assessLosses(hosts, lost, missing));
     const exact = (replica: ReplicaState): ReplicaState => {
       const standing = standings.get(replica.group);
@@ -159,17 +173,33 @@ class Recovery {
     return assessLosses(states, lost, missing);
   }
 
-  /** If the directory has a majority, the map is its present one. */
+  /**
+   * If the directory has a majority, the map is its present one, and the hosts were inspected while it did not change.
+   * Otherwise a group that was created or moved meanwhile would seem to have no survivor.
+   */
   async #assessMap(): Promise<Losses> {
-    const { client, groups, endpoints } = this.#site;
-    const losses = assessLosses(await findHosts(client, endpoints), this.#options.hosts);
-    if (!directoryOf(losses).hasMajority) return losses;
+    const { client, groups, endpoints, timeout, clock } = this.#site;
     const query = directoryCodec.query.encode({});
-    const { value } = await groups.call(DIRECTORY, this.#routes(losses), (directory) => directory.read(query));
-    const map = directoryCodec.answer.decode(value);
-    if (map === undefined || map.epoch <= losses.map.epoch) return losses;
-    const hosts = losses.hosts.map((host) => ({ ...host, maps: [map] }));
-    return assessLosses(hosts, this.#options.hosts);
+    const silent = new Set<string>();
+    // Only this inspection waits for dead hosts, so the states of the later ones are of about one moment.
+    await findHosts(client, endpoints, silent);
+    const deadline = clock.now() + timeout;
+    for (let before: ShardMap[] = []; ; ) {
+      const found = await findHosts(client, endpoints, silent);
+      const hosts = found.map((host) => ({ ...host, maps: [...host.maps, ...before] }));
+      const losses = assessLosses(hosts, this.#options.hosts);
+      if (!directoryOf(losses).hasMajority) return losses;
+      const { value } = await groups.call(DIRECTORY, this.#routes(losses), (directory) => directory.read(query));
+      const map = directoryCodec.answer.decode(value) ?? losses.map;
+      const isStable = map.epoch === before[0]?.epoch;
+      if (isStable && startingGroups(losses).length === 0) return losses;
+      if (clock.now() >= deadline)
+        refuse(
+          'the map keeps changing, or a new group does not start: pause the service, cancel its moves, and repeat',
+        );
+      if (isStable) await waitFor(clock, START_POLL);
+      before = [map];
+    }
   }
 
   /** A map that is good for finding the groups. */
@@ -205,8 +235,11 @@ class Recovery {
     const isUnfinished = [...standings.values()].some(({ halted }) => halted !== undefined);
     // After a recovery from a data directory, the map may be older or newer than the groups.
     const { missing, shards } = assignRanges(map, standings, false);
+    // No group serves a range during its switch.
+    const moving = new KeySet(map.moves.filter(({ phase }) => phase !== 'clean').map(({ range }) => range));
     const isMapWrong =
-      missing.length > 0 || (map.moves.length === 0 && JSON.stringify(shards) !== JSON.stringify(map.shards));
+      missing.some((range) => !moving.covers(range)) ||
+      (map.moves.length === 0 && JSON.stringify(shards) !== JSON.stringify(map.shards));
     if (due.length > 0 || isUnfinished || isMapWrong) return;
     if (groups.some(({ id, hasMajority }) => !hasMajority && (group ?? id) === id)) return;
     const running = hosts.find(({ id, replicas }) => lost.includes(id) && replicas.some((each) => each.lastIndex > 0));
@@ -300,7 +333,14 @@ class Recovery {
     const forced = [...standings].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
     const recoveredBy = (map: ShardMap): RecoveredGroup[] => recoveredGroups(this.#id, standings, map);
     if (unavailable.some(({ group }) => group === DIRECTORY))
-      return { recovered: recoveredBy(losses.map), unavailable, waiting: forced, missing: [], map: undefined };
+      return {
+        recovered: recoveredBy(losses.map),
+        unavailable,
+        waiting: forced,
+        missing: [],
+        kept: keptReplicas(losses),
+        map: undefined,
+      };
     await this.#haltMoves(losses, standings, []);
     const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
     const map = await this.#writeMap(losses, standings, assignment);
@@ -311,7 +351,14 @@ class Recovery {
     for (const [id, held] of inOrder) await this.#settle(losses, id, standings.get(id), held, map.epoch);
     const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
     const waiting = forced.filter((id) => !assignment.held.has(id));
-    return { recovered: recoveredBy(map), unavailable: left, waiting, missing: assignment.missing, map };
+    return {
+      recovered: recoveredBy(map),
+      unavailable: left,
+      waiting,
+      missing: assignment.missing,
+      kept: keptReplicas(losses),
+      map,
+    };
   }
 
   async #writeMap(losses: Losses, standings: Map<string, Standing>, { shards, moves }: Assignment): Promise<ShardMap> {
@@ -369,6 +416,13 @@ function directoryOf({ groups }: Losses): GroupLoss {
   return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
 }
 
+function keptReplicas({ hosts, map, groups }: Losses): RecoveryResult['kept'] {
+  const isLeftOut = (group: string): boolean => isUnrecovered(map, group) && !groups.some(({ id }) => id === group);
+  return hosts.flatMap(({ id: host, keptGroups, replicas }) =>
+    [...keptGroups, ...replicas.map(({ group }) => group).filter(isLeftOut)].map((group) => ({ group, host })),
+  );
+}
+
 /** The shards that have a survivor but no majority. */
 function unreadShards({ groups }: Losses): string[] {
   return groups
@@ -398,8 +452,8 @@ function highestEpoch({ hosts }: Losses): number {
 /** The surviving host with the fewest replicas, and without data of the group. */
 function hostForEmpty({ hosts, lost, map }: Losses, group: string): HostState {
   const drained = ({ id }: HostState): number => Number(map.hosts[id]?.isLeaving === true);
-  const hasData = ({ replicas }: HostState): boolean =>
-    replicas.some((each) => each.group === group && each.lastIndex > 0);
+  const hasData = ({ replicas, keptGroups }: HostState): boolean =>
+    keptGroups.includes(group) || replicas.some((each) => each.group === group && each.lastIndex > 0);
   const [host] = hosts
     .filter((each) => !lost.includes(each.id) && !hasData(each))
     .sort((a, b) => drained(a) - drained(b) || a.replicas.length - b.replicas.length);

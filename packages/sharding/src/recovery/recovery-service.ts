@@ -20,7 +20,7 @@ import type { ShardApp } from '../group/shard-app.js';
 import { HostNote } from '../host/host-note.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { isBlank } from '../survey/blank-replica.js';
-import { possibleRanges } from './possible-ranges.js';
+import { completeRanges, hasUnappliedState } from './complete-ranges.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -35,6 +35,8 @@ export interface HostState {
   readonly mapId: string | undefined;
   readonly knownHosts: HostNote['knownHosts'];
   readonly followedRebuild: number | undefined;
+  readonly isExcluded: boolean;
+  readonly keptGroups: readonly string[];
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
@@ -55,8 +57,8 @@ export interface ReplicaState {
   readonly failure: string | undefined;
   /** The last move that it has applied. */
   readonly lastMove: number;
-  /** See `possibleRanges`. */
-  readonly held: readonly KeyRange[];
+  /** Its complete ranges. Undefined if it has not applied its whole log. */
+  readonly held: readonly KeyRange[] | undefined;
 }
 
 export interface ForceRequest {
@@ -134,8 +136,8 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const { host, directory } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, knownHosts, followedRebuild, addresses } = new HostNote(host);
-  const noted = { mapId, knownHosts, followedRebuild, addresses };
+  const { mapId, knownHosts, followedRebuild, isExcluded, keptGroups, addresses } = new HostNote(host);
+  const noted = { mapId, knownHosts, followedRebuild, isExcluded, keptGroups, addresses };
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
@@ -145,7 +147,7 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
     const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
     const standing = shardApp(group)?.holdings.standing();
     const lastMove = standing?.last ?? 0;
-    const held = standing === undefined ? [] : possibleRanges(replica, standing);
+    const held = standing === undefined || hasUnappliedState(replica) ? undefined : completeRanges(standing);
     return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove, held };
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];

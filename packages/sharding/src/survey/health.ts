@@ -77,7 +77,7 @@ export function healthOf(view: ServiceView): ServiceHealth {
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),
-    unrecovered: storedGroups(view.host(id)).filter((group) => isUnrecovered(map, group)),
+    unrecovered: unrecoveredGroups(map, view.host(id)),
   }));
   const moves = map.moves.map((move) => {
     const { round, next } = view.leader(move.target)?.standing?.coming ?? {};
@@ -87,8 +87,8 @@ export function healthOf(view: ServiceView): ServiceHealth {
   return { map, hosts, groups, moves, unserved: shards.flatMap((shard) => unservedParts(view, shard)) };
 }
 
-function storedGroups({ replicas = [], stopped = [] }: Partial<HostReport> = {}): string[] {
-  return [...replicas.map(({ group }) => group), ...stopped];
+function unrecoveredGroups(map: ShardMap, { replicas = [], kept = [] }: Partial<HostReport> = {}): string[] {
+  return [...replicas.map(({ group }) => group).filter((group) => isUnrecovered(map, group)), ...kept];
 }
 
 function groupHealth(view: ServiceView, id: string, replicas: number): GroupHealth {

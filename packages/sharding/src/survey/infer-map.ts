@@ -6,8 +6,12 @@ import {
   type ShardGroup,
   type ShardMap,
   UNKNOWN_GROUP,
-  withRangeIn,
+  type Shard,
+  type ShardRange,
+  shardsOf,
 } from '../directory/shard-map.js';
+import { ALL_KEYS } from '../keys/key-range.js';
+import { KeySet } from '../keys/key-set.js';
 import type { ServiceView } from './service-view.js';
 
 /**
@@ -20,11 +24,12 @@ import type { ServiceView } from './service-view.js';
 export function inferMap(known: ShardMap, view: ServiceView): ShardMap {
   const hosts = { ...view.map.hosts };
   const groups = { ...view.map.groups };
-  let { epoch, shards } = view.map;
+  const claims: ShardRange[] = [];
+  let { epoch } = view.map;
   let hasNewMembers = false;
   // If two reports have the same range, the group with the later move has it now.
   const lastMove = (id: string): number => view.leader(id)?.standing?.last ?? 0;
-  for (const id of view.reportedGroups.toSorted((a, b) => lastMove(a) - lastMove(b))) {
+  for (const id of view.reportedGroups.toSorted((a, b) => lastMove(b) - lastMove(a))) {
     const { standing, leadership } = view.leader(id) ?? {};
     if (standing === undefined || standing.halted?.isForced === true || isRetired(known, id)) continue;
     for (const member of leadership?.membership.members ?? [])
@@ -34,12 +39,25 @@ export function inferMap(known: ShardMap, view: ServiceView): ShardMap {
       groups[id] = groupOn(view.voters(id));
       hasNewMembers = true;
     }
-    for (const range of standing.held) shards = withRangeIn(shards, range, id);
+    for (const range of standing.held) claims.push({ ...range, group: id });
     epoch = Math.max(epoch, standing.last);
   }
+  const shards = firstClaims([...claims, ...shardsOf(view.map, ALL_KEYS)]);
   if (!hasNewMembers && JSON.stringify(shards) === JSON.stringify(known.shards)) return known;
   if (shards.some(({ group }) => group === UNKNOWN_GROUP)) groups[UNKNOWN_GROUP] = groupOn([]);
   return { ...view.map, epoch: Math.max(epoch, known.epoch + 1), isInferred: true, hosts, groups, shards };
+}
+
+/** Each key goes to the first range that has it. */
+function firstClaims(claims: readonly ShardRange[]): Shard[] {
+  const unclaimed = new KeySet([ALL_KEYS]);
+  const shards: Shard[] = [];
+  for (const claim of claims) {
+    for (const { from } of unclaimed.within(claim)) shards.push({ from, group: claim.group });
+    unclaimed.delete(claim);
+  }
+  shards.sort((a, b) => (a.from < b.from ? -1 : 1));
+  return shards.filter(({ group }, i) => group !== shards[i - 1]?.group);
 }
 
 function groupOn(hosts: readonly string[]): ShardGroup {

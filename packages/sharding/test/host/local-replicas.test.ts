@@ -55,6 +55,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
   };
   const replicas = new LocalReplicas({
     ...{ host: host as never, groupOptions: () => ({ app: mapApp() }) },
+    note: { keptGroups: [], keep: async () => {} },
     ownStanding: (id) => ({ last: 0, isUnswept: false, held: present[id]?.held ?? [] }),
     standing: async () => ({ last, held, isUnswept: false }),
     members: async () => members as never,

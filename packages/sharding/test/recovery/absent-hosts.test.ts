@@ -56,6 +56,14 @@ describe('a host that is down during a recovery of the directory', function () {
     expect(state()).to.equal('stopped');
     await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
     expect((await hosts.admin.health()).hosts.find(({ id }) => id === 'h5')?.unrecovered).to.deep.equal([group]);
+
+    // After a restart without the directory, the replica neither serves nor takes part in a recovery.
+    await hosts.stop('h5');
+    await hosts.wipe('h4');
+    await hosts.start(['h5']);
+    expect(state()).to.equal('stopped');
+    expect((await hosts.admin.recover({ hosts: ['h4'] })).kept).to.deep.equal([{ group, host: 'h5' }]);
+    expect(state()).to.equal('stopped');
   });
 
   it('gives the next recovery its range while it still loads its snapshot', async () => {
