@@ -118,7 +118,10 @@ export function problemsOf(health: ServiceHealth): string[] {
       (shard) => `the keys from ${describeRange(shard)} are not served: ${whyUnserved(health, shard.group)}`,
     ),
     ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
-    ...down.map(({ id, problem = '' }) => `${id} is down (${problem}): start it, or "raftctl remove ${id}"`),
+    ...down.map(
+      ({ id, problem = '' }) =>
+        `${id} is down (${problem}): start it${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
+    ),
     ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
     ...shortageLines(health),
     ...recoveryAdvice(health),

@@ -229,6 +229,12 @@ export function replicaNumberOf({ replicaNumbers = {} }: ShardGroup, host: strin
   return Object.hasOwn(replicaNumbers, host) ? (replicaNumbers[host] ?? 0) : 0;
 }
 
+/** Whether the map has a tombstone for this replica. A rebuilt map may not know the numbers of earlier replicas. */
+export function hasLeft({ rebuilt }: ShardMap, group: ShardGroup, host: string, replica: number): boolean {
+  const last = replicaNumberOf(group, host);
+  return replica < last || (group.left.includes(host) && replica <= Math.max(last, rebuilt?.epoch ?? 0));
+}
+
 export function groupOf({ groups }: Pick<ShardMap, 'groups'>, id: string): ShardGroup | undefined {
   return Object.hasOwn(groups, id) ? groups[id] : undefined;
 }

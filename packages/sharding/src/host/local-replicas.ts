@@ -14,6 +14,7 @@ import { sameIds } from '../directory/group-records.js';
 import {
   groupOf,
   groupOfEpoch,
+  hasLeft,
   hostsOf,
   isRetired,
   isUnrecovered,
@@ -114,8 +115,7 @@ export class LocalReplicas {
     const { host } = this.#options;
     const group = groupOf(map, id);
     if (group === undefined) return isRetired(map, id);
-    const last = replicaNumberOf(group, host.id);
-    return replica < last || (replica === last && group.left.includes(host.id));
+    return hasLeft(map, group, host.id, replica);
   }
 
   async #deleteIfObsolete(replica: HostedGroup, map: ShardMap): Promise<void> {
@@ -138,6 +138,8 @@ export class LocalReplicas {
   #mayHaveKeys(id: GroupId): boolean {
     const { host, ownStanding } = this.#options;
     const { log, appliedIndex = 0 } = host.groups.get(id)?.consensusState ?? {};
+    // The app of an empty first group claims all keys.
+    if (log?.lastIndex === 0) return false;
     const { held = [], leaving, coming } = ownStanding(id) ?? {};
     return held.length > 0 || (leaving ?? coming) !== undefined || appliedIndex < (log?.lastIndex ?? 0);
   }
@@ -182,8 +184,8 @@ export class LocalReplicas {
     const { first, directory, groups } = map;
     if (directory === undefined || !groups[directory]?.founders.some(({ id }) => id === this.#options.host.id))
       return [];
-    const hasLeft = (id: string): boolean => groups[id]?.left.includes(this.#options.host.id) ?? isRetired(map, id);
-    return [first, directory].filter(hasLeft);
+    const isFormer = (id: string): boolean => groups[id]?.left.includes(this.#options.host.id) ?? isRetired(map, id);
+    return [first, directory].filter(isFormer);
   }
 
   /** A store remembers the replicas that were removed from it, and never creates them again. */

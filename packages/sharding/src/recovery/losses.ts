@@ -16,6 +16,7 @@ import {
 import type { KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { HostState, ReplicaState } from './recovery-service.js';
+import { isReplacedMember } from './replaced-member.js';
 
 export function refuse(why: string): never {
   throw new AppError(REFUSED, why);
@@ -125,7 +126,9 @@ function newestMap(hosts: readonly HostState[], lost: readonly string[]): ShardM
 
 function assessGroup(id: string, hosts: readonly HostState[], lost: readonly string[], map: ShardMap): GroupLoss {
   const all = hosts.flatMap((host) =>
-    host.replicas.filter((replica) => replica.group === id && hasData(replica)).map((each) => ({ ...each, host })),
+    host.replicas
+      .filter((replica) => replica.group === id && hasData(replica) && !isReplacedMember(map, id, replica.id))
+      .map((each) => ({ ...each, host })),
   );
   const working = all.filter(({ failure }) => failure === undefined);
   const [newest] = working.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);

@@ -87,6 +87,76 @@ describe('a host that is down during a recovery of the directory', function () {
   });
 });
 
+describe('a declared host that returns', function () {
+  this.timeout(120_000);
+
+  it('gives up its old directory, even if that has a majority, a higher term and unknown member ids', async () => {
+    const [service] = await started(['h4']);
+    await using hosts = service;
+    await Promise.all(THREE.map((id) => hosts.wipe(id)));
+    await hosts.admin.recover({ hosts: THREE, allowEmpty: true });
+    await hosts.place('main', ['h5']);
+    for (const id of ['h4', 'h5']) await hosts.place('directory', [id]);
+    await hosts.put('a', 'only on h5');
+    await until('h4 has one replica', () => hosts.host('h4')?.listGroups().length === 1);
+    await hosts.stop('h4', 'h5');
+    await hosts.start(['h4']);
+    await hosts.admin.recover({ hosts: ['h5'] });
+
+    await hosts.start(['h5']);
+    await until('h5 has deleted it', () =>
+      hosts
+        .host('h5')
+        ?.listGroups()
+        .every(({ id }) => id !== 'directory'),
+    );
+    expect((await hosts.admin.recover({ hosts: [] })).missing).to.deep.equal([]);
+    expect(await hosts.get('a')).to.equal('only on h5');
+  });
+
+  it('keeps an unseen replica of which only some keys are missing', async () => {
+    const [service, group] = await started(['h5']);
+    await using hosts = service;
+    const stale = await hosts.split('t', ['h2', 'h3', 'h4']);
+    const lastIndex = Math.max(...['h2', 'h3'].map((id) => hosts.replica(id, stale)?.status().lastIndex ?? 0));
+    await until('h4 has the range', () => (hosts.replica('h4', stale)?.status().appliedIndex ?? 0) >= lastIndex);
+    await hosts.stop('h4');
+    await hosts.admin.move({ from: 't', to: 'w' }, group);
+    await hosts.stop('h5');
+    await Promise.all(THREE.map((id) => hosts.wipe(id)));
+    await hosts.start(['h4']);
+    await hosts.admin.recover(ALL);
+    await hosts.start(['h5']);
+    await until('h5 warns', () => hosts.warnings.some((line) => line.includes('which a recovery has not seen')));
+    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
+    const { kept, map } = await hosts.admin.recover({ hosts: [] });
+    expect(kept).to.deep.equal([{ group, host: 'h5' }]);
+    expect(map?.groups).not.to.have.property(group);
+  });
+});
+
+describe('a recovery that waits for a dead host', function () {
+  this.timeout(120_000);
+
+  it('leaves a group alone that a split creates meanwhile', async () => {
+    const [service, group] = await started(['h5']);
+    await using hosts = service;
+    await hosts.put('g', 'healthy');
+    await hosts.wipe('h5');
+    const inner = hosts.network.client();
+    let split: Promise<string> | undefined;
+    const connect: typeof inner.connect = async (address, options) => {
+      if (address === 'mem:h5') await (split ??= hosts.split('f', THREE));
+      return inner.connect(address, options);
+    };
+    await using admin = new ShardAdmin({ transport: { connect }, endpoints: ['mem:h1'] });
+    const { recovered } = await admin.recover({ hosts: ['h5'], allowEmpty: true });
+    await split;
+    expect(recovered.map((each) => each.group)).to.deep.equal([group]);
+    expect(await hosts.get('g')).to.equal('healthy');
+  });
+});
+
 describe('hosts that no survivor knows', function () {
   this.timeout(120_000);
 
