@@ -38,7 +38,13 @@ export const RECONCILER: readonly Mutant[] = [
     '(loading || appliedIndex',
     '(loading && appliedIndex',
   ),
-  sharding('an-old-tombstone-deletes-a-new-replica', DELETION, REPLICAS, '(replica === last &&', '(replica >= last &&'),
+  sharding(
+    'an-old-tombstone-deletes-a-new-replica',
+    DELETION,
+    'directory/shard-map',
+    'replica <= Math.max(last, rebuilt?.epoch ?? 0)',
+    'replica >= Math.min(last, rebuilt?.epoch ?? 0)',
+  ),
   sharding(
     'a-group-returns-under-its-old-id',
     'rule 19',
@@ -83,4 +89,19 @@ export const RECONCILER: readonly Mutant[] = [
     'if (!check(change[name]))',
     "if (!check(change[name]) && name === '')",
   ),
+  sharding(
+    'a-kept-replica-runs-after-a-restart',
+    DELETION,
+    'host/shard-duties',
+    'await steward.stopKeptReplicas();',
+    '',
+  ),
+  sharding(
+    'an-unseen-replica-serves-beside-its-successor',
+    DELETION,
+    'host/local-replicas',
+    '.within(part).length > 0',
+    '.within(part).length < 0',
+  ),
+  sharding('a-recovery-skips-a-loading-replica', DELETION, 'recovery/losses', 'held = missing }', 'held = [] }'),
 ];

@@ -24,7 +24,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-host-forgets-that-the-directory-has-left',
     'rule 21',
     'host/local-replicas',
-    'return [first, directory].filter(hasLeft);',
+    'return [first, directory].filter(isFormer);',
     'return [first, directory].slice(2);',
   ),
   sharding(
