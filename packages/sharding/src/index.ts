@@ -18,7 +18,6 @@ export {
   type Shard,
   type ShardGroup,
   type ShardHostRecord,
-  type RebuiltMap,
   type ShardMap,
   type ShardRange,
   shardsOf,
@@ -63,7 +62,7 @@ export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js
 export type { RecoveryOptions, RecoveryResult } from './recovery/recover.js';
 export type { RecoveredGroup } from './recovery/recovered-groups.js';
 /** @internal */
-export { recoveryAdvice, serviceLines, unrecoveredLines } from './admin/health-text.js';
+export { recoveryAdvice, serviceLines } from './admin/health-text.js';
 /** @internal */
 export { shardsStatus } from './admin/shards-status.js';
 /** @internal */

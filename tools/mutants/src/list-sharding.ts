@@ -24,7 +24,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-host-forgets-that-the-directory-has-left',
     'rule 21',
     'host/local-replicas',
-    'return [first, directory].filter(isFormer);',
+    'return [first, directory].filter(hasLeft);',
     'return [first, directory].slice(2);',
   ),
   sharding(
@@ -352,24 +352,10 @@ export const SHARDING: readonly Mutant[] = [
     'return hosts[id]?.store === undefined;',
   ),
   sharding(
-    'a-replica-that-a-recovery-has-not-seen-is-deleted',
-    'rule 24',
-    'host/local-replicas',
-    'if (!hasKeys || !isUnrecovered(map, id)) return',
-    'if (hasKeys || !isUnrecovered(map, id)) return',
-  ),
-  sharding(
-    'a-host-that-a-recovery-did-not-know-takes-part',
-    'rule 24',
-    'directory/shard-map',
-    'followed < rebuilt.epoch',
-    'followed > rebuilt.epoch',
-  ),
-  sharding(
     'a-second-map-stops-a-recovered-one',
     'a second map stops',
     'recovery/second-map',
-    'return map.rebuilt === undefined && !hasHadHost',
+    'return map.generation === undefined && !hasHadHost',
     'return !hasHadHost',
   ),
   sharding(

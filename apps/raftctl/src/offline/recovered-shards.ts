@@ -132,5 +132,6 @@ export function shardLines({ hasMap, lacking, lostHosts }: RecoveredShards): str
     ...lines,
     'If other data directories have survived, they may have more: start their nodes, and recover with --host instead.',
     `Otherwise start this node with shards, and run: raftctl recover ${hosts} --allow-empty`,
+    'Give that command the address of this node as --endpoints, and no address of the old cluster.',
   ];
 }

@@ -1,14 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli-kit';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
-import {
-  hostsOf,
-  recoveryAdvice,
-  type ServiceHealth,
-  ShardAdmin,
-  type ShardMap,
-  unrecoveredLines,
-} from '@lolraft/sharding';
+import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import type { ChangeFlags } from './change.js';
 import { applyPlans, isAgreed, timeoutOf } from './shard-plans.js';
@@ -120,7 +113,7 @@ async function remove(admin: ShardAdmin, call: HostCall, id: string, { map, host
     return EXIT.failed;
   }
   await admin.forget(id);
-  const warnings = hosts.filter((host) => host.id === id).flatMap(unrecoveredLines);
+  const warnings = hosts.filter((host) => host.id === id && host.isExcluded).flatMap(({ problem = [] }) => problem);
   for (const line of warnings) call.terminal.note(`raftctl: ${line}`);
   call.show(
     () =>

@@ -48,7 +48,7 @@ export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promi
 }
 
 function linesOf(
-  { recovered, unavailable, waiting, missing, kept, map }: RecoveryResult,
+  { recovered, unavailable, waiting, missing, excluded, map }: RecoveryResult,
   lost: readonly string[],
   allowEmpty: boolean,
 ): string[] {
@@ -64,10 +64,7 @@ function linesOf(
     ),
     ...waiting.map((group) => `WAITING: ${group} serves no key until the rest is recovered`),
     ...missing.map((range) => `LOST: no group has all keys from ${describeRange(range)} (${range.group}, ${state})`),
-    ...kept.map(
-      ({ group, host }) =>
-        `KEPT: ${host} has an unused replica of ${group}: read "Kept replicas" in docs/runbooks/losing-a-majority.md`,
-    ),
+    ...excluded.map((id) => `EXCLUDED: ${id} has missed an earlier recovery: read docs/runbooks/losing-a-majority.md`),
     ...Object.entries(map?.hosts ?? {})
       .filter(([id, { isLost }]) => isLost === true && lost.includes(id))
       .map(

@@ -76,19 +76,9 @@ function noteLines({ map, hosts }: ServiceHealth): string[] {
   const learners = hosts.filter(({ learnerOf }) => learnerOf.length > 0);
   return [
     ...learners.map(({ id, learnerOf }) => `${id} is a learner of ${namesText(learnerOf)}`),
-    ...hosts.flatMap(unrecoveredLines),
     ...(hosts.length === 1 && map.replicas > 1
       ? [`the service has one host, so each group has 1 of ${map.replicas} replicas`]
       : []),
-  ];
-}
-
-/** @internal A warning if the data directory of the host must not be deleted unread. */
-export function unrecoveredLines({ id, unrecovered }: HostHealth): string[] {
-  if (unrecovered.length === 0) return [];
-  return [
-    `${id} keeps a replica of ${namesText(unrecovered)}, which a recovery has not seen. It may have writes that the ` +
-      `service lacks: read ${RUNBOOK}`,
   ];
 }
 
@@ -118,9 +108,10 @@ export function problemsOf(health: ServiceHealth): string[] {
       (shard) => `the keys from ${describeRange(shard)} are not served: ${whyUnserved(health, shard.group)}`,
     ),
     ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
-    ...down.map(
-      ({ id, problem = '' }) =>
-        `${id} is down (${problem}): start it${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
+    ...down.map(({ id, problem = '', isExcluded }) =>
+      isExcluded
+        ? problem
+        : `${id} is down (${problem}): start it${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
     ),
     ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
     ...shortageLines(health),

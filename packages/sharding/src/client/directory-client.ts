@@ -1,5 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { type ClientTransport, type Clock, RaftError, systemClock } from '@lolraft/raft-core';
+import { type ClientTransport, type Clock, RaftError, systemClock, UnavailableError } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
@@ -40,6 +40,8 @@ export class DirectoryClient implements AsyncDisposable {
   readonly #hintListeners = new Set<() => void>();
   #reading: Promise<ShardMap> | undefined;
   #locating: Promise<ShardMap> | undefined;
+  /** @internal Whether a map is from a directory that a recovery has replaced. The client ignores such a map. */
+  isReplaced: (map: ShardMap) => boolean = () => false;
 
   constructor({ transport, endpoints, directory = DIRECTORY, timeout, credential, clock }: DirectoryClientOptions) {
     this.#clock = clock ?? systemClock();
@@ -78,6 +80,7 @@ export class DirectoryClient implements AsyncDisposable {
 
   /** @internal Offers a map for `recent`, until the directory responds. */
   takeHint(map: ShardMap): void {
+    if (this.isReplaced(map)) return;
     if (map.isInferred !== true) {
       if (map.epoch > this.#hint.epoch) this.#hint = map;
     } else if (map.epoch >= this.#inferred.epoch) this.#inferred = map;
@@ -135,6 +138,8 @@ export class DirectoryClient implements AsyncDisposable {
     const map = directoryCodec.answer.decode(value);
     const { id } = this.#map;
     if (id !== undefined && map?.id !== undefined && map.id !== id) throw new OtherMapError(map);
+    if (map !== undefined && this.isReplaced(map))
+      throw new UnavailableError('the directory that responds has been replaced by a recovery', 'not_applied');
     this.#hint = this.#inferred = EMPTY_MAP;
     return this.learn(map);
   }
@@ -149,7 +154,7 @@ export class DirectoryClient implements AsyncDisposable {
 
   /** @returns the newer one of this map and the one that was known. */
   learn(map: ShardMap | undefined): ShardMap {
-    if (map !== undefined && map.epoch > this.#map.epoch) this.#map = map;
+    if (map !== undefined && map.epoch > this.#map.epoch && !this.isReplaced(map)) this.#map = map;
     return this.#map;
   }
 

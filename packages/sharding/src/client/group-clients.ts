@@ -79,8 +79,6 @@ export class GroupClients {
   retain(map: ShardMap): void {
     for (const [group, entry] of this.#entries) {
       if (map === entry.map) continue;
-      // The client may have found the leader of a group that a recovery has replaced.
-      if ((map.rebuilt?.epoch ?? 0) > entry.map.epoch) this.#retire(group, entry);
       entry.map = map;
       if (Object.hasOwn(map.groups, group)) entry.client.setEndpoints(this.#endpointsOf(group, map));
       else if (map.isInferred !== true) {

@@ -45,7 +45,7 @@ const isMoves = listOf(objectOf({ id: isWhole, range: isRange, source: isText, t
 const isMap = objectOf({
   ...{ epoch: isWhole, first: isText, replicas: isWhole, hosts: recordOf(isHostRecord), groups: recordOf(isGroup) },
   ...{ shards: listOf(objectOf({ from: isText, group: isText })), moves: isMoves },
-  rebuilt: optional(objectOf({ epoch: isWhole, groups: isTexts, hosts: isTexts })),
+  generation: optional(isWhole),
 });
 const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isTexts, shards: isText };
 const isEdit: Check = (edit) =>

@@ -58,14 +58,6 @@ export interface Move {
   readonly phase: MovePhase;
 }
 
-/** A recovery rebuilds the map from survivors, which may not know of all groups and hosts. */
-export interface RebuiltMap {
-  readonly epoch: number;
-  readonly groups: readonly string[];
-  /** Those that responded, and those that were declared lost. */
-  readonly hosts: readonly string[];
-}
-
 /**
  * Who serves what, and where: the state of the directory. It is a plain value that is replaced, never changed.
  *
@@ -86,8 +78,8 @@ export interface ShardMap {
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The epoch at which the map was last made of one data directory. */
   readonly forked?: number | undefined;
-  /** What the last recovery of the directory knew. */
-  readonly rebuilt?: RebuiltMap | undefined;
+  /** Grows with each recovery of the directory. Absent before the first one. See `HostNote.excludeIfBefore`. */
+  readonly generation?: number | undefined;
   /** Of the last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;
   /**
@@ -188,26 +180,6 @@ export function isRetired(map: ShardMap, group: string): boolean {
   return group === map.first || (epoch !== undefined && Number(epoch) <= map.epoch);
 }
 
-/** Whether the map lacks the group since a recovery, which may never have seen it. It may not be retired at all. */
-export function isUnrecovered(map: ShardMap, group: string): boolean {
-  const { rebuilt } = map;
-  if (rebuilt === undefined || !isRetired(map, group) || rebuilt.groups.includes(group)) return false;
-  return epochOfGroup(group) < rebuilt.epoch;
-}
-
-/**
- * Whether a host has replicas from before a recovery that did not know the host. They have no tombstones, and their logs
- * may differ from those of the recovered groups under the same member ids.
- * @param followed See `HostNote.followedRebuild`.
- */
-export function isUnknownHost(
-  { rebuilt }: Pick<ShardMap, 'rebuilt'>,
-  host: string,
-  followed: number | undefined,
-): boolean {
-  return rebuilt !== undefined && followed !== undefined && followed < rebuilt.epoch && !rebuilt.hosts.includes(host);
-}
-
 /** The epoch in which a group was created. 0 for the first group and the directory. */
 export function epochOfGroup(group: string): number {
   return Number(LATER_GROUP.exec(group)?.[1] ?? 0);
@@ -227,12 +199,6 @@ export function hostsOf({ hosts, wanted = [] }: ShardGroup): string[] {
 /** The number of the replica that the group has on a host, is to get, or had last. */
 export function replicaNumberOf({ replicaNumbers = {} }: ShardGroup, host: string): number {
   return Object.hasOwn(replicaNumbers, host) ? (replicaNumbers[host] ?? 0) : 0;
-}
-
-/** Whether the map has a tombstone for this replica. A rebuilt map may not know the numbers of earlier replicas. */
-export function hasLeft({ rebuilt }: ShardMap, group: ShardGroup, host: string, replica: number): boolean {
-  const last = replicaNumberOf(group, host);
-  return replica < last || (group.left.includes(host) && replica <= Math.max(last, rebuilt?.epoch ?? 0));
 }
 
 export function groupOf({ groups }: Pick<ShardMap, 'groups'>, id: string): ShardGroup | undefined {

@@ -125,7 +125,6 @@ export class Holdings {
           ? undefined
           : { round: leaving.round, isReleased: leaving.isReleased, touched: this.#touched.size },
       coming: coming === undefined ? undefined : { round: coming.round, next: coming.next },
-      ...(leaving?.isReleased === true && { released: leaving.range }),
       isUnswept: this.#unswept !== undefined,
       held: this.#held.ranges,
       ...(this.#isHalted && {

@@ -104,8 +104,6 @@ export interface Standing {
   readonly last: number;
   readonly leaving?: LeavingStanding | undefined;
   readonly coming?: ComingStanding | undefined;
-  /** The range of `leaving`, once it is released. Absent on a host with an older build. */
-  readonly released?: KeyRange | undefined;
   /** Whether a copy is left that has to be swept. */
   readonly isUnswept: boolean;
   /** What it serves, unless `halted.isForced`: then it only claims these ranges. */

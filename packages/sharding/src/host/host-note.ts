@@ -5,8 +5,6 @@ import { groupOf, isLaterGroup, type ShardHostRecord, type ShardMap, UNKNOWN_GRO
 
 /** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
 const HOST_BYTES = 2_200;
-/** Of these, the bytes that the names of kept groups may take. */
-const KEPT_BYTES = 1_600;
 
 /** A recovery must go on above the epochs that survivors have seen, but a write for each epoch would cost too much. */
 const EPOCH_LAG = 1_000;
@@ -24,10 +22,10 @@ interface Stored {
   readonly directoryHosts?: number;
   /** An epoch in which the map had these hosts. It is less than `EPOCH_LAG` behind the last one that was seen. */
   readonly epoch?: number;
-  /** The epoch of `ShardMap.rebuilt`. */
-  readonly rebuilt?: number | undefined;
-  /** See `keptGroups`. They take their bytes from `hosts`. */
-  readonly kept?: readonly string[] | undefined;
+  /** Of the last map that the host has followed. */
+  readonly generation?: number | undefined;
+  /** The generation of the last recovery that has inspected this host. That recovery may not have ended. */
+  readonly inspectedFor?: number | undefined;
   readonly isExcluded?: true | undefined;
 }
 
@@ -52,28 +50,6 @@ export class HostNote {
     return this.#stored.isNewService === true;
   }
 
-  /** The groups whose replicas a recovery has not seen. They never run again, and are never deleted. */
-  get keptGroups(): readonly string[] {
-    return this.#stored.kept ?? [];
-  }
-
-  /** Whether all replicas are kept like that, and the host takes no part in the service. */
-  get isExcluded(): boolean {
-    return this.#stored.isExcluded === true;
-  }
-
-  /** If the note has no space for another group, the whole host is excluded. @throws {RaftError} if the disk fails. */
-  keep(group: string): Promise<void> {
-    const kept = [...this.keptGroups, group];
-    if (sizeOf(kept) > KEPT_BYTES) return this.exclude();
-    return this.#write({ kept, hosts: fitting(this.#stored.hosts ?? [], kept) });
-  }
-
-  /** @throws {RaftError} if the disk fails. */
-  exclude(): Promise<void> {
-    return this.#write({ isExcluded: true });
-  }
-
   get hasSeenMap(): boolean {
     return this.knownHosts.ids.length > 0;
   }
@@ -84,12 +60,35 @@ export class HostNote {
     return { epoch, ids: hosts.map(([id]) => id) };
   }
 
+  /** Of the last map that the host has followed. The directory of an earlier generation has been replaced. */
+  get generation(): number {
+    return this.#stored.generation ?? 0;
+  }
+
+  /** The last generation that knows the replicas of this host. Undefined if the host has none from any map. */
+  get replicasGeneration(): number | undefined {
+    const hasReplicas = this.hasSeenMap && this.#host.listGroups().length > 0;
+    return hasReplicas ? Math.max(this.generation, this.#stored.inspectedFor ?? 0) : undefined;
+  }
+
+  /** Whether the host has missed a recovery of the directory. Its replicas never run again, and are never deleted. */
+  get isExcluded(): boolean {
+    return this.#stored.isExcluded === true;
+  }
+
+  /** A recovery calls this on all survivors before it begins the generation. @throws {RaftError} if the disk fails. */
+  async enterGeneration(generation: number): Promise<void> {
+    this.#stored = { ...this.#stored, inspectedFor: Math.max(generation, this.#stored.inspectedFor ?? 0) };
+    await this.#host.writeNote(JSON.stringify(this.#stored));
+  }
+
   /**
-   * The epoch of the last recovery of the directory that the host has followed, or 0. Undefined if the host has no
-   * replicas from any map.
+   * Rule 24: excludes the host if its replicas are from before this generation. The rebuilt map has no tombstones for
+   * them, their logs may conflict with those of the recovered groups, and they may be the last copy of some keys.
+   * @throws {RaftError} if the disk fails. The host is excluded until it restarts then.
    */
-  get followedRebuild(): number | undefined {
-    return this.hasSeenMap && this.#host.listGroups().length > 0 ? (this.#stored.rebuilt ?? 0) : undefined;
+  async excludeIfBefore(generation: number): Promise<void> {
+    if ((this.replicasGeneration ?? generation) < generation) await this.#write({ isExcluded: true });
   }
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
@@ -104,7 +103,7 @@ export class HostNote {
 
   /** Adds the hosts that an old or empty map lacks, so that a survey reaches them. See `inferMap`. */
   completeMap(map: ShardMap): ShardMap {
-    const { map: id, epoch = 0, hosts: noted = [], directoryHosts = map.replicas } = this.#stored;
+    const { map: id, generation, epoch = 0, hosts: noted = [], directoryHosts = map.replicas } = this.#stored;
     const hosts: Record<string, ShardHostRecord> = { ...map.hosts };
     if (epoch > map.epoch) for (const [host, address] of noted) hosts[host] = { ...hosts[host], address };
     for (const voter of this.#voters) hosts[hostOfReplica(voter.id)] ??= { address: voter.address };
@@ -112,7 +111,7 @@ export class HostNote {
     const directory = { founders: [], hosts: this.knownHosts.ids.slice(0, directoryHosts), left: [] };
     const shards = [{ from: '', group: UNKNOWN_GROUP }];
     const groups = { [DIRECTORY]: directory };
-    return { ...map, id, epoch, hosts, groups, shards, directory: DIRECTORY, replicas: directoryHosts };
+    return { ...map, id, generation, epoch, hosts, groups, shards, directory: DIRECTORY, replicas: directoryHosts };
   }
 
   /**
@@ -144,13 +143,20 @@ export class HostNote {
   /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
   async record(map: ShardMap): Promise<void> {
     const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
-    const hosts = fitting(hostsToNote(map), this.keptGroups);
+    const hosts = hostsToNote(map);
     const noted = this.knownHosts.epoch;
     const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;
     const epoch = isCurrent ? noted : map.epoch;
-    const rebuilt = map.rebuilt?.epoch ?? this.#stored.rebuilt;
+    const generation = map.generation ?? this.#stored.generation;
     const directoryHosts = groupOf(map, map.directory ?? '')?.hosts.length ?? 0;
-    await this.#write({ map: map.id, isNewService: isNewService || undefined, hosts, directoryHosts, epoch, rebuilt });
+    await this.#write({
+      map: map.id,
+      isNewService: isNewService || undefined,
+      hosts,
+      directoryHosts,
+      epoch,
+      generation,
+    });
   }
 
   async #write(changes: Stored): Promise<void> {
@@ -165,15 +171,8 @@ export class HostNote {
 
 function hostsToNote(map: ShardMap): KnownHost[] {
   const ids = new Set([...(groupOf(map, map.directory ?? '')?.hosts ?? []), ...Object.keys(map.hosts)]);
-  return [...ids].flatMap((id): KnownHost[] => (map.hosts[id] === undefined ? [] : [[id, map.hosts[id].address]]));
-}
-
-/** The first hosts, as many as fit beside the kept groups. */
-function fitting(hosts: readonly KnownHost[], kept: readonly string[]): KnownHost[] {
-  let bytes = sizeOf(kept);
-  return hosts.filter((host) => (bytes += sizeOf(host)) <= HOST_BYTES);
-}
-
-function sizeOf(value: unknown): number {
-  return new TextEncoder().encode(JSON.stringify(JSON.stringify(value))).length;
+  let bytes = 0;
+  return [...ids]
+    .flatMap((id): KnownHost[] => (map.hosts[id] === undefined ? [] : [[id, map.hosts[id].address]]))
+    .filter((host) => (bytes += new TextEncoder().encode(JSON.stringify(JSON.stringify(host))).length) <= HOST_BYTES);
 }

@@ -60,7 +60,7 @@ export class HostReports implements MapServiceSite {
       quota: quota?.(),
       problem: steward.problem,
       mapId: note.mapId,
-      kept: note.keptGroups,
+      isExcluded: note.isExcluded,
     });
   }
 
@@ -117,7 +117,7 @@ export class HostReports implements MapServiceSite {
     if (directory.known.epoch > 0 || own === undefined || own.failure !== undefined) return directory.committed;
     const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
     const stored = directoryCodec.answer.decode(value) ?? EMPTY_MAP;
-    return stored.epoch > directory.committed.epoch ? stored : directory.committed;
+    return stored.epoch > directory.committed.epoch && !directory.isReplaced(stored) ? stored : directory.committed;
   }
 
   splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined> {

@@ -1,5 +1,4 @@
 import {
-  type GroupId,
   groupId,
   type GroupOptions,
   type HostedGroup,
@@ -14,22 +13,16 @@ import { sameIds } from '../directory/group-records.js';
 import {
   groupOf,
   groupOfEpoch,
-  hasLeft,
   hostsOf,
   isRetired,
-  isUnrecovered,
   replicaNumberOf,
   type ShardGroup,
   type ShardMap,
   shardsOf,
 } from '../directory/shard-map.js';
 import type { Standing } from '../group/orders.js';
-import type { Warn } from '../group/warnings.js';
-import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { completeRanges, hasUnappliedState } from '../recovery/complete-ranges.js';
 import { isBlank } from '../survey/blank-replica.js';
-import type { HostNote } from './host-note.js';
 import { createReplica } from './initial-groups.js';
 
 /** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
@@ -38,9 +31,8 @@ const AT_ONCE = 16;
 export interface LocalReplicasOptions {
   readonly host: Pick<
     RaftHost,
-    'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'stopGroup' | 'removeGroup'
+    'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'removeGroup'
   >;
-  readonly note: Pick<HostNote, 'keptGroups' | 'keep'>;
   readonly groupOptions: (group: string) => GroupOptions;
   /** What the replica on this host has applied. */
   readonly ownStanding: (group: string) => Standing | undefined;
@@ -48,7 +40,6 @@ export interface LocalReplicasOptions {
   readonly standing: (map: ShardMap, group: string) => Promise<Standing>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
-  readonly warn: Warn;
   readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
 }
 
@@ -81,7 +72,6 @@ export class LocalReplicas {
     for (const [id, replica] of present)
       if (this.#hasTombstone(replica, map)) changes.set(id, () => this.#deleteIfObsolete(replica, map));
       else if (isRefusedBlank(host.groups.get(replica.id))) changes.set(id, () => this.#restart(replica, map));
-    for (const id of this.#options.note.keptGroups) changes.delete(id);
     for (const id of this.#waiting.keys()) if (!changes.has(id)) this.#waiting.delete(id);
     for (const [id, change] of changes) if (!this.#running.has(id)) this.#waiting.set(id, change);
     this.#beginNext();
@@ -115,33 +105,12 @@ export class LocalReplicas {
     const { host } = this.#options;
     const group = groupOf(map, id);
     if (group === undefined) return isRetired(map, id);
-    return hasLeft(map, group, host.id, replica);
+    const last = replicaNumberOf(group, host.id);
+    return replica < last || (replica === last && group.left.includes(host.id));
   }
 
   async #deleteIfObsolete(replica: HostedGroup, map: ShardMap): Promise<void> {
-    const { host, note, warn } = this.#options;
-    const { id, state } = replica;
-    if (!(await this.#isObsolete(replica, map))) return;
-    const hasKeys = state !== 'removing' && this.#mayHaveKeys(id);
-    if (!hasKeys || !isUnrecovered(map, id)) return host.removeGroup(id);
-    // The new owner may have got the keys from the recovery, with older values or with none.
-    await host.stopGroup(id);
-    await note.keep(id);
-    warn(
-      'unrecovered',
-      `${host.id} has a replica of ${id}, which a recovery has not seen. Other groups serve keys of it, so it is ` +
-        'stopped and kept. IT MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md.',
-    );
-  }
-
-  /** Without a leader, a replica does not apply the end of its log, which may give it keys. */
-  #mayHaveKeys(id: GroupId): boolean {
-    const { host, ownStanding } = this.#options;
-    const { log, appliedIndex = 0 } = host.groups.get(id)?.consensusState ?? {};
-    // The app of an empty first group claims all keys.
-    if (log?.lastIndex === 0) return false;
-    const { held = [], leaving, coming } = ownStanding(id) ?? {};
-    return held.length > 0 || (leaving ?? coming) !== undefined || appliedIndex < (log?.lastIndex ?? 0);
+    if (await this.#isObsolete(replica, map)) await this.#options.host.removeGroup(replica.id);
   }
 
   /** A tombstone alone deletes nothing. A log must confirm it: the replica's own, or that of its successors. */
@@ -156,20 +125,12 @@ export class LocalReplicas {
     const { loading, appliedIndex, commitIndex } = group.consensusState;
     if (group.failure === undefined && (loading || appliedIndex < commitIndex)) return false;
     const own = ownStanding(id);
-    if (own === undefined) return false;
-    if (!isUnrecovered(map, id)) return this.#haveMoved(own.held, own.last, map);
-    // The next recovery uses the replica if all its ranges are missing, so it must run as long as that is possible.
-    if (group.consensusState.leader === undefined && hasUnappliedState(group))
-      return this.#haveMoved([ALL_KEYS], 0, map);
-    const parts = completeRanges(own).flatMap((range) => shardsOf(map, range));
-    for (const part of parts)
-      if (new KeySet((await this.#options.standing(map, part.group)).held).within(part).length > 0) return true;
-    return parts.length === 0;
+    return own !== undefined && (await this.#haveMoved(own, map));
   }
 
-  /** Whether other groups serve all these ranges. A replica may have been away while its group gave its keys away. */
-  async #haveMoved(ranges: readonly KeyRange[], last: number, map: ShardMap): Promise<boolean> {
-    for (const part of ranges.flatMap((range) => shardsOf(map, range))) {
+  /** Whether other groups serve all that a replica has. It may have been away while its group gave its keys away. */
+  async #haveMoved({ held, last }: Standing, map: ShardMap): Promise<boolean> {
+    for (const part of held.flatMap((range) => shardsOf(map, range))) {
       const owner = await this.#options.standing(map, part.group);
       if (owner.last < last || !new KeySet(owner.held).covers(part)) return false;
     }
@@ -184,8 +145,8 @@ export class LocalReplicas {
     const { first, directory, groups } = map;
     if (directory === undefined || !groups[directory]?.founders.some(({ id }) => id === this.#options.host.id))
       return [];
-    const isFormer = (id: string): boolean => groups[id]?.left.includes(this.#options.host.id) ?? isRetired(map, id);
-    return [first, directory].filter(isFormer);
+    const hasLeft = (id: string): boolean => groups[id]?.left.includes(this.#options.host.id) ?? isRetired(map, id);
+    return [first, directory].filter(hasLeft);
   }
 
   /** A store remembers the replicas that were removed from it, and never creates them again. */

@@ -192,6 +192,7 @@ export class ShardDuties implements AsyncDisposable {
     const endpoints = [...new Set([...given, ...note.addresses, host.address])];
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
+    directory.isReplaced = (map) => map.id === note.mapId && (map.generation ?? 0) < note.generation;
     const interval = times.interval ?? CONDUCTOR_TIMES.interval;
     const conversion = new Conversion({
       ...beginning,
@@ -207,7 +208,7 @@ export class ShardDuties implements AsyncDisposable {
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
     const localReplicas = new LocalReplicas({
-      ...{ host, note, warn, onTrouble, groupOptions: this.storedGroups },
+      ...{ host, onTrouble, groupOptions: this.storedGroups },
       ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
       members: async (map, group) =>
@@ -233,10 +234,12 @@ export class ShardDuties implements AsyncDisposable {
       ...(zone === undefined ? undefined : { zone }),
     });
     const parts = { directory, groups, conductor, steward, note, conversion, sizes };
-    const onClaim = (claim: MapClaim): Promise<void> =>
-      refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
+    const onClaim = async (claim: MapClaim): Promise<void> => {
+      await refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
+      if (claim.map !== undefined && claim.map === note.mapId) await steward.stopIfExcluded(claim.generation);
+    };
     this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
-    await steward.stopKeptReplicas();
+    await steward.stopIfExcluded();
     conversion.start();
     conductor.start();
     steward.start();

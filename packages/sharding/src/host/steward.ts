@@ -14,7 +14,7 @@ import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import type { ShardPolicy } from '../directory/policy.js';
-import { isUnknownHost, type ShardMap } from '../directory/shard-map.js';
+import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
@@ -60,8 +60,6 @@ export class Steward {
   #otherCluster: string | undefined;
   /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
   #duplicate: string | undefined;
-  /** See `HostNote.isExcluded`. */
-  #unknown: string | undefined;
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
@@ -76,19 +74,12 @@ export class Steward {
 
   /** Why the host is no part of the service, for people. */
   get refusal(): string | undefined {
-    return this.#unknown ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
+    return this.#exclusion ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
   }
 
   /** The time of the clock at which the directory last responded with the map of this host. */
   get confirmedAt(): number {
     return this.#confirmedAt;
-  }
-
-  /** Stops the replicas that were kept before a restart. It needs no map: the directory may be down. */
-  async stopKeptReplicas(): Promise<void> {
-    const { host, note } = this.#options;
-    await Promise.all(note.keptGroups.map((id) => host.stopGroup(id)));
-    await this.leaveIfUnknown({});
   }
 
   start(): void {
@@ -112,8 +103,8 @@ export class Steward {
     this.#conflict = note.conflictWith(map);
     if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
     this.#confirmedAt = this.#options.clock.now();
-    await this.leaveIfUnknown(map);
-    if (this.#unknown !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#unknown);
+    await this.stopIfExcluded(map.generation);
+    if (this.#exclusion !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#exclusion);
     if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
     this.#removal =
       map.forgotten?.includes(host.storeId) === true
@@ -135,21 +126,31 @@ export class Steward {
   }
 
   /**
-   * Stops all groups, and deletes nothing, if a recovery has rebuilt the map without knowing this host.
-   * @param map It must have the id of this host's map.
+   * Stops all groups, and deletes nothing, if this host has missed a recovery of the directory.
+   * @param generation Of a map with the id of this host's map.
    */
-  async leaveIfUnknown(map: Pick<ShardMap, 'rebuilt'>): Promise<void> {
+  async stopIfExcluded(generation = 0): Promise<void> {
     const { host, note, replicas, warn } = this.#options;
-    if (!note.isExcluded && !isUnknownHost(map, host.id, note.followedRebuild)) return;
-    if (this.#unknown === undefined) {
-      this.#unknown =
-        `the service was recovered without knowing ${host.id}, so ${host.id} stops its groups and takes no part. ITS ` +
-        'DATA DIRECTORY MAY HAVE WRITES THAT THE SERVICE LACKS: read docs/runbooks/losing-a-majority.md';
-      warn('unknown', this.#unknown);
+    try {
+      await note.excludeIfBefore(generation);
+    } finally {
+      if (this.#exclusion !== undefined) {
+        warn('excluded', this.#exclusion);
+        // A change of replicas may wait long for a leader, and may start a group before it ends.
+        const stopAll = (): Promise<unknown> => Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
+        await Promise.all([replicas.close(), stopAll()]);
+        await stopAll();
+      }
     }
-    await replicas.close();
-    await Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
-    await note.exclude();
+  }
+
+  get #exclusion(): string | undefined {
+    const { host, note } = this.#options;
+    if (!note.isExcluded) return undefined;
+    return (
+      `the service was recovered without ${host.id}, so ${host.id} stops its groups and takes no part. ITS DATA ` +
+      'DIRECTORY MAY HAVE WRITES THAT THE SERVICE LACKS: read "Excluded hosts" in docs/runbooks/losing-a-majority.md'
+    );
   }
 
   /**

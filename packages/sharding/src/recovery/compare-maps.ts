@@ -2,13 +2,11 @@ import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, groupId, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
-import { askForMap } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
 import type { Steward } from '../host/steward.js';
 import { askHost } from './recovery-service.js';
-import { isReplacedMember } from './replaced-member.js';
 
 /** Intervals between two requests while the directory confirms the map: 10 s by default. */
 const ROTATION_INTERVALS = 20;
@@ -22,9 +20,9 @@ const BACKOFF = { max: 250 };
 
 export interface CompareMapsOptions {
   readonly host: Pick<RaftHost, 'id' | 'clusterId' | 'address' | 'groups' | 'stopGroup'>;
-  readonly note: Pick<HostNote, 'mapId' | 'hasSeenMap' | 'addresses'>;
-  readonly steward: Pick<Steward, 'confirmedAt' | 'leaveIfUnknown'>;
-  readonly directory: Pick<DirectoryClient, 'known' | 'learn'>;
+  readonly note: Pick<HostNote, 'mapId' | 'generation' | 'hasSeenMap' | 'addresses'>;
+  readonly steward: Pick<Steward, 'confirmedAt' | 'stopIfExcluded'>;
+  readonly directory: Pick<DirectoryClient, 'known'>;
   readonly caller: Omit<RaftClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two reads of the map. */
   readonly interval: number;
@@ -100,14 +98,13 @@ async function ask(client: RaftClient, address: string, options: CompareMapsOpti
   const { host, note, steward, directory } = options;
   // A host of a second map must not stop the older one.
   if ([...host.groups.values()].some(({ consensusState }) => consensusState.refusal === 'secondCluster')) return;
-  const claim = { host: host.id, cluster: host.clusterId, map: note.mapId };
+  const claim = { host: host.id, cluster: host.clusterId, map: note.mapId, generation: note.generation };
   try {
     const other = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
     if (other.id !== undefined && other.id === note.mapId) {
-      await steward.leaveIfUnknown(other);
-      // This host may still read its map from the directory that the recovery has replaced.
-      if ((other.rebuilt?.epoch ?? 0) > directory.known.epoch) directory.learn(await askForMap(client, address));
-      await stopLost({ ...directory.known, lostMembers: other.lostMembers }, options);
+      await steward.stopIfExcluded(other.generation);
+      // A later generation may have gone on from a member that an earlier one has declared lost.
+      if ((other.generation ?? 0) >= note.generation) await stopLost(other.lostMembers, options);
       // The other host may know only former hosts of the directory, and would then report the directory as lost.
       const map = directory.known;
       if (map.id === other.id && map.epoch > other.epoch) await askHost(client, address, 'Learn', map, TIMEOUT);
@@ -119,9 +116,10 @@ async function ask(client: RaftClient, address: string, options: CompareMapsOpti
 }
 
 /** It deletes nothing: `LocalReplicas` does, once the recovered group confirms the removal. */
-async function stopLost(map: ShardMap, { host, warn }: CompareMapsOptions): Promise<void> {
+async function stopLost(lostMembers: ShardMap['lostMembers'], { host, warn }: CompareMapsOptions): Promise<void> {
+  const lost = new Map(Object.entries(lostMembers ?? {}));
   const replicas = [...host.groups.values()].filter(({ id, consensusState }) =>
-    isReplacedMember(map, id, consensusState.identity.node),
+    lost.get(id)?.includes(consensusState.identity.node),
   );
   if (replicas.length > 0) warn('lost', 'this host was declared lost in a recovery, so it stops its old replicas');
   await Promise.all(replicas.map(({ id }) => host.stopGroup(id)));

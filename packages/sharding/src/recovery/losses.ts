@@ -8,15 +8,10 @@ import {
   groupOfEpoch,
   hostsOf,
   isRetired,
-  isUnknownHost,
-  isUnrecovered,
   replicaNumberOf,
   type ShardMap,
 } from '../directory/shard-map.js';
-import type { KeyRange } from '../keys/key-range.js';
-import { KeySet } from '../keys/key-set.js';
 import type { HostState, ReplicaState } from './recovery-service.js';
-import { isReplacedMember } from './replaced-member.js';
 
 export function refuse(why: string): never {
   throw new AppError(REFUSED, why);
@@ -41,37 +36,36 @@ export interface Losses {
   readonly hosts: readonly HostState[];
   /** The hosts that are declared lost. One that has lost only its disk may respond. */
   readonly lost: readonly string[];
+  /** The hosts that respond, but have missed an earlier recovery of the directory. */
+  readonly excluded: readonly string[];
   /** The newest that any host has of this service. It may be stale, or empty. */
   readonly map: ShardMap;
   readonly groups: readonly GroupLoss[];
 }
 
-/**
- * @param missing Ranges that no group of the map has. A group that an earlier recovery has not seen counts only if
- * all its ranges are missing. Otherwise the recovery would delete some of its keys.
- * @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for.
- */
-export function assessLosses(
-  responding: readonly HostState[],
-  declared: readonly string[],
-  missing: readonly KeyRange[] = [],
-): Losses {
-  const map = newestMap(responding, declared);
+/** @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for. */
+export function assessLosses(responding: readonly HostState[], lost: readonly string[]): Losses {
   const responds = (id: string): boolean => responding.some((host) => host.id === id);
-  // A removed host may still run, and so may one that an earlier recovery did not know. Neither takes part.
-  const hosts = responding.filter(
-    ({ id, store, followedRebuild, isExcluded }) =>
-      !isExcluded && map.forgotten?.includes(store) !== true && !isUnknownHost(map, id, followedRebuild),
+  const mapId = commonMapId(responding, lost);
+  const mapsOf = (states: readonly HostState[]): ShardMap[] =>
+    states.flatMap((host) => host.maps).filter(({ id }) => id === mapId);
+  // A host that has missed a recovery takes no part, even if it has not noticed that yet. Nor does a removed one.
+  const generation = Math.max(...[...responding, ...mapsOf(responding)].map((each) => each.generation ?? 0));
+  const current = responding.filter(
+    (host) => !host.isExcluded && (host.replicasGeneration ?? generation) >= generation,
   );
-  // By a stale map, a host may look removed although it has joined again under its old id.
-  const removed = assessGroup(DIRECTORY, hosts, declared, map).hasMajority ? formerlyLost(map) : [];
-  const lost = [...new Set([...declared, ...removed.filter((id) => !responds(id))])];
-  const missingKeys = new KeySet(missing);
-  // Unknown ranges count as missing ones, until the group has a leader that reports them.
-  const isNeeded = ({ group, held = missing }: ReplicaState): boolean =>
-    !isRetired(map, group) ||
-    (isUnrecovered(map, group) && held.length > 0 && held.every((range) => missingKeys.covers(range)));
-  const present = hosts.flatMap(({ replicas }) => replicas.filter(hasData).filter(isNeeded));
+  if (current.length === 0)
+    refuse(
+      'all hosts that respond have missed an earlier recovery: ask another host, or recover from a data directory',
+    );
+  const map = mapsOf(current)
+    .filter((each) => (each.generation ?? 0) === generation)
+    .reduce((a, b) => (b.epoch > a.epoch ? b : a), { ...EMPTY_MAP, id: mapId });
+  const hosts = current.filter(({ store }) => map.forgotten?.includes(store) !== true);
+  const excluded = responding.filter((host) => !current.includes(host)).map(({ id }) => id);
+  const present = hosts.flatMap(({ replicas }) =>
+    replicas.filter((each) => hasData(each) && !isRetired(map, each.group)),
+  );
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.map(({ group }) => group)]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
   const used = groups.flatMap((loss) => possibleHosts(loss, map, hosts));
@@ -82,12 +76,7 @@ export function assessLosses(
     const witness = responds(id) ? undefined : hosts.find(({ peers }) => peers.includes(id));
     if (witness !== undefined) refuse(`${id} is not lost: it is connected to ${witness.id}`);
   }
-  return { hosts, lost, map, groups };
-}
-
-/** The hosts that the last recovery of the directory knew, and that have left the service by now. */
-function formerlyLost({ hosts, rebuilt }: ShardMap): string[] {
-  return (rebuilt?.hosts ?? []).filter((id) => !Object.hasOwn(hosts, id));
+  return { hosts, lost, excluded, map, groups };
 }
 
 /** The hosts that may have data of a group. A survivor may be a former member, and the map may be stale. */
@@ -110,7 +99,7 @@ function hasData({ lastIndex, failure }: ReplicaState): boolean {
   return lastIndex > 0 && failure !== 'REMOVED';
 }
 
-function newestMap(hosts: readonly HostState[], lost: readonly string[]): ShardMap {
+function commonMapId(hosts: readonly HostState[], lost: readonly string[]): string | undefined {
   const survivors = hosts.filter((host) => !lost.includes(host.id));
   if (survivors.length === 0) refuse(`only ${hosts.map(({ id }) => id).join(', ')} respond, and are declared lost`);
   const id = survivors.find(({ mapId }) => mapId !== undefined)?.mapId;
@@ -120,18 +109,21 @@ function newestMap(hosts: readonly HostState[], lost: readonly string[]): ShardM
       `${others.join(', ')} follow another map of shards than the other hosts. Stop the hosts that have lost their ` +
         'disks and begun a second map, and declare them lost. Later, let them join with empty directories',
     );
-  const maps = hosts.flatMap((host) => host.maps).filter((map) => map.id === id);
-  return maps.reduce((a, b) => (b.epoch > a.epoch ? b : a), { ...EMPTY_MAP, id });
+  return id;
 }
 
 function assessGroup(id: string, hosts: readonly HostState[], lost: readonly string[], map: ShardMap): GroupLoss {
+  const replaced =
+    map.lostMembers !== undefined && Object.hasOwn(map.lostMembers, id) ? (map.lostMembers[id] ?? []) : [];
   const all = hosts.flatMap((host) =>
     host.replicas
-      .filter((replica) => replica.group === id && hasData(replica) && !isReplacedMember(map, id, replica.id))
+      .filter((replica) => replica.group === id && hasData(replica) && !replaced.includes(replica.id))
       .map((each) => ({ ...each, host })),
   );
   const working = all.filter(({ failure }) => failure === undefined);
   const [newest] = working.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  if (newest !== undefined && working.some((each) => hasReplaced(each, newest)))
+    refuse(`an earlier recovery has replaced group ${id} on ${newest.host.id}: stop that host, and declare it lost`);
   const { voters = [], outgoing = [] } = newest?.configuration ?? {};
   const isAlive = ({ id: member, store }: Member): boolean =>
     working.some((each) => each.id === member && (store ?? each.host.store) === each.host.store);
@@ -155,6 +147,12 @@ function assessGroup(id: string, hosts: readonly HostState[], lost: readonly str
     record === undefined ? [] : hostsOf(record).map((host) => replicaId(nodeId(host), replicaNumberOf(record, host)));
   const members = [...recorded, ...all.map((each) => each.id), ...(record === undefined ? lost.map(nodeId) : [])];
   return { id, hasMajority, newest, members };
+}
+
+/** A group that was recovered without a survivor may have lower terms than its old members, which never knew it. */
+function hasReplaced(successor: ReplicaState, { id, configuration }: ReplicaState): boolean {
+  const known = [...membersOf(configuration).map((member) => member.id), ...(configuration.removed ?? [])];
+  return successor.configuration.removed?.includes(id) === true && !known.includes(successor.id);
 }
 
 function isNewer(a: ReplicaState, b: ReplicaState): boolean {

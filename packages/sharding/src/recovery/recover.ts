@@ -15,14 +15,7 @@ import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import {
-  epochOfGroup,
-  groupOf,
-  isUnrecovered,
-  type ShardMap,
-  type ShardRange,
-  shardsOf,
-} from '../directory/shard-map.js';
+import { epochOfGroup, groupOf, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { encodeOrder, RECOVERY_SINCE, type RecoveryRecord, type Standing } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
@@ -30,10 +23,9 @@ import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
 import { assessLosses, type GroupLoss, type Losses, refuse, startingGroups } from './losses.js';
-import { completeRanges } from './complete-ranges.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
-import { askHost, type HostState, type ReplicaState } from './recovery-service.js';
+import { askHost, type HostState } from './recovery-service.js';
 
 /** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
 export const EPOCH_GAP = 1_000_000;
@@ -44,10 +36,7 @@ const TIMEOUT = 60_000;
 const START_POLL = 100;
 
 export interface RecoveryOptions {
-  /**
-   * The hosts whose data directories are lost for good. They may run again with empty ones. A host that an earlier
-   * recovery of the directory has removed need not be named again.
-   */
+  /** The hosts whose data directories are lost for good. They may run again with empty ones. */
   readonly hosts: readonly string[];
   /** Only this group. By default each one that has lost its majority. */
   readonly group?: string | undefined;
@@ -66,8 +55,8 @@ export interface RecoveryResult {
   readonly waiting: readonly string[];
   /** Ranges of which no group had a complete copy. They are served only with `allowEmpty`. */
   readonly missing: readonly ShardRange[];
-  /** Replicas that an earlier recovery has not seen, and that stay unused because other groups serve keys of them. */
-  readonly kept: readonly { readonly group: string; readonly host: string }[];
+  /** Hosts that respond, but take no part because they have missed an earlier recovery of the directory. */
+  readonly excluded: readonly string[];
   /** The map from now on. Undefined if the directory still has no majority. */
   readonly map: ShardMap | undefined;
 }
@@ -156,28 +145,11 @@ class Recovery {
     }
   }
 
-  /** A host may be back with a group that an earlier recovery has not seen, and with a range that is missing since. */
-  async #assess(): Promise<Losses> {
-    const losses = await this.#assessMap();
-    const { hosts, lost, map } = losses;
-    if (!hosts.some(({ replicas }) => replicas.some(({ group }) => isUnrecovered(map, group)))) return losses;
-    const { missing } = assignRanges(map, await this.#standings(losses), false);
-    if (missing.length === 0) return losses;
-    // A replica reports no ranges while it has entries to apply. The leader of its group knows them.
-    const standings = await this.#standings(assessLosses(hosts, lost, missing));
-    const exact = (replica: ReplicaState): ReplicaState => {
-      const standing = standings.get(replica.group);
-      return standing === undefined ? replica : { ...replica, held: completeRanges(standing) };
-    };
-    const states = hosts.map((host) => ({ ...host, replicas: host.replicas.map(exact) }));
-    return assessLosses(states, lost, missing);
-  }
-
   /**
    * If the directory has a majority, the map is its present one, and the hosts were inspected while it did not change.
    * Otherwise a group that was created or moved meanwhile would seem to have no survivor.
    */
-  async #assessMap(): Promise<Losses> {
+  async #assess(): Promise<Losses> {
     const { client, groups, endpoints, timeout, clock } = this.#site;
     const query = directoryCodec.query.encode({});
     const silent = new Set<string>();
@@ -243,7 +215,7 @@ class Recovery {
     if (due.length > 0 || isUnfinished || isMapWrong) return;
     if (groups.some(({ id, hasMajority }) => !hasMajority && (group ?? id) === id)) return;
     const running = hosts.find(({ id, replicas }) => lost.includes(id) && replicas.some((each) => each.lastIndex > 0));
-    const unknown = this.#options.hosts.filter((id) => !Object.hasOwn(map.hosts, id));
+    const unknown = lost.filter((id) => !Object.hasOwn(map.hosts, id));
     const cause = [
       ...(unknown.length === 0 ? [] : [`the map has no host ${unknown.join(', ')}, and `]),
       ...(running === undefined ? [] : [`${running.id} responds with its data, and `]),
@@ -338,7 +310,7 @@ class Recovery {
         unavailable,
         waiting: forced,
         missing: [],
-        kept: keptReplicas(losses),
+        excluded: losses.excluded,
         map: undefined,
       };
     await this.#haltMoves(losses, standings, []);
@@ -356,7 +328,7 @@ class Recovery {
       unavailable: left,
       waiting,
       missing: assignment.missing,
-      kept: keptReplicas(losses),
+      excluded: losses.excluded,
       map,
     };
   }
@@ -379,15 +351,23 @@ class Recovery {
       await this.#raiseVersion(losses, DIRECTORY);
       return this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
     }
+    const generation = await this.#beginGeneration(losses);
     await this.#force(losses, directory, (member, recovery) => {
       const record = recordOf(losses, directory, [member], [...Object.keys(map.hosts), ...losses.lost]);
       const epoch = highestEpoch(losses) + 2 * EPOCH_GAP;
-      map = completed({ ...map, epoch, recovery, groups: { ...groups, [DIRECTORY]: record } });
-      const hosts = [...new Set([...Object.keys(map.hosts), ...losses.lost])];
-      map = { ...map, rebuilt: { epoch, groups: Object.keys(map.groups), hosts } };
+      map = completed({ ...map, epoch, generation, recovery, groups: { ...groups, [DIRECTORY]: record } });
       return directoryCodec.command.encode({ type: 'recover', map });
     });
     return map;
+  }
+
+  /** Each survivor stores the generation before any map has it, so that only absent hosts are excluded by it. */
+  async #beginGeneration({ hosts }: Losses): Promise<number> {
+    const { client, timeout } = this.#site;
+    // The date orders two recoveries that have no survivor in common.
+    const generation = Math.max(Date.now(), ...hosts.map((host) => (host.replicasGeneration ?? host.generation) + 1));
+    await Promise.all(hosts.map(({ address }) => askHost(client, address, 'EnterGeneration', generation, timeout)));
+    return generation;
   }
 
   async #settle(
@@ -414,13 +394,6 @@ class Recovery {
 
 function directoryOf({ groups }: Losses): GroupLoss {
   return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
-}
-
-function keptReplicas({ hosts, map, groups }: Losses): RecoveryResult['kept'] {
-  const isLeftOut = (group: string): boolean => isUnrecovered(map, group) && !groups.some(({ id }) => id === group);
-  return hosts.flatMap(({ id: host, keptGroups, replicas }) =>
-    [...keptGroups, ...replicas.map(({ group }) => group).filter(isLeftOut)].map((group) => ({ group, host })),
-  );
 }
 
 /** The shards that have a survivor but no majority. */
@@ -452,8 +425,8 @@ function highestEpoch({ hosts }: Losses): number {
 /** The surviving host with the fewest replicas, and without data of the group. */
 function hostForEmpty({ hosts, lost, map }: Losses, group: string): HostState {
   const drained = ({ id }: HostState): number => Number(map.hosts[id]?.isLeaving === true);
-  const hasData = ({ replicas, keptGroups }: HostState): boolean =>
-    keptGroups.includes(group) || replicas.some((each) => each.group === group && each.lastIndex > 0);
+  const hasData = ({ replicas, stopped }: HostState): boolean =>
+    stopped.includes(group) || replicas.some((each) => each.group === group && each.lastIndex > 0);
   const [host] = hosts
     .filter((each) => !lost.includes(each.id) && !hasData(each))
     .sort((a, b) => drained(a) - drained(b) || a.replicas.length - b.replicas.length);

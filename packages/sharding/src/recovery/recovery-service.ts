@@ -17,10 +17,8 @@ import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
-import { HostNote } from '../host/host-note.js';
-import type { KeyRange } from '../keys/key-range.js';
+import type { HostNote } from '../host/host-note.js';
 import { isBlank } from '../survey/blank-replica.js';
-import { completeRanges, hasUnappliedState } from './complete-ranges.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -34,15 +32,17 @@ export interface HostState {
   /** Of its note. */
   readonly mapId: string | undefined;
   readonly knownHosts: HostNote['knownHosts'];
-  readonly followedRebuild: number | undefined;
+  readonly generation: number;
+  readonly replicasGeneration: number | undefined;
   readonly isExcluded: boolean;
-  readonly keptGroups: readonly string[];
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
   /** The hosts that are connected to it. */
   readonly peers: readonly string[];
   readonly replicas: readonly ReplicaState[];
+  /** The groups of which it stores a replica that does not run. */
+  readonly stopped: readonly string[];
 }
 
 export interface ReplicaState {
@@ -57,8 +57,6 @@ export interface ReplicaState {
   readonly failure: string | undefined;
   /** The last move that it has applied. */
   readonly lastMove: number;
-  /** Its complete ranges. Undefined if it has not applied its whole log. */
-  readonly held: readonly KeyRange[] | undefined;
 }
 
 export interface ForceRequest {
@@ -74,17 +72,18 @@ export interface ForceRequest {
 interface Methods {
   Inspect(request: null): HostState;
   Force(request: ForceRequest): null;
+  EnterGeneration(generation: number): null;
   /** Tells a host where the directory is now. */
   Learn(request: ShardMap): null;
   /** Two hosts tell each other which map they follow. */
-  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'epoch' | 'lostMembers' | 'rebuilt'>;
+  CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'epoch' | 'lostMembers' | 'generation'>;
   /** The app's `commandAfterRestore` in base64; empty if it has none. */
   RestoreCommand(group: string): string;
 }
 
 export interface RecoverySite {
   /** @throws {UnavailableError} while the host starts. */
-  readonly running: () => { readonly host: RaftHost; readonly directory: DirectoryClient };
+  readonly running: () => { readonly host: RaftHost; readonly directory: DirectoryClient; readonly note: HostNote };
   readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly groupOptions: (group: string) => GroupOptions;
   readonly zone: string | undefined;
@@ -106,13 +105,14 @@ export function recoveryService(site: RecoverySite): MountedService {
     methods: {
       Inspect: method(() => inspect(site)),
       Force: method((request: ForceRequest) => force(site, request)),
+      EnterGeneration: method((generation: number) => site.running().note.enterGeneration(generation)),
       Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
       CompareMaps: method(async (claim: MapClaim) => {
         await site.onClaim(claim);
-        const { host, directory } = site.running();
+        const { note, directory } = site.running();
         // A host that has restarted has only its note, until it reaches the directory.
-        const { id = new HostNote(host).mapId, epoch, lostMembers, rebuilt } = directory.known;
-        return { id, epoch, lostMembers, rebuilt };
+        const { id = note.mapId, epoch, lostMembers, generation = note.generation } = directory.known;
+        return { id, epoch, lostMembers, generation };
       }),
       RestoreCommand: method((group: string) =>
         Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
@@ -133,11 +133,12 @@ export async function askHost<M extends keyof Methods>(
 }
 
 async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite): Promise<HostState> {
-  const { host, directory } = running();
+  const { host, directory, note } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, knownHosts, followedRebuild, isExcluded, keptGroups, addresses } = new HostNote(host);
-  const noted = { mapId, knownHosts, followedRebuild, isExcluded, keptGroups, addresses };
+  const { mapId, knownHosts, generation, replicasGeneration, isExcluded, addresses } = note;
+  const noted = { mapId, knownHosts, generation, replicasGeneration, isExcluded, addresses };
+  const stopped = host.listGroups().flatMap(({ id }) => (host.groups.has(id) ? [] : [id]));
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
   const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
@@ -145,14 +146,12 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
     const { id: group, failure, consensusState } = replica;
     const { identity, term, log, configuration } = consensusState;
     const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
-    const standing = shardApp(group)?.holdings.standing();
-    const lastMove = standing?.last ?? 0;
-    const held = standing === undefined || hasUnappliedState(replica) ? undefined : completeRanges(standing);
-    return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove, held };
+    const lastMove = shardApp(group)?.holdings.standing().last ?? 0;
+    return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove };
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
-  return { id, address, store, zone, ...noted, maps, peers: [...new Set(peers)], replicas };
+  return { id, address, store, zone, ...noted, maps, peers: [...new Set(peers)], replicas, stopped };
 }
 
 async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {

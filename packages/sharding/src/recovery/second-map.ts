@@ -11,6 +11,7 @@ export interface MapClaim {
   readonly cluster: string;
   /** The id of the map. A map below cluster version 5 has none. */
   readonly map: string | undefined;
+  readonly generation?: number | undefined;
 }
 
 export interface SecondMapOptions {
@@ -47,7 +48,7 @@ async function followsSecondMap(claim: MapClaim, { host, note, directory }: Seco
   const map = note.mapId === undefined ? await directory.read() : directory.known;
   if (map.id === claim.map || note.conflictWith(map) !== undefined) return false;
   // Hosts of a second map make claims too. An older map knows those hosts, or has been recovered without them.
-  return map.rebuilt === undefined && !hasHadHost(map, claim.host);
+  return map.generation === undefined && !hasHadHost(map, claim.host);
 }
 
 /** An initial member that has never taken part is in the map too, but without a store. */

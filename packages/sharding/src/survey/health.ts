@@ -1,15 +1,8 @@
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import {
-  isUnrecovered,
-  type Move,
-  replicasWanted,
-  type ShardMap,
-  type ShardRange,
-  shardsOf,
-} from '../directory/shard-map.js';
+import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import type { HostQuota, HostReport } from './reports.js';
+import type { HostQuota, Reports } from './reports.js';
 import type { ServiceView } from './service-view.js';
 
 export interface HostHealth {
@@ -23,8 +16,8 @@ export interface HostHealth {
   readonly leaders: number;
   /** The groups in which it has a learner that the map does not have as a member. */
   readonly learnerOf: readonly string[];
-  /** The groups of which it keeps a replica that a recovery has not seen. They may have writes that the service lacks. */
-  readonly unrecovered: readonly string[];
+  /** Whether it has missed a recovery of the directory. It may have writes that the service lacks. */
+  readonly isExcluded: boolean;
 }
 
 export interface GroupHealth {
@@ -77,7 +70,7 @@ export function healthOf(view: ServiceView): ServiceHealth {
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),
-    unrecovered: unrecoveredGroups(map, view.host(id)),
+    isExcluded: isExcluded(view.reports[id]),
   }));
   const moves = map.moves.map((move) => {
     const { round, next } = view.leader(move.target)?.standing?.coming ?? {};
@@ -87,8 +80,8 @@ export function healthOf(view: ServiceView): ServiceHealth {
   return { map, hosts, groups, moves, unserved: shards.flatMap((shard) => unservedParts(view, shard)) };
 }
 
-function unrecoveredGroups(map: ShardMap, { replicas = [], kept = [] }: Partial<HostReport> = {}): string[] {
-  return [...replicas.map(({ group }) => group).filter((group) => isUnrecovered(map, group)), ...kept];
+function isExcluded(report: Reports[string] | undefined): boolean {
+  return report !== undefined && !('failure' in report) && report.isExcluded === true;
 }
 
 function groupHealth(view: ServiceView, id: string, replicas: number): GroupHealth {

@@ -16,12 +16,12 @@ export interface ReportSources {
   readonly quota: HostQuota | undefined;
   readonly problem: string | undefined;
   readonly mapId: string | undefined;
-  readonly kept: readonly string[];
+  readonly isExcluded: boolean;
 }
 
 /** It reads only local state, so it wakes no group that is at rest. */
 export async function hostReport(sources: ReportSources): Promise<HostReport> {
-  const { host, clock, appOf, sizes, quota, problem, mapId, kept } = sources;
+  const { host, clock, appOf, sizes, quota, problem, mapId, isExcluded } = sources;
   const replicas: ReplicaReport[] = [];
   for (const group of [...host.groups.values()]) {
     const report = replicaReport(group.status());
@@ -32,5 +32,5 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
-  return { id, store, address, problem, mapId, kept, isDiskFull, quota, replicas };
+  return { id, store, address, problem, mapId, isExcluded, isDiskFull, quota, replicas };
 }

@@ -19,8 +19,8 @@ export interface HostReport {
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */
   readonly mapId?: string | undefined;
-  /** See `HostNote.keptGroups`. */
-  readonly kept?: readonly string[] | undefined;
+  /** See `HostNote.isExcluded`. */
+  readonly isExcluded?: boolean | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
   readonly replicas: readonly ReplicaReport[];

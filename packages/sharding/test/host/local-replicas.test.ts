@@ -50,17 +50,14 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     createGroup: async (id: string, { initial, replica }: NewGroupOptions) =>
       told.push(`create ${id} ${initial}${replica ? ` ${replica}` : ''}`),
     startGroup: async (id: string) => told.push(`start ${id}`),
-    stopGroup: async (id: string) => told.push(`stop ${id}`),
     removeGroup: async (id: string) => told.push(`remove ${id}`),
   };
   const replicas = new LocalReplicas({
     ...{ host: host as never, groupOptions: () => ({ app: mapApp() }) },
-    note: { keptGroups: [], keep: async () => {} },
     ownStanding: (id) => ({ last: 0, isUnswept: false, held: present[id]?.held ?? [] }),
     standing: async () => ({ last, held, isUnswept: false }),
     members: async () => members as never,
     recentMembers: async () => members as never,
-    warn: (_, message) => told.push(message),
     onTrouble: (what, error) => told.push(`${what}: ${String(error)}`),
   });
   replicas.follow(map);

@@ -2,18 +2,16 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin } from '../../src/index.js';
 import { type Hosts, until } from '../support/hosts.js';
-import { mapApp } from '../support/map-app.js';
-import { refusalOf, started, THREE } from '../support/recovery.js';
+import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
 const ALL = { hosts: [...THREE, 'h5'] };
 
 /** The directory is lost, and h4 has restarted, so no host has a map. Only h5, which is down, has the key "n". */
-async function withoutMap(hasSnapshot = false): Promise<[Hosts, string]> {
+async function withoutMap(): Promise<[Hosts, string]> {
   const [hosts, group] = await started(['h5']);
   await hosts.split('t', ['h4']);
   await hosts.put('n', 'only on h5');
   await until('the move has ended on h5', async () => (await hosts.admin.map()).moves.length === 0);
-  if (hasSnapshot) await hosts.replica('h5', group)?.takeSnapshot();
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
   await hosts.start(['h4']);
@@ -29,109 +27,44 @@ describe('a host that is down during a recovery of the directory', function () {
     expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('no response from h5,');
   });
 
-  it('gives the next recovery a range that is missing', async () => {
-    const [service, group] = await withoutMap();
+  for (const allowEmpty of [false, true])
+    it(`is excluded when it returns, and keeps a replica whose range is ${allowEmpty ? 'served' : 'missing'}`, async () => {
+      const [service, group] = await withoutMap();
+      await using hosts = service;
+      const { missing } = await hosts.admin.recover({ ...ALL, allowEmpty });
+      expect(missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 't']]);
+      await hosts.start(['h5']);
+      await untilExcluded(hosts, 'h5');
+
+      await hosts.stop('h4', 'h5');
+      await hosts.start(['h5']);
+      expect(
+        hosts
+          .host('h5')
+          ?.listGroups()
+          .map(({ id, state }) => [id, state]),
+      ).to.deep.equal([[group, 'stopped']]);
+      await hosts.start(['h4']);
+      if (!allowEmpty)
+        expect((await hosts.admin.recover({ hosts: [], allowEmpty: true })).excluded).to.deep.equal(['h5']);
+      expect([await hosts.get('n'), await hosts.get('z')]).to.deep.equal([null, 'second']);
+      expect(hosts.host('h5')?.listGroups()).to.have.length(1);
+    });
+
+  it('is excluded by a survivor that has restarted without a map, which does not follow the old directory', async () => {
+    const [service] = await started(['h4'], ['h4']);
     await using hosts = service;
-    expect((await hosts.admin.recover(ALL)).missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 't']]);
-    await hosts.start(['h5']);
-    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
-    const { map, missing } = await hosts.admin.recover({ hosts: [], allowEmpty: true });
-    expect(missing.map(({ from, to }) => [from, to])).to.deep.equal([['', 'm']]);
-    expect(map?.shards.find(({ from }) => from === 'm')?.group).to.equal(group);
-    expect([await hosts.get('n'), await hosts.get('z')]).to.deep.equal(['only on h5', 'second']);
-  });
-
-  it('stops and keeps its replica if another group serves the range by then, also in the next recovery', async () => {
-    const [service, group] = await withoutMap();
-    await using hosts = service;
-    await hosts.admin.recover({ ...ALL, allowEmpty: true });
-    await hosts.start(['h5']);
-    const state = () =>
-      hosts
-        .host('h5')
-        ?.listGroups()
-        .find(({ id }) => id === group)?.state;
-    await until('h5 warns', () => hosts.warnings.some((line) => line.includes('which a recovery has not seen')));
-    expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('nothing to recover');
-    expect(state()).to.equal('stopped');
-    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
-    expect((await hosts.admin.health()).hosts.find(({ id }) => id === 'h5')?.unrecovered).to.deep.equal([group]);
-
-    // After a restart without the directory, the replica neither serves nor takes part in a recovery.
-    await hosts.stop('h5');
-    await hosts.wipe('h4');
-    await hosts.start(['h5']);
-    expect(state()).to.equal('stopped');
-    expect((await hosts.admin.recover({ hosts: ['h4'] })).kept).to.deep.equal([{ group, host: 'h5' }]);
-    expect(state()).to.equal('stopped');
-  });
-
-  it('gives the next recovery its range while it still loads its snapshot', async () => {
-    const [service] = await withoutMap(true);
-    await using hosts = service;
-    await hosts.admin.recover(ALL);
-    let isReleased = false;
-    const app = () => {
-      const inner = mapApp();
-      const install = inner.install.bind(inner);
-      inner.install = (snapshot) => until('the snapshot may load', () => isReleased).then(() => install(snapshot));
-      return inner;
-    };
-    await hosts.start(['h5'], { app });
-    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
-    // Without the group's response, the recovery must fail, and must not serve the range empty.
-    await refusalOf(hosts.admin.recover({ hosts: [], allowEmpty: true, timeout: 1_000 }));
-    isReleased = true;
-    await hosts.admin.recover({ hosts: [], allowEmpty: true });
-    expect(await hosts.get('n')).to.equal('only on h5');
-  });
-});
-
-describe('a declared host that returns', function () {
-  this.timeout(120_000);
-
-  it('gives up its old directory, even if that has a majority, a higher term and unknown member ids', async () => {
-    const [service] = await started(['h4']);
-    await using hosts = service;
-    await Promise.all(THREE.map((id) => hosts.wipe(id)));
-    await hosts.admin.recover({ hosts: THREE, allowEmpty: true });
-    await hosts.place('main', ['h5']);
-    for (const id of ['h4', 'h5']) await hosts.place('directory', [id]);
-    await hosts.put('a', 'only on h5');
-    await until('h4 has one replica', () => hosts.host('h4')?.listGroups().length === 1);
-    await hosts.stop('h4', 'h5');
+    await hosts.stop('h2', 'h3');
+    const { map } = await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    await until('h4 follows the map', () => hosts.host('h4')?.note?.includes(`"generation":${map?.generation}`));
+    await hosts.stop('h1', 'h4');
+    await hosts.start(['h2', 'h3']);
+    await hosts.directory('h2').read();
     await hosts.start(['h4']);
-    await hosts.admin.recover({ hosts: ['h5'] });
-
-    await hosts.start(['h5']);
-    await until('h5 has deleted it', () =>
-      hosts
-        .host('h5')
-        ?.listGroups()
-        .every(({ id }) => id !== 'directory'),
-    );
-    expect((await hosts.admin.recover({ hosts: [] })).missing).to.deep.equal([]);
-    expect(await hosts.get('a')).to.equal('only on h5');
-  });
-
-  it('keeps an unseen replica of which only some keys are missing', async () => {
-    const [service, group] = await started(['h5']);
-    await using hosts = service;
-    const stale = await hosts.split('t', ['h2', 'h3', 'h4']);
-    const lastIndex = Math.max(...['h2', 'h3'].map((id) => hosts.replica(id, stale)?.status().lastIndex ?? 0));
-    await until('h4 has the range', () => (hosts.replica('h4', stale)?.status().appliedIndex ?? 0) >= lastIndex);
-    await hosts.stop('h4');
-    await hosts.admin.move({ from: 't', to: 'w' }, group);
-    await hosts.stop('h5');
-    await Promise.all(THREE.map((id) => hosts.wipe(id)));
-    await hosts.start(['h4']);
-    await hosts.admin.recover(ALL);
-    await hosts.start(['h5']);
-    await until('h5 warns', () => hosts.warnings.some((line) => line.includes('which a recovery has not seen')));
-    await hosts.untilMap('has h5', (map) => 'h5' in map.hosts);
-    const { kept, map } = await hosts.admin.recover({ hosts: [] });
-    expect(kept).to.deep.equal([{ group, host: 'h5' }]);
-    expect(map?.groups).not.to.have.property(group);
+    for (const id of ['h2', 'h3']) await untilExcluded(hosts, id);
+    expect(hosts.directory('h4').known.epoch).to.equal(0);
+    await hosts.start(['h1']);
+    expect([await hosts.get('a'), await hosts.get('z')]).to.deep.equal(['first', 'second']);
   });
 });
 
@@ -195,7 +128,7 @@ describe('hosts that no survivor knows', function () {
       for (const id of ['h4', 'h5']) {
         await until(`${id} has stopped its groups`, () => statesOn(id).every((state) => state === 'stopped'));
         expect(statesOn(id)).to.have.length(moved.length);
-        expect(hosts.duties(id)?.problem).to.include(`recovered without knowing ${id}`);
+        expect(hosts.duties(id)?.problem).to.include(`recovered without ${id}`);
       }
       expect(Object.keys((await hosts.admin.map()).hosts)).to.deep.equal(['h1']);
       expect(await refusalOf(hosts.admin.recover({ hosts: ['h2', 'h3'] }))).to.include('nothing to recover');

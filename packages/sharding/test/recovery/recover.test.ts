@@ -11,7 +11,7 @@ import { describe, it } from 'mocha';
 import { DirectoryClient, EMPTY_MAP, encodeOrder, ShardAdmin } from '../../src/index.js';
 import { assignRanges } from '../../src/recovery/assign-ranges.js';
 import { type Hosts, until } from '../support/hosts.js';
-import { refusalOf, started, THREE } from '../support/recovery.js';
+import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
 async function openSession(...replicas: readonly (RaftGroup | undefined)[]): Promise<number> {
   const leader = await until('one leads', () => replicas.find((each) => each?.consensusState.role === 'leader'));
@@ -140,7 +140,7 @@ describe('ShardAdmin.recover', function () {
   });
 
   it('stops old members that come back as a majority, and reach only a host without their groups', async () => {
-    const [service, group] = await started(THREE, ['h4']);
+    const [service] = await started(THREE, ['h4']);
     await using hosts = service;
     await until('the notes have h4', () => THREE.every((id) => hosts.host(id)?.note?.includes('mem:h4') === true));
     await hosts.stop('h2', 'h3');
@@ -154,12 +154,8 @@ describe('ShardAdmin.recover', function () {
         .map(({ state }) => state) ?? [];
     await until('all are stopped', () => ['h2', 'h3'].every((id) => statesOf(id).join() === 'stopped,stopped,stopped'));
     await hosts.start(['h1']);
-    await until('they are deleted', () =>
-      hosts
-        .host('h2')
-        ?.listGroups()
-        .every(({ id }) => id !== group),
-    );
+    expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
+    for (const id of ['h2', 'h3']) await untilExcluded(hosts, id);
   });
 
   it('goes on from the newest survivor, and ends its work when it is repeated after any step', async () => {

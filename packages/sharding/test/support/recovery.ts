@@ -30,3 +30,15 @@ export async function started(
   );
   return [hosts, group];
 }
+
+/** Waits until the host has stopped all its replicas, because it has missed a recovery of the directory. */
+export async function untilExcluded(hosts: Hosts, id: string): Promise<void> {
+  const states = () =>
+    hosts
+      .host(id)
+      ?.listGroups()
+      .map(({ state }) => state) ?? [];
+  await until(`${id} has stopped its groups`, () => states().every((state) => state === 'stopped'));
+  expect(states()).not.to.be.empty;
+  expect(hosts.duties(id)?.problem).to.include(`recovered without ${id}`);
+}
