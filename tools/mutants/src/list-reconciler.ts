@@ -93,8 +93,8 @@ export const RECONCILER: readonly Mutant[] = [
   sharding(
     'a-host-of-an-earlier-generation-joins',
     DELETION,
-    'host/host-note',
-    '?? generation) < generation',
-    '?? generation) < 0',
+    'recovery/generations',
+    'generation > host.latest',
+    'generation < host.latest',
   ),
 ];

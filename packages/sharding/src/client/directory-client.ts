@@ -154,7 +154,8 @@ export class DirectoryClient implements AsyncDisposable {
 
   /** @returns the newer one of this map and the one that was known. */
   learn(map: ShardMap | undefined): ShardMap {
-    if (map !== undefined && map.epoch > this.#map.epoch && !this.isReplaced(map)) this.#map = map;
+    if (map === undefined || this.isReplaced(map)) return this.#map;
+    if (((map.generation ?? 0) - (this.#map.generation ?? 0) || map.epoch - this.#map.epoch) > 0) this.#map = map;
     return this.#map;
   }
 

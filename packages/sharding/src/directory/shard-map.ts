@@ -78,7 +78,7 @@ export interface ShardMap {
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The epoch at which the map was last made of one data directory. */
   readonly forked?: number | undefined;
-  /** Grows with each recovery of the directory. Absent before the first one. See `HostNote.excludeIfBefore`. */
+  /** Grows with each recovery of the directory. Absent before the first one. See `HostGenerations`. */
   readonly generation?: number | undefined;
   /** Of the last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;

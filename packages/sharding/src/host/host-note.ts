@@ -2,12 +2,16 @@ import type { Member, RaftHost } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import { groupOf, isLaterGroup, type ShardHostRecord, type ShardMap, UNKNOWN_GROUP } from '../directory/shard-map.js';
+import { type HostGenerations, isExcludedBy } from '../recovery/generations.js';
 
 /** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
-const HOST_BYTES = 2_200;
+const HOST_BYTES = 2_100;
 
 /** A recovery must go on above the epochs that survivors have seen, but a write for each epoch would cost too much. */
 const EPOCH_LAG = 1_000;
+
+/** Attempts of recoveries that a note remembers. */
+const MAX_INSPECTIONS = 4;
 
 type KnownHost = readonly [id: string, address: string];
 
@@ -22,10 +26,9 @@ interface Stored {
   readonly directoryHosts?: number;
   /** An epoch in which the map had these hosts. It is less than `EPOCH_LAG` behind the last one that was seen. */
   readonly epoch?: number;
-  /** Of the last map that the host has followed. */
+  /** See `HostGenerations`. */
   readonly generation?: number | undefined;
-  /** The generation of the last recovery that has inspected this host. That recovery may not have ended. */
-  readonly inspectedFor?: number | undefined;
+  readonly inspectedFor?: readonly number[] | undefined;
   readonly isExcluded?: true | undefined;
 }
 
@@ -60,15 +63,15 @@ export class HostNote {
     return { epoch, ids: hosts.map(([id]) => id) };
   }
 
-  /** Of the last map that the host has followed. The directory of an earlier generation has been replaced. */
+  /** See `HostGenerations.latest`. */
   get generation(): number {
     return this.#stored.generation ?? 0;
   }
 
-  /** The last generation that knows the replicas of this host. Undefined if the host has none from any map. */
-  get replicasGeneration(): number | undefined {
+  get generations(): HostGenerations {
+    const { inspectedFor = [] } = this.#stored;
     const hasReplicas = this.hasSeenMap && this.#host.listGroups().length > 0;
-    return hasReplicas ? Math.max(this.generation, this.#stored.inspectedFor ?? 0) : undefined;
+    return { latest: this.generation, inspectedFor, hasReplicas, isExcluded: this.isExcluded };
   }
 
   /** Whether the host has missed a recovery of the directory. Its replicas never run again, and are never deleted. */
@@ -78,17 +81,16 @@ export class HostNote {
 
   /** A recovery calls this on all survivors before it begins the generation. @throws {RaftError} if the disk fails. */
   async enterGeneration(generation: number): Promise<void> {
-    this.#stored = { ...this.#stored, inspectedFor: Math.max(generation, this.#stored.inspectedFor ?? 0) };
-    await this.#host.writeNote(JSON.stringify(this.#stored));
+    await this.#write({ inspectedFor: [...this.generations.inspectedFor, generation].slice(-MAX_INSPECTIONS) });
   }
 
   /**
-   * Rule 24: excludes the host if its replicas are from before this generation. The rebuilt map has no tombstones for
-   * them, their logs may conflict with those of the recovered groups, and they may be the last copy of some keys.
-   * @throws {RaftError} if the disk fails. The host is excluded until it restarts then.
+   * Stores that a generation has begun, and whether it excludes this host.
+   * @throws {RaftError} if the disk fails. The host then knows both until it restarts.
    */
-  async excludeIfBefore(generation: number): Promise<void> {
-    if ((this.replicasGeneration ?? generation) < generation) await this.#write({ isExcluded: true });
+  async learnGeneration(generation: number): Promise<void> {
+    if (generation <= this.generation) return;
+    await this.#write({ generation, isExcluded: isExcludedBy(this.generations, generation) || undefined });
   }
 
   /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
@@ -147,7 +149,6 @@ export class HostNote {
     const noted = this.knownHosts.epoch;
     const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;
     const epoch = isCurrent ? noted : map.epoch;
-    const generation = map.generation ?? this.#stored.generation;
     const directoryHosts = groupOf(map, map.directory ?? '')?.hosts.length ?? 0;
     await this.#write({
       map: map.id,
@@ -155,7 +156,6 @@ export class HostNote {
       hosts,
       directoryHosts,
       epoch,
-      generation,
     });
   }
 

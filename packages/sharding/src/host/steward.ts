@@ -132,7 +132,7 @@ export class Steward {
   async stopIfExcluded(generation = 0): Promise<void> {
     const { host, note, replicas, warn } = this.#options;
     try {
-      await note.excludeIfBefore(generation);
+      await note.learnGeneration(generation);
     } finally {
       if (this.#exclusion !== undefined) {
         warn('excluded', this.#exclusion);

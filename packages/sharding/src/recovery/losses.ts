@@ -11,6 +11,7 @@ import {
   replicaNumberOf,
   type ShardMap,
 } from '../directory/shard-map.js';
+import { isExcludedBy } from './generations.js';
 import type { HostState, ReplicaState } from './recovery-service.js';
 
 export function refuse(why: string): never {
@@ -37,7 +38,7 @@ export interface Losses {
   /** The hosts that are declared lost. One that has lost only its disk may respond. */
   readonly lost: readonly string[];
   /** The hosts that respond, but have missed an earlier recovery of the directory. */
-  readonly excluded: readonly string[];
+  readonly excluded: readonly HostState[];
   /** The newest that any host has of this service. It may be stale, or empty. */
   readonly map: ShardMap;
   readonly groups: readonly GroupLoss[];
@@ -50,10 +51,11 @@ export function assessLosses(responding: readonly HostState[], lost: readonly st
   const mapsOf = (states: readonly HostState[]): ShardMap[] =>
     states.flatMap((host) => host.maps).filter(({ id }) => id === mapId);
   // A host that has missed a recovery takes no part, even if it has not noticed that yet. Nor does a removed one.
-  const generation = Math.max(...[...responding, ...mapsOf(responding)].map((each) => each.generation ?? 0));
-  const current = responding.filter(
-    (host) => !host.isExcluded && (host.replicasGeneration ?? generation) >= generation,
+  const generation = Math.max(
+    ...responding.map(({ generations }) => generations.latest),
+    ...mapsOf(responding).map((each) => each.generation ?? 0),
   );
+  const current = responding.filter(({ generations }) => !isExcludedBy(generations, generation));
   if (current.length === 0)
     refuse(
       'all hosts that respond have missed an earlier recovery: ask another host, or recover from a data directory',
@@ -62,7 +64,7 @@ export function assessLosses(responding: readonly HostState[], lost: readonly st
     .filter((each) => (each.generation ?? 0) === generation)
     .reduce((a, b) => (b.epoch > a.epoch ? b : a), { ...EMPTY_MAP, id: mapId });
   const hosts = current.filter(({ store }) => map.forgotten?.includes(store) !== true);
-  const excluded = responding.filter((host) => !current.includes(host)).map(({ id }) => id);
+  const excluded = responding.filter((host) => !current.includes(host));
   const present = hosts.flatMap(({ replicas }) =>
     replicas.filter((each) => hasData(each) && !isRetired(map, each.group)),
   );

@@ -22,6 +22,7 @@ import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
 import { findHosts } from './find-hosts.js';
+import { nextGeneration } from './generations.js';
 import { assessLosses, type GroupLoss, type Losses, refuse, startingGroups } from './losses.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
@@ -303,6 +304,7 @@ class Recovery {
       .map(({ id, newest }) => ({ group: id, hasSurvivor: newest !== undefined }));
     const standings = await this.#standings(losses);
     const forced = [...standings].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
+    const excluded = losses.excluded.map(({ id }) => id);
     const recoveredBy = (map: ShardMap): RecoveredGroup[] => recoveredGroups(this.#id, standings, map);
     if (unavailable.some(({ group }) => group === DIRECTORY))
       return {
@@ -310,14 +312,16 @@ class Recovery {
         unavailable,
         waiting: forced,
         missing: [],
-        excluded: losses.excluded,
+        excluded,
         map: undefined,
       };
     await this.#haltMoves(losses, standings, []);
     const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
     const map = await this.#writeMap(losses, standings, assignment);
     const { client, timeout } = this.#site;
-    await Promise.all(losses.hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
+    await Promise.all(
+      [...losses.hosts, ...losses.excluded].map(({ address }) => askHost(client, address, 'Learn', map, timeout)),
+    );
     // Forced groups come last: as long as one is halted, a repeated run knows which recovery it continues.
     const inOrder = [...assignment.held].sort(([a], [b]) => Number(forced.includes(a)) - Number(forced.includes(b)));
     for (const [id, held] of inOrder) await this.#settle(losses, id, standings.get(id), held, map.epoch);
@@ -328,7 +332,7 @@ class Recovery {
       unavailable: left,
       waiting,
       missing: assignment.missing,
-      excluded: losses.excluded,
+      excluded,
       map,
     };
   }
@@ -364,8 +368,7 @@ class Recovery {
   /** Each survivor stores the generation before any map has it, so that only absent hosts are excluded by it. */
   async #beginGeneration({ hosts }: Losses): Promise<number> {
     const { client, timeout } = this.#site;
-    // The date orders two recoveries that have no survivor in common.
-    const generation = Math.max(Date.now(), ...hosts.map((host) => (host.replicasGeneration ?? host.generation) + 1));
+    const generation = nextGeneration(hosts.map(({ generations }) => generations));
     await Promise.all(hosts.map(({ address }) => askHost(client, address, 'EnterGeneration', generation, timeout)));
     return generation;
   }

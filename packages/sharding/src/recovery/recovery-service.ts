@@ -18,7 +18,9 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { HostNote } from '../host/host-note.js';
+import type { Steward } from '../host/steward.js';
 import { isBlank } from '../survey/blank-replica.js';
+import type { HostGenerations } from './generations.js';
 import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
@@ -32,9 +34,7 @@ export interface HostState {
   /** Of its note. */
   readonly mapId: string | undefined;
   readonly knownHosts: HostNote['knownHosts'];
-  readonly generation: number;
-  readonly replicasGeneration: number | undefined;
-  readonly isExcluded: boolean;
+  readonly generations: HostGenerations;
   readonly addresses: readonly string[];
   /** The one that it has seen last, and that of its replica of the directory. */
   readonly maps: readonly ShardMap[];
@@ -83,7 +83,12 @@ interface Methods {
 
 export interface RecoverySite {
   /** @throws {UnavailableError} while the host starts. */
-  readonly running: () => { readonly host: RaftHost; readonly directory: DirectoryClient; readonly note: HostNote };
+  readonly running: () => {
+    readonly host: RaftHost;
+    readonly directory: DirectoryClient;
+    readonly note: HostNote;
+    readonly steward: Pick<Steward, 'stopIfExcluded'>;
+  };
   readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly groupOptions: (group: string) => GroupOptions;
   readonly zone: string | undefined;
@@ -106,13 +111,19 @@ export function recoveryService(site: RecoverySite): MountedService {
       Inspect: method(() => inspect(site)),
       Force: method((request: ForceRequest) => force(site, request)),
       EnterGeneration: method((generation: number) => site.running().note.enterGeneration(generation)),
-      Learn: method((map: ShardMap) => void site.running().directory.learn(map)),
+      Learn: method(async (map: ShardMap) => {
+        const { directory, steward } = site.running();
+        await steward.stopIfExcluded(map.generation);
+        directory.learn(map);
+      }),
       CompareMaps: method(async (claim: MapClaim) => {
         await site.onClaim(claim);
         const { note, directory } = site.running();
         // A host that has restarted has only its note, until it reaches the directory.
-        const { id = note.mapId, epoch, lostMembers, generation = note.generation } = directory.known;
-        return { id, epoch, lostMembers, generation };
+        const { id = note.mapId, epoch, lostMembers } = directory.known;
+        // A later generation may have gone on from a member that an earlier one has declared lost.
+        const isCurrent = !directory.isReplaced(directory.known);
+        return { id, epoch, lostMembers: isCurrent ? lostMembers : undefined, generation: note.generation };
       }),
       RestoreCommand: method((group: string) =>
         Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
@@ -136,8 +147,8 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   const { host, directory, note } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
-  const { mapId, knownHosts, generation, replicasGeneration, isExcluded, addresses } = note;
-  const noted = { mapId, knownHosts, generation, replicasGeneration, isExcluded, addresses };
+  const { mapId, knownHosts, generations, addresses } = note;
+  const noted = { mapId, knownHosts, generations, addresses };
   const stopped = host.listGroups().flatMap(({ id }) => (host.groups.has(id) ? [] : [id]));
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);

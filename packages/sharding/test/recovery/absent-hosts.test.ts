@@ -1,6 +1,8 @@
+import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin } from '../../src/index.js';
+import { askHost } from '../../src/recovery/recovery-service.js';
 import { type Hosts, until } from '../support/hosts.js';
 import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
@@ -51,12 +53,28 @@ describe('a host that is down during a recovery of the directory', function () {
       expect(hosts.host('h5')?.listGroups()).to.have.length(1);
     });
 
+  it('is excluded by another excluded host, even after an interrupted recovery has inspected it', async () => {
+    const [service] = await started(THREE, []);
+    await using hosts = service;
+    await hosts.stop('h2', 'h3');
+    const { generation = 0 } = (await hosts.admin.recover({ hosts: ['h2', 'h3'] })).map ?? {};
+    expect(hosts.host('h1')?.note).to.include(`"generation":${generation}`);
+    await hosts.start(['h2']);
+    await untilExcluded(hosts, 'h2');
+    await hosts.stop('h1', 'h2');
+    await hosts.start(['h3']);
+    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h3'] });
+    await askHost(client, 'mem:h3', 'EnterGeneration', generation + 1, 10_000);
+    await hosts.start(['h2']);
+    await untilExcluded(hosts, 'h3');
+  });
+
   it('is excluded by a survivor that has restarted without a map, which does not follow the old directory', async () => {
     const [service] = await started(['h4'], ['h4']);
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     const { map } = await hosts.admin.recover({ hosts: ['h2', 'h3'] });
-    await until('h4 follows the map', () => hosts.host('h4')?.note?.includes(`"generation":${map?.generation}`));
+    await until('h4 follows the map', () => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= map!.epoch);
     await hosts.stop('h1', 'h4');
     await hosts.start(['h2', 'h3']);
     await hosts.directory('h2').read();

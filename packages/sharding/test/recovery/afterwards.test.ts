@@ -57,7 +57,7 @@ describe('after a recovery', function () {
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     const { epoch = 0 } = (await hosts.admin.recover({ hosts: ['h2', 'h3'] })).map ?? {};
-    await until('h4 has noted the recovery', () => hosts.host('h4')?.note?.includes('"generation"'));
+    await until('h4 has noted the recovery', () => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= epoch);
     await hosts.stop('h1', 'h4', 'h5');
     await hosts.start(['h4']);
     const { map } = await hosts.admin.recover({ hosts: ['h1', 'h5'], allowEmpty: true });
