@@ -119,7 +119,7 @@ async function replayMap(
 }
 
 export function shardLines({ hasMap, lacking, lostHosts }: RecoveredShards): string[] {
-  const hosts = lostHosts.length > 0 ? lostHosts.map((id) => `--host ${id}`).join(' ') : '--host ID';
+  const hosts = lostHosts.map((id) => ` --host ${id}`).join('');
   const lines = hasMap
     ? lacking.map((shard) => `MISSING: the keys from ${describeRange(shard)} (group ${shard.group})`)
     : ['MISSING: the map of shards, and every shard that is not listed above'];
@@ -131,7 +131,7 @@ export function shardLines({ hasMap, lacking, lostHosts }: RecoveredShards): str
   return [
     ...lines,
     'If other data directories have survived, they may have more: start their nodes, and recover with --host instead.',
-    `Otherwise start this node with shards, and run: raftctl recover ${hosts} --allow-empty`,
+    `Otherwise start this node with shards, and run: raftctl recover${hosts} --allow-empty`,
     'Give that command the address of this node as --endpoints, and no address of the old cluster.',
   ];
 }

@@ -72,6 +72,9 @@ function linesOf(
           `DRAINED: ${id} is still a member of groups. It gets replicas again if it joins with an empty directory`,
       ),
     ...(map === undefined ? ['The directory has no majority: recover it too.'] : []),
+    ...(map === undefined || map.policy?.automatic === true
+      ? []
+      : ['The service does not repair itself: run "raftctl shards resume", or "raftctl renew" for each emptied host.']),
     ...(rows.length === 0 ? [] : ['Each recovered group has one replica. "raftctl shards apply" adds the others now.']),
   ];
 }

@@ -13,6 +13,7 @@ import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
+import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
@@ -90,12 +91,23 @@ export class Steward {
     const { clock, directory, times, onTrouble } = this.#options;
     while (!this.#isOver()) {
       try {
+        await this.#resumeGeneration();
         await this.#look(await directory.read().catch(otherMap));
       } catch (error) {
         if (!this.#isOver()) onTrouble?.('the groups of this host', error);
       }
       await waitFor(clock, times.interval ?? CONDUCTOR_TIMES.interval, this.#end.signal);
     }
+  }
+
+  /** A recovery may be interrupted just after it has forced the directory on this host, before any host knows that. */
+  async #resumeGeneration(): Promise<void> {
+    const { note } = this.#options;
+    const own = this.#ownDirectory;
+    if (own?.consensusState.role !== 'leader' || note.generations.inspectedFor.every((each) => each <= note.generation))
+      return;
+    const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
+    await this.stopIfExcluded(directoryCodec.answer.decode(value)?.generation);
   }
 
   async #look(map: ShardMap): Promise<void> {
