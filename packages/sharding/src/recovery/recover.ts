@@ -319,12 +319,13 @@ class Recovery {
     const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
     const map = await this.#writeMap(losses, standings, assignment);
     const { client, timeout } = this.#site;
-    await Promise.all(
-      [...losses.hosts, ...losses.excluded].map(({ address }) => askHost(client, address, 'Learn', map, timeout)),
-    );
+    const sendMap = (hosts: readonly HostState[]): Promise<unknown> =>
+      Promise.all(hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
+    await sendMap(losses.hosts);
     // Forced groups come last: as long as one is halted, a repeated run knows which recovery it continues.
     const inOrder = [...assignment.held].sort(([a], [b]) => Number(forced.includes(a)) - Number(forced.includes(b)));
     for (const [id, held] of inOrder) await this.#settle(losses, id, standings.get(id), held, map.epoch);
+    await sendMap(losses.excluded.filter(({ generations }) => !generations.isExcluded));
     const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
     const waiting = forced.filter((id) => !assignment.held.has(id));
     return {

@@ -112,9 +112,11 @@ export function recoveryService(site: RecoverySite): MountedService {
       Force: method((request: ForceRequest) => force(site, request)),
       EnterGeneration: method((generation: number) => site.running().note.enterGeneration(generation)),
       Learn: method(async (map: ShardMap) => {
-        const { directory, steward } = site.running();
+        const { directory, steward, note } = site.running();
         await steward.stopIfExcluded(map.generation);
         directory.learn(map);
+        // The recovery may have put a replica on a new host. Without a note, no later one would exclude that host.
+        if (!note.hasSeenMap && note.generations.inspectedFor.length > 0) await note.record(map);
       }),
       CompareMaps: method(async (claim: MapClaim) => {
         await site.onClaim(claim);
