@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Exists before anything is built, so that an installation can link it and make it executable.
+// This file exists before the build, so that npm can link it and make it executable on install.
 try {
   await import('../dist/src/history/cli/lol-history.js');
 } catch (error) {

@@ -35,7 +35,7 @@ function extensions(isAuthority: boolean, uris: readonly string[]): Buffer {
   return der(0xa3, sequence(constraints, sequence(oid(0x55, 0x1d, 0x11), der(0x04, names))));
 }
 
-/** An authority of tests: signs certificates for 127.0.0.1 and localhost. */
+/** A certificate authority for tests. Signs certificates for 127.0.0.1 and localhost. */
 export class Authority implements Certificate {
   readonly cert: string;
   readonly key: string;
@@ -51,14 +51,14 @@ export class Authority implements Certificate {
   }
 
   /**
-   * The certificate of a node, which names it as transports expect it: `lol://node/<id>`.
-   * @param days How long it is valid from now on; negative: it has expired.
+   * Issues a node certificate with the URI that transports expect: `lol://node/<id>`.
+   * @param days Validity from now on. A negative value gives an expired certificate.
    */
   issue(node: string, days = 1): Certificate {
     return this.issueFor(node, days, [`lol://node/${node}`]);
   }
 
-  /** The certificate of somebody else, with alternative names of its own. */
+  /** Issues a certificate for any subject, with `uris` as additional alternative names. */
   issueFor(common: string, days = 1, uris: readonly string[] = []): Certificate {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     return { cert: this.#sign(common, publicKey, false, days, uris), key: pemOf(privateKey) };

@@ -1,7 +1,7 @@
 export const KIB = 1024;
 export const MIB = 1024 * 1024;
 
-/** Bytes that differ from place to place, so that a piece put in the wrong one is seen. */
+/** Pseudo-random bytes, so that a test notices a chunk at the wrong offset. */
 export function pattern(length: number, seed = 1): Uint8Array {
   const bytes = new Uint8Array(length);
   let state = seed >>> 0 || 1;

@@ -1,14 +1,13 @@
 import { threadTime } from './thread-time.js';
 
-/** What a piece of work cost at its worst. */
+/** The peak costs of a piece of work. */
 export interface Gauged {
-  /** Bytes of resident memory over what there was before. */
+  /** Peak growth of resident memory, in bytes. */
   readonly grownBytes: number;
   /**
-   * Milliseconds that the event loop was kept busy at once, in processor time of its own thread: how long it would stand still on a
-   * machine that has a processor free. So what others run meanwhile is not counted, be it another program or a thread beside
-   * the loop that collects this process's garbage; nor is a synchronous call that sleeps. Where the system does not tell threads
-   * apart, the work of the other threads is counted too.
+   * The longest event loop stall, in milliseconds of CPU time of the loop's thread. This is the stall on a machine
+   * with a free core: other programs, background GC threads and synchronous calls that sleep do not count. If the
+   * system has no per-thread CPU time, the other threads of the process count too.
    */
   readonly stallMs: number;
 }

@@ -28,7 +28,7 @@ export function snapshotName(number: number): SnapshotName {
   return { index: 7, term: 2, nonce: number.toString(16).padStart(32, '0') };
 }
 
-/** Writes a whole resource, or goes on with what an earlier writer of the name has left; where that fails, it is suspended. */
+/** Writes and commits a snapshot, resuming a partial one of the same name. Suspends the writer on failure. */
 export async function putSnapshot(
   store: SnapshotStore,
   bytes: Uint8Array,
@@ -57,7 +57,7 @@ export async function listSnapshots(store: SnapshotStore, owner = SNAPSHOT_OWNER
   return all;
 }
 
-/** Writes a resource of so many MiB, reads it again, checks and deletes it, with no more than a block of it in memory. */
+/** Writes a snapshot of `mebibytes` MiB, reads it back, verifies and deletes it. Holds only one block in memory. */
 export async function streamSnapshot(store: SnapshotStore, mebibytes: number, name: SnapshotName): Promise<void> {
   const block = pattern(MIB);
   const writer = await store.create(SNAPSHOT_OWNER, name);

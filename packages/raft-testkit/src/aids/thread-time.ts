@@ -1,26 +1,26 @@
 import type * as FileSystem from 'node:fs';
 
-/** Of the calling thread: its time on a processor, its time in line for one, and its slices; nanoseconds. Linux. */
+/** Linux scheduler statistics of the calling thread: CPU time and run queue time in nanoseconds, and time slices. */
 const SCHEDSTAT = '/proc/thread-self/schedstat';
 
-// Asked for when it is needed: the rest of this package runs in a browser too.
+// Loaded lazily, because the rest of this package also runs in a browser.
 const files = (): typeof FileSystem => process.getBuiltinModule('node:fs');
 
 let known: boolean | undefined;
 
-/** Whether the system tells threads apart; where it does not, `threadTime` is that of all threads of the process. */
+/** Whether the system reports CPU time per thread. If not, `threadTime` covers all threads of the process. */
 export function knowsThreads(): boolean {
   return (known ??= read() > 0);
 }
 
-/** Milliseconds of processor time that the calling thread has had. */
+/** CPU time of the calling thread, in milliseconds. */
 export function threadTime(): number {
-  // In this order: it makes the kernel enter the time since its last tick, which the file would be without.
+  // Call this first: it makes the kernel account for the time since its last tick, which the file would lack.
   const { user, system } = process.cpuUsage();
   return knowsThreads() ? read() : (user + system) / 1000;
 }
 
-/** 0 where there is no such file, or nothing in it: kernels can be built without. */
+/** Returns 0 if the file is missing or empty: kernels can be built without it. */
 function read(): number {
   try {
     return Number(files().readFileSync(SCHEDSTAT, 'latin1').split(' ')[0]) / 1e6;

@@ -5,7 +5,7 @@ interface Pending {
   readonly callback: () => void;
 }
 
-/** A clock that stands still until it is told to go on. */
+/** A clock that only moves when the test advances it. */
 export class VirtualClock implements Clock {
   #now = 1_000;
   #seed = 1;
@@ -35,7 +35,7 @@ export class VirtualClock implements Clock {
     return this.#timers.size;
   }
 
-  /** Lets everything happen that needs no time to pass: what is done in tests needs nothing but promises. */
+  /** Runs microtasks and deferred callbacks without advancing time. Does not wait for real I/O. */
   async settle(): Promise<void> {
     for (;;) {
       for (let i = 0; i < 200; i++) await Promise.resolve();
@@ -46,7 +46,7 @@ export class VirtualClock implements Clock {
     }
   }
 
-  /** Goes on by `milliseconds`, from timer to timer. */
+  /** Advances time by `milliseconds` and fires due timers in order. */
   async advance(milliseconds: number): Promise<void> {
     const end = this.#now + milliseconds;
     await this.settle();
@@ -59,7 +59,10 @@ export class VirtualClock implements Clock {
     this.#now = end;
   }
 
-  /** Goes on in steps until something holds. @throws {Error} where it does not within so many milliseconds. */
+  /**
+   * Advances time in steps until `holds` returns true.
+   * @throws {Error} if that takes more than `within` milliseconds.
+   */
   async until(holds: () => boolean, what: string, { step = 10, within = 60_000 } = {}): Promise<void> {
     const end = this.#now + within;
     await this.settle();
@@ -69,7 +72,7 @@ export class VirtualClock implements Clock {
     }
   }
 
-  /** The process is paused, or its loop blocked: time passes, and no timer runs until somebody waits again. */
+  /** Simulates a paused process or blocked event loop: time passes, but no timer fires until the next `advance`. */
   freeze(milliseconds: number): void {
     this.#now += milliseconds;
   }

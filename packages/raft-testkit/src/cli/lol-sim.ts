@@ -10,7 +10,7 @@ import { readOptions, USAGE, type SimOptions } from './options.js';
 import { Progress } from './progress.js';
 import { Summary } from './summary.js';
 
-/** Runs of one search for a smaller failure, and seeds tried for each step. */
+/** Limits of shrinking: runs in total, and seeds tried per step. */
 const SHRINK = { runs: 3_000, tries: 12 };
 
 const progress = new Progress(process.stderr);
@@ -109,10 +109,10 @@ async function main(): Promise<number> {
   if (options === 'help') process.stdout.write(USAGE);
   else if (options === 'version') print(version());
   if (typeof options === 'string') return 0;
-  // Refused calls are errors by the thousand, and nobody reads where they were made.
+  // Rejected calls create thousands of errors whose stack traces are never read.
   Error.stackTraceLimit = options.trace ? 10 : 0;
   let kernel: Kernel | undefined;
-  // What escapes from a promise of a host would end its process: that is a failure of the seed, not the end of this one.
+  // An unhandled rejection in a simulated host fails the seed. It must not end the simulator's process.
   process.on('uncaughtException', (error: Error) => {
     if (kernel === undefined) throw error;
     kernel.escaped(error);

@@ -25,7 +25,7 @@ Exit code: 0 if all seeds passed, 1 if one failed, 2 if the arguments were wrong
 
 export interface SimOptions {
   readonly seeds: Iterable<number>;
-  /** Undefined where it is not known beforehand. */
+  /** The number of seeds, if it is known in advance. */
   readonly count: number | undefined;
   readonly scenario: string | undefined;
   readonly seconds: number;
@@ -49,7 +49,7 @@ function wholeNumber(name: string, text: string, min: number, max: number): numb
   return value;
 }
 
-/** @throws {Error} that says which argument is wrong. */
+/** @throws {Error} naming the invalid argument. */
 export function readOptions(args: readonly string[]): SimOptions | 'help' | 'version' {
   const { values } = parseArgs({
     args: [...args],

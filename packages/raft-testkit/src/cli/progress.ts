@@ -1,6 +1,6 @@
 const WIDTH = 24;
 
-/** One line at the bottom of a terminal that is drawn anew; nothing elsewhere. */
+/** A progress line that is redrawn in place. Prints nothing unless the stream is a terminal. */
 export class Progress {
   readonly #stream: NodeJS.WriteStream;
   readonly #begun = performance.now();
@@ -11,7 +11,7 @@ export class Progress {
     this.#stream = stream;
   }
 
-  /** @param share of the work that is done, 0 to 1; NaN where nobody knows. */
+  /** @param fraction The completed part of the work, from 0 to 1, or NaN if unknown. */
   draw(share: number, text: () => string): void {
     const now = performance.now();
     if (!this.#stream.isTTY || now - this.#drawnAt < 100) return;
@@ -27,7 +27,7 @@ export class Progress {
     return `  ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')} left`;
   }
 
-  /** Makes room for other output. */
+  /** Erases the line before other output. */
   clear(): void {
     if (this.#shown) this.#stream.write('\r\x1b[K');
     this.#shown = false;

@@ -1,6 +1,9 @@
 const MAX_SEED = 0x7fff_ffff;
 
-/** `7`, `1..2000`, or a list of both, with commas. @throws {Error} that says what was expected. */
+/**
+ * Parses `7`, `1..2000`, or a comma-separated list of these.
+ * @throws {Error} describing the expected format.
+ */
 export function parseSeeds(text: string): number[] {
   return text.split(',').flatMap((part) => {
     const match = /^(\d+)(?:\.\.(\d+))?$/.exec(part.trim());

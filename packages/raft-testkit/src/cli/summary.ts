@@ -1,7 +1,7 @@
 import process from 'node:process';
 import type { SeedResult } from '../sim/run-seed.js';
 
-/** What many runs came to. */
+/** Totals over many runs. */
 export class Summary {
   readonly #begun = performance.now();
   readonly #cpu = process.cpuUsage();
@@ -29,17 +29,17 @@ export class Summary {
     return (performance.now() - this.#begun) / 1_000;
   }
 
-  /** Of the processor: what the speed is measured by where other programs run. */
+  /** CPU time, which measures speed even while other programs run. */
   get cpuSeconds(): number {
     const { user, system } = process.cpuUsage(this.#cpu);
     return (user + system) / 1_000_000;
   }
 
-  /** One line, for people; the failed seeds last. */
+  /** A human-readable summary line, including the failed seeds. */
   get line(): string {
     const rate = (seconds: number): number => Math.round(this.inputs / Math.max(seconds, 0.001));
     const failed = this.failed.length === 0 ? '' : ` (seeds ${this.failed.join(', ')})`;
-    const speed = `${rate(this.seconds)}/s, ${rate(this.cpuSeconds)} in a second of the processor`;
+    const speed = `${rate(this.seconds)}/s, ${rate(this.cpuSeconds)} per CPU second`;
     return `${this.passed} passed, ${this.failed.length} failed${failed}; ${this.committed} entries, ${this.calls} calls, ${this.inputs} inputs, ${speed}, ${this.seconds.toFixed(1)} s`;
   }
 

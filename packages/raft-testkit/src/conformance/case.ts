@@ -1,4 +1,4 @@
-/** One test. It passes where `run` resolves, within `timeout` milliseconds. */
+/** One test. It passes if `run` resolves within `timeout` milliseconds. */
 export interface ConformanceCase {
   readonly title: string;
   readonly timeout: number;

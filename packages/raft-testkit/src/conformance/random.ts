@@ -18,7 +18,7 @@ export class Random {
     return x >>> 0;
   }
 
-  /** A whole number from `low` to `high`, both included. */
+  /** An integer from `low` to `high`, inclusive. */
   between(low: number, high: number): number {
     return low + (this.next() % (high - low + 1));
   }

@@ -19,7 +19,7 @@ export const OWNER: SnapshotOwner = {
 
 export const PEER: SnapshotOwner = { ...OWNER, node: nodeId('b'), store: storeId('6'.repeat(32)) };
 
-/** Owners whose names begin as `OWNER`'s do, end as they do, or differ from them in nothing but the case of a letter. */
+/** Owners whose names share a prefix or suffix with `OWNER`'s, or differ only in case. */
 export const NEIGHBOURS: readonly SnapshotOwner[] = [
   { ...OWNER, node: nodeId('ab') },
   { ...OWNER, node: nodeId('a-1') },
@@ -36,7 +36,7 @@ export const NEIGHBOURS: readonly SnapshotOwner[] = [
 
 let nonces = 0;
 
-/** A name that no other call gives. */
+/** Returns a unique snapshot name. */
 export function nextName(index = 12, term = 3): SnapshotName {
   nonces++;
   return { index, term, nonce: nonces.toString(16).padStart(32, '0') };
@@ -60,7 +60,7 @@ export function textOf(tag: SnapshotTag): string {
   return new TextDecoder().decode(tag);
 }
 
-/** Tags that no store makes: hostile, damaged, or of something else. */
+/** Tags that no store creates: malicious, corrupt or unrelated. */
 export function foreignTags(): readonly SnapshotTag[] {
   const good = textOf(snapshotTag(OWNER, nextName()));
   const texts = [

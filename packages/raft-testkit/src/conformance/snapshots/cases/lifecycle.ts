@@ -114,7 +114,7 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
   const trial = (title: string, body: (trial: Trial, crash: NonNullable<SnapshotPlace['crash']>) => Promise<void>) =>
     Trial.case(factory, title, async (trial) => {
       const { place } = trial;
-      // A place that cannot crash has nothing to show here.
+      // Skipped if the fixture cannot simulate a crash.
       if (place.crash !== undefined) await body(trial, (store) => place.crash?.(store) ?? Promise.resolve());
     });
   return [

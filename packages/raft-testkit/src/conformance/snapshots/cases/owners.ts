@@ -34,7 +34,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
           await trial.expectRemains(owner, 1, `of ${owner.group} ${owner.node}`);
         }
         await trial.reopen();
-        // Everything of one owner goes; the neighbours keep theirs.
+        // Deleting all snapshots of one owner leaves those of similarly named owners.
         for (const { tag } of await trial.list(OWNER)) await trial.store.delete(OWNER, tag);
         equal(await trial.list(OWNER), [], 'after delete');
         for (const [i, owner] of NEIGHBOURS.entries()) {
@@ -50,7 +50,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         for (let i = 0; i < 40; i++) saved.push(await trial.put(pattern(i), { name: nextName(i, 40 - i) }));
         await trial.expectWhole(OWNER, saved, 'all');
         for await (const _ of trial.store.list(OWNER)) break;
-        // Deleting while listing, as a collector of orphans does.
+        // Deletes while listing, as orphan cleanup does.
         for await (const { tag } of trial.store.list(OWNER)) await trial.store.delete(OWNER, tag);
         equal(await trial.list(), [], 'after all were deleted');
       }),

@@ -65,7 +65,7 @@ export function readingCases(factory: SnapshotFactory): ConformanceGroup {
             if (seen++ === leaveAfter) break;
           }
         }
-        // Never begun, and left before the first step.
+        // One reader is never iterated, and one is closed before its first step.
         trial.store.open(tag);
         const iterator = trial.store.open(tag)[Symbol.asyncIterator]();
         await iterator.return?.();

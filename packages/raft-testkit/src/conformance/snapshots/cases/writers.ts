@@ -122,7 +122,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.reopen();
         await refusal(trial.store.create(OWNER, name), 'SNAPSHOT_EXISTS', 'the same after close and open');
         await trial.verify(tag, bytes, 'the first one');
-        // Under another owner it is another name.
+        // Names are scoped by owner.
         await trial.put(pattern(10), { name, owner: PEER });
         await trial.verify(tag, bytes, 'the first one');
       }),
@@ -202,7 +202,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
       }),
 
       trial('a signal that fires during a write or a commit', async (trial) => {
-        // A server may complete a commit that was cut after a later round has begun.
+        // A server may complete an aborted commit after a later round has begun.
         const written: Uint8Array[] = [];
         for (let round = 0; round < 6; round++) {
           const controller = new AbortController();
