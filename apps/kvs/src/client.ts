@@ -1,7 +1,7 @@
 import { runIfCalled } from '@lolraft/cli-kit';
 import { clientCommands, newProgram } from './program.js';
 
-/** Runs the command line if it calls a client command, and resolves with whether it does; `whole.ts` runs every other one. */
+/** Runs the command line if it names a client command, and returns whether it did. `whole.ts` runs the others. */
 export function runClient(): Promise<boolean> {
   return runIfCalled(newProgram(), clientCommands());
 }

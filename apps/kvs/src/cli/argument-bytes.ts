@@ -4,9 +4,9 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 const REPLACEMENT = '\ufffd';
 
 /**
- * The bytes of a command line argument. Node gives arguments as text, and has put replacement characters in the place of what is no
- * UTF-8, such as the letters of a Latin-1 terminal; the system still knows them as they were given.
- * @throws {InvalidArgumentError} where it does not.
+ * The original bytes of a command line argument. Node replaces invalid UTF-8, such as letters from a Latin-1 terminal,
+ * with U+FFFD, so such arguments are read from the operating system.
+ * @throws {InvalidArgumentError} if the original bytes cannot be recovered.
  */
 export function argumentBytes(text: string, what: string): Buffer {
   const bytes = Buffer.from(text);
@@ -23,7 +23,7 @@ function commandLine(): Buffer[] {
   try {
     all = readFileSync('/proc/self/cmdline');
   } catch {
-    // Only Linux has it.
+    // Only Linux has this file.
     return [];
   }
   const given: Buffer[] = [];

@@ -7,9 +7,9 @@ import { lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
 import { printBytes } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 
-/** A batch is written once it has so many bytes: every server takes as much in one transaction. */
+/** Size limit of a batch. Every server accepts a transaction of this size. */
 const BATCH_BYTES = 256 * 1024;
-/** A message shows so many bytes of a key. */
+/** An error message shows at most this many bytes of a key. */
 const SHOWN_KEY_BYTES = 200;
 
 function dump(): Command {
@@ -81,7 +81,7 @@ function tooLarge({ line, key }: NumberedPair, cause: RaftError): RaftError {
   return new RaftError(cause.code, `line ${line}, key ${name}: ${cause.message}; ${advice}`, { cause });
 }
 
-/** As many as go in one transaction, which changes no key twice. */
+/** Groups the pairs into batches that fit in one transaction. A transaction cannot change a key twice. */
 async function* batchesOf(pairs: AsyncIterable<NumberedPair>): AsyncGenerator<NumberedPair[], void, undefined> {
   let batch = new Map<string, NumberedPair>();
   let size = 0;

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
 import { linesOf } from './text-lines.js';
 
-/** A key and its value, as a line of a dump has them. */
+/** The key and value in one line of a dump. */
 export type Pair = Pick<KeyValue, 'key' | 'value'>;
 
 /** A pair, and the number of its line. */
@@ -15,7 +15,7 @@ export function lineOf({ key, value }: Pair): Uint8Array {
   return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value) }));
 }
 
-/** What a dump holds. Blank lines are skipped. @throws {InvalidArgumentError} that names the line. */
+/** Parses a dump, skipping blank lines. @throws {InvalidArgumentError} with the line number. */
 export async function* pairsOf(source: AsyncIterable<unknown>): AsyncGenerator<NumberedPair, void, undefined> {
   let line = 0;
   for await (const bytes of linesOf(source)) {

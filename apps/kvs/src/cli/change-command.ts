@@ -4,13 +4,13 @@ import process from 'node:process';
 import type { Change } from '@lolraft/kvs-client';
 import { encodeText, type Encoding, isBinary } from './io.js';
 
-/** Systems take no longer variables: Linux up to 128 KiB, with the name. */
+/** Size limit of an environment variable, in bytes. Linux allows 128 KiB, including the name. */
 const MAX_VARIABLE = 100_000;
 
-/** The command that was to be told of a change has failed, or could not be started. */
+/** The command of `watch --exec` failed or could not be started. */
 export class ChangeCommandError extends Error {
   readonly code = 'COMMAND';
-  /** As `RaftError` has them. */
+  /** The same fields as in `RaftError`. */
   readonly outcome = 'not_applied';
   readonly retryable = false;
 
@@ -21,7 +21,7 @@ export class ChangeCommandError extends Error {
   }
 }
 
-/** Undefined for what a variable cannot have. */
+/** Undefined if the bytes cannot be stored in an environment variable. */
 function variable(bytes: Uint8Array | undefined, encoding: Encoding): string | undefined {
   if (bytes === undefined || (encoding === 'utf8' && (isBinary(bytes) || !isUtf8(bytes)))) return undefined;
   const text = encodeText(bytes, encoding);
@@ -29,9 +29,9 @@ function variable(bytes: Uint8Array | undefined, encoding: Encoding): string | u
 }
 
 /**
- * Runs a command of the shell, and tells it of a change; resolves when it has ended well.
- * @param input What it reads, in place of the value.
- * @param canGoOn Whether a watch can begin with the revision of the change.
+ * Runs a shell command for one change. Resolves when the command exits with code 0.
+ * @param input The command's standard input, instead of the value.
+ * @param canResume Whether a watch can start at the revision of the change.
  * @throws {ChangeCommandError}
  */
 export async function runForChange(
@@ -59,7 +59,7 @@ export async function runForChange(
       else resolve(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`);
     });
   });
-  // It need not read what it gets.
+  // The command need not read its input.
   child.stdin.on('error', () => undefined);
   child.stdin.end(input === undefined ? value : `${input}\n`);
   const failure = await ended;

@@ -49,7 +49,7 @@ async function valueOf(text: string | undefined, { file, ...options }: ValueFlag
   if (text !== undefined && text !== '-') return decodeText(text, encodingOf(options), 'the value');
   if (text === undefined && commandProcess().stdin.isTTY) processTerminal.note('kvs: type the value, then Ctrl-D');
   const bytes = await readStdin(MAX_VALUE_BYTES);
-  // A variable that is not set leaves no argument, and a script may have no input.
+  // Probably a mistake: an unset shell variable expands to no argument, and a script's input may be empty.
   if (text === undefined && bytes.length === 0)
     throw new InvalidArgumentError("there is no value, and standard input is empty; an empty value is ''");
   return bytes;
@@ -195,7 +195,7 @@ async function deleteKeys(
 ): Promise<{ revision: number; deleted: number }> {
   const guard = guardOptions(flags);
   if (all === true) {
-    // An empty one is what a variable that is not set leaves of a command line.
+    // An empty prefix is allowed here. Without --all it is refused, since it may come from an unset shell variable.
     if (key !== undefined || (prefix ?? '') !== '')
       throw new InvalidArgumentError('--all deletes every key, so it stands without a key and a prefix');
     return client.deleteRange('all', guard);
@@ -323,7 +323,7 @@ function cas(): Command {
     });
 }
 
-/** @returns up to which revision; 0 if the store has shards, each of which counts its own. */
+/** @returns the compacted revision, or 0 for a sharded store, in which each shard has its own revisions. */
 async function compactStore(client: KvsClient, given: number | undefined): Promise<number> {
   await client.compact(given);
   return given ?? (await client.stats().catch(unlessSharded))?.compactRevision ?? 0;

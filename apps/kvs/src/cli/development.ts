@@ -3,14 +3,14 @@ import process from 'node:process';
 import type { Command } from 'commander';
 
 const ID = 'n1';
-/** What the client commands talk to by default. */
+/** The default endpoint of the client commands. */
 const ADDRESS = 'ws://127.0.0.1:7001';
 /** Not `data/n1`: that may be a member of a cluster. */
 const DATA_DIR = path.join('data', 'development');
 
 /**
- * Where `serve` is told nothing at all, by flags or the environment, it runs a cluster of one durable node. With any setting,
- * those that are missing are told as missing: a node that was to be part of a cluster founds none of its own.
+ * Makes `serve` run a single durable node if it gets no settings from flags or the environment. If it gets any,
+ * missing settings are errors, so that a node meant for a cluster never bootstraps its own.
  */
 export function serveWithoutSettings(serve: Command): Command {
   return serve

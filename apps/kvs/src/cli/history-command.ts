@@ -16,7 +16,7 @@ function boundOf(text: string, what: string): number {
 }
 
 function shownBound(bound: number): string {
-  // Shards have another number for no limit of revisions.
+  // Shards use `MAX_SAFE_INTEGER - 1` for unlimited revisions.
   return bound >= Number.MAX_SAFE_INTEGER - 1 ? ALL : String(bound);
 }
 
@@ -46,13 +46,13 @@ function tableOf(stores: readonly ShardStats[], encoding: Encoding): string {
   ]);
 }
 
-/** Of the past of all keys. */
+/** `kvs history`: shows or sets the history retention of the store. */
 export function historyCommand(): Command {
   return addClientOptions(
-    new Command('history').description('show how much of the past is kept, or set how much may be; see kvs compact'),
+    new Command('history').description('show how much history is kept, or set its limits; see kvs compact'),
   )
-    .option('--revisions <n|all>', 'keep at most so many revisions')
-    .option('--bytes <n|all>', 'keep at most so many bytes of replaced and deleted values; with shards, each')
+    .option('--revisions <n|all>', 'keep at most this many revisions')
+    .option('--bytes <n|all>', 'keep at most this many bytes of replaced and deleted values, per shard')
     .action(async (options: Flags) => {
       await withClient(options, async (client) => {
         await retain(client, options);

@@ -7,7 +7,7 @@ import { argumentBytes } from './argument-bytes.js';
 /** How keys and values are written on the command line and printed. */
 export type Encoding = 'utf8' | 'hex' | 'base64';
 
-/** @throws {InvalidArgumentError} where the text is not of this encoding, or not what was typed. */
+/** @throws {InvalidArgumentError} if the text is invalid in this encoding, or its original bytes are lost. */
 export function decodeText(text: string, encoding: Encoding, what: string): Uint8Array {
   const bytes = encoding === 'utf8' ? argumentBytes(text, what) : Buffer.from(text, encoding);
   const pattern =
@@ -22,12 +22,12 @@ export function encodeText(bytes: Uint8Array, encoding: Encoding): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString(encoding);
 }
 
-/** All of standard input, as it is; at most `limit` bytes. @throws {InvalidArgumentError} where there is more. */
+/** Reads all of standard input. @throws {InvalidArgumentError} if it has more than `limit` bytes. */
 export async function readStdin(limit: number): Promise<Uint8Array> {
   return readAll(commandProcess().stdin, 'standard input', limit);
 }
 
-/** All of a file, as it is; at most `limit` bytes. @throws {LocalFileError} where it cannot be read. */
+/** Reads a file of at most `limit` bytes. @throws {LocalFileError} if it cannot be read. */
 export async function readValueFile(file: string, limit: number): Promise<Uint8Array> {
   const failed = (error: unknown): never => {
     throw new LocalFileError(`${file} cannot be read`, error);
@@ -55,19 +55,19 @@ async function readAll(source: AsyncIterable<unknown>, what: string, limit: numb
   return new Uint8Array(Buffer.concat(chunks));
 }
 
-/** Writes a line of bytes, as they are; waits while whoever reads is slower. */
+/** Writes the bytes and a newline to standard output, with backpressure. */
 export async function printBytes(...parts: readonly Uint8Array[]): Promise<void> {
   await printRaw(Buffer.concat([...parts, NEWLINE]));
 }
 
-/** Writes bytes and nothing else; waits likewise. */
+/** Like `printBytes`, without the newline. */
 export async function printRaw(bytes: Uint8Array): Promise<void> {
   const { stdout } = commandProcess();
   if (stdout.write(bytes)) return;
   await new Promise<void>((resolve) => stdout.once('drain', resolve));
 }
 
-/** Whether bytes are no text, as `grep` and `git` judge it: a line's end after them would be one byte too many. */
+/** Whether the bytes are binary, by the rule of `grep` and `git`. A trailing newline would corrupt binary output. */
 export function isBinary(bytes: Uint8Array): boolean {
   return bytes.includes(0);
 }
@@ -76,17 +76,17 @@ const NEWLINE = Buffer.from('\n');
 /** Between a key and its value. */
 export const TAB = Buffer.from('\t');
 
-/** Bytes as people read them: as they are, unless another encoding was asked for. */
+/** Bytes for display: unchanged, unless the user chose hex or base64. */
 export function shown(bytes: Uint8Array, encoding: Encoding): Uint8Array {
   return encoding === 'utf8' ? bytes : Buffer.from(encodeText(bytes, encoding));
 }
 
-/** Bytes in JSON: a text in the encoding asked for; where they are no UTF-8, an object with their base64. */
+/** Bytes for JSON: a string in the chosen encoding, or an object with base64 for invalid UTF-8. */
 export function jsonBytes(bytes: Uint8Array, encoding: Encoding): JsonBytes {
   return encoding === 'utf8' ? bytesToJson(bytes) : encodeText(bytes, encoding);
 }
 
-/** Bytes within a line for people: as they are, or in base64 where they are no UTF-8. */
+/** Bytes for use within a message: text in the chosen encoding, or base64 for invalid UTF-8. */
 export function inlineText(bytes: Uint8Array, encoding: Encoding): string {
   return encoding === 'utf8' && !isUtf8(bytes) ? `base64 ${encodeText(bytes, 'base64')}` : encodeText(bytes, encoding);
 }

@@ -64,7 +64,7 @@ function revoke(): Command {
     });
 }
 
-/** Renews until the lease is gone, or somebody ends it. @returns whether it was there to the end. */
+/** Renews the lease until it ends or the process is interrupted. @returns false if the lease has ended. */
 async function keepAlive(client: KvsClient, id: number, once: boolean, tell: (ttl: number) => void): Promise<boolean> {
   const interrupted = new AbortController();
   const end = (): void => interrupted.abort();

@@ -11,7 +11,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Command, Option } from 'commander';
 import type { Encoding } from './io.js';
 
-/** What every client command can be told. */
+/** The options of every client command. */
 export interface ClientOptions extends ConnectionOptions {
   readonly json?: true;
   readonly hex?: true;
@@ -29,7 +29,7 @@ export function encodingOf(options: ClientOptions): Encoding {
   return options.hex === true ? 'hex' : options.base64 === true ? 'base64' : 'utf8';
 }
 
-/** For commands whose JSON says by itself which bytes are base64. @throws {InvalidArgumentError} */
+/** Rejects --hex and --base64, for commands whose JSON marks base64 itself. @throws {InvalidArgumentError} */
 export function refuseEncoding({ hex, base64 }: ClientOptions, what: string): void {
   if (hex === true || base64 === true)
     throw new InvalidArgumentError(
@@ -37,12 +37,12 @@ export function refuseEncoding({ hex, base64 }: ClientOptions, what: string): vo
     );
 }
 
-/** Runs a client command against the cluster, and says what it waits for; what it resolves with becomes the exit code. */
+/** Runs a client command and reports long waits. The result of `run` becomes the exit code. */
 export async function withClient(options: ClientOptions, run: (client: KvsClient) => Promise<number>): Promise<void> {
   await reportFailure(options.json === true, async () => {
     const connection = connectionOf(options);
     await using client = new KvsClient(connection);
-    // Programs read the errors of --json as they are.
+    // Programs parse the error output of --json, so it gets no progress messages.
     if (options.json === true) return await run(client);
     return await tellingWaits(
       client,
@@ -53,7 +53,7 @@ export async function withClient(options: ClientOptions, run: (client: KvsClient
   });
 }
 
-/** Runs a command; what it resolves with becomes the exit code, and how it fails is told. */
+/** Runs a command and prints its error, if any. The result of `run` becomes the exit code. */
 export async function reportFailure(json: boolean, run: () => Promise<number>): Promise<void> {
   await runCommand('kvs', json, run);
 }

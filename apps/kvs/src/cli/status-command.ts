@@ -34,7 +34,7 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
   while (!interrupted.signal.aborted) {
     const found = await survey(client, endpoints);
     const { answers } = found;
-    // Indexes move all the time under load; roles, terms, members and failures are news.
+    // Indexes change constantly under load, so compare only roles, terms, leaders, members and failures.
     const now = JSON.stringify(
       answers.map((a) =>
         'status' in a

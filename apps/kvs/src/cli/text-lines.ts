@@ -51,7 +51,7 @@ async function* asUtf8(source: AsyncIterable<unknown>): AsyncGenerator<Buffer, v
   yield convert === undefined ? head : convert();
 }
 
-/** Gives the next bytes in UTF-8. Without bytes, the stream has ended. */
+/** Converts the next chunk to UTF-8. Call it without a chunk at the end of the stream. */
 type Converter = (bytes?: Buffer) => Buffer;
 
 function converterFor(head: Buffer): Converter {

@@ -39,7 +39,7 @@ async function read(file: string | undefined): Promise<TxnForm> {
   if (isStdin && commandProcess().stdin.isTTY)
     processTerminal.note('kvs: type the transaction, then Ctrl-D; kvs txn --help shows one');
   const bytes = isStdin ? await readStdin(MAX_BYTES) : await readValueFile(file, MAX_BYTES);
-  // Else its characters would become others.
+  // Decoding would silently replace the invalid bytes.
   if (!isUtf8(bytes)) throw new InvalidArgumentError('the transaction is no UTF-8: save it as that');
   let value: unknown;
   try {
@@ -52,7 +52,7 @@ async function read(file: string | undefined): Promise<TxnForm> {
   return txnOf(Fields.of(value, 'the transaction'));
 }
 
-/** What was read and deleted, for people; of puts there is nothing to say. */
+/** Prints the results of reads and deletions. Puts print nothing. */
 async function show(results: readonly OperationResult[]): Promise<void> {
   for (const result of results) {
     if (result.type === 'range') {

@@ -6,7 +6,7 @@ const MAX_IDS = 16_384;
 /** Milliseconds after which a request gets its response, though no lease has ended. */
 export const MAX_WAIT_MS = 20_000;
 
-/** How far a reader of `EndedLeases` is. */
+/** A reader's position in `EndedLeases`. */
 export interface EndCursor {
   /** Changes whenever ends may be missing from the list. */
   readonly generation: string;
@@ -14,16 +14,16 @@ export interface EndCursor {
 }
 
 export interface LeaseEnds extends EndCursor {
-  /** Those that have ended since the cursor. Absent: that is not known. */
+  /** The leases that have ended since the cursor. Absent if unknown. */
   readonly ids?: readonly number[];
 }
 
-/** The leases that have lately ended in one shard, in memory. To read it costs the group nothing, so it can rest. */
+/** An in-memory list of a shard's recently ended leases. Reading it does not wake a resting group. */
 export class EndedLeases {
   readonly #clock: Clock;
   #generation = randomUUID();
   #ids: number[] = [];
-  /** Ends before those in `#ids`. */
+  /** The number of ids dropped from the front of `#ids`. */
   #dropped = 0;
   readonly #waiters = new Set<() => void>();
 
@@ -44,7 +44,7 @@ export class EndedLeases {
     this.#wake();
   }
 
-  /** Resolves when there is news for the reader, after `MAX_WAIT_MS`, or when the signal fires. */
+  /** Long poll: resolves when the list differs from the cursor, after `MAX_WAIT_MS`, or on abort. */
   async after(cursor: EndCursor | undefined, signal: AbortSignal): Promise<LeaseEnds> {
     if (this.#since(cursor)?.length === 0 && !signal.aborted) await this.#nextChange(signal);
     const ids = this.#since(cursor);

@@ -1,17 +1,17 @@
 import { keyOfBytes } from '@lolraft/sharding/client';
 import type { Store } from '../state/store.js';
 
-/** What most keys consist of, in order. */
+/** The characters that most keys consist of, sorted. */
 const LETTERS = '0123456789abcdefghijklmnopqrstuvwxyz';
 const DIGITS = 3;
 /** Longest key at which a shard may begin, in characters. */
 const MAX_BOUNDARY = 256;
-/** With fewer keys a shard, those that there are say little about those to come. */
+/** With fewer keys per shard, the existing keys do not predict the distribution of future keys. */
 const TELLING_KEYS = 16;
 
 /**
- * The keys at which the shards of a store begin, so that there are this many: each has as many of its keys, or of the texts of letters and digits if
- * there are few keys yet. Fewer if keys are not far enough apart.
+ * The split keys that divide a store into `shards` shards with equal key counts. If the store has few keys, divides
+ * the alphanumeric key space evenly instead. Duplicates are dropped, so there may be fewer shards.
  */
 export function firstCuts(store: Store, shards: number): string[] {
   const cuts = Array.from({ length: shards - 1 }, (_, i) =>
@@ -25,7 +25,7 @@ export function firstCuts(store: Store, shards: number): string[] {
   return cuts.filter((cut, i) => cut > (cuts[i - 1] ?? ''));
 }
 
-/** The text behind this part of all of them. */
+/** The string at this fraction of the alphanumeric key space. */
 function textAt(part: number): string {
   let rest = Math.floor(part * LETTERS.length ** DIGITS);
   let text = '';
@@ -33,6 +33,6 @@ function textAt(part: number): string {
     text = `${LETTERS[rest % LETTERS.length] ?? ''}${text}`;
     rest = Math.floor(rest / LETTERS.length);
   }
-  // Keys such as "a/b" belong to those with "a", and are before "a0".
+  // Split at "a", not "a0": keys such as "a/b" sort before "a0", but belong with the other "a" keys.
   return text.replace(/0+$/, '');
 }

@@ -5,7 +5,7 @@ import type { Gathering } from '@lolraft/node-kit';
 import { DeadlineExceededError } from '@lolraft/raft-core';
 import { nameGroup } from '@lolraft/sharding/client';
 
-/** How the command line saves a store that has shards. Undefined: it has none. */
+/** The backup source with which the command line saves a sharded store. Undefined if the store has no shards. */
 export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {
   await using probe = new KvsClient(connection);
   const isSharded = await hasShards(probe).catch((error: unknown) => {

@@ -6,15 +6,15 @@ import { Store } from '../state/store.js';
 import type { Version } from '../state/version.js';
 import { RecordSpool } from './record-spool.js';
 
-/** How long a lease lives, in milliseconds; undefined: there is none, or not any more. */
+/** Looks up the TTL of each lease, in milliseconds. Undefined for a lease that does not exist. */
 type AskForLeases = (ids: readonly number[]) => Promise<readonly ({ readonly ttl: number } | undefined)[]>;
 
 /** Keys and their bytes, by the lease that they are attached to; 0 for none. */
 type Totals = Map<number, { keys: number; bytes: number }>;
 
 /**
- * Puts the parts of shards together to one store, as if there had never been any. A state begins with its totals and
- * its leases, which are known only after the last shard. So the keys wait in a temporary file, and not in memory.
+ * Merges the states of shards into one unsharded store. An encoded state begins with its totals and leases, which are
+ * known only after the last shard. Until then the keys are spooled to a temporary file, to save memory.
  */
 export class JoinedStore implements Disposable {
   /** Has the leases and the guards. */
@@ -30,8 +30,8 @@ export class JoinedStore implements Disposable {
   }
 
   /**
-   * Adds the next shard in the order of keys. If this fails, nothing was added.
-   * @param state has the keys within these bounds and, maybe, others that do not count.
+   * Adds the next shard in key order. If this fails, nothing is added.
+   * @param state The shard's state. Keys outside `bounds` are ignored.
    */
   async add(state: AsyncIterable<Uint8Array>, bounds: Bounds): Promise<void> {
     const totals: Totals = new Map();
@@ -41,7 +41,7 @@ export class JoinedStore implements Disposable {
     for (const [id, { ttl }] of shard.leasesWithin(bounds)) whole.grantLease(id, ttl, 0);
     for (const [name, token] of shard.guards.entries())
       if (token > whole.newestToken(name)) whole.setNewestToken(name, token);
-    // Only a store that was whole can have got any.
+    // Users can only date from before the store was sharded.
     if (shard.users.revision > this.#users.revision) this.#users = shard.users;
     this.#revision = Math.max(this.#revision, shard.revision);
   }
@@ -63,10 +63,10 @@ export class JoinedStore implements Disposable {
   }
 
   /**
-   * Each shard was read at a moment of its own. So keys may be attached to leases that were granted after the shard that decides about them was
-   * read, or that had ended before: then the keys were about to vanish.
-   * @param ask is asked about these leases, at most `most` at a time.
-   * @returns The bytes of the state, as `encodeState` gives them.
+   * Each shard was read at a different time, so a key may refer to an unknown lease. Either the lease was granted
+   * after its shard was read, and is added; or it has ended, and its keys are dropped.
+   * @param lookUp Called for the unknown leases, with at most `batchSize` at a time.
+   * @returns The state, encoded by `encodeState`.
    */
   async finish(ask: AskForLeases, most: number): Promise<Iterable<Uint8Array>> {
     const whole = this.#whole;

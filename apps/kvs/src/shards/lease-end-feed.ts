@@ -11,7 +11,7 @@ const RETRY_MS = 2_000;
 /** Milliseconds that a response may be late. */
 const TIMEOUT_MS = 5_000;
 
-/** Gets leases that have ended. Undefined: any lease may have. */
+/** Receives the ids of ended leases, or undefined if any lease may have ended. */
 export type EndListener = (ids: readonly number[] | undefined) => void;
 
 export interface LeaseEndFeedDeps {
@@ -21,8 +21,8 @@ export interface LeaseEndFeedDeps {
 }
 
 /**
- * Receives the ends of leases for all shards of a node, with one waiting request for each shard that decides about
- * leases. It runs while it has listeners. It only says when to check a lease: no key is deleted on its word.
+ * Reports ended leases to all shards of a node, with one long poll for each shard that owns leases. It runs while it
+ * has listeners. A report is only a hint to check the lease, and never suffices to delete a key.
  */
 export class LeaseEndFeed {
   readonly #deps: LeaseEndFeedDeps;

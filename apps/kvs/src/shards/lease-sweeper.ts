@@ -13,17 +13,17 @@ import type { EndListener, LeaseEndFeed } from './lease-end-feed.js';
 
 /** A `rangeEnd` that means: only the key. */
 const NO_END = new Uint8Array(0);
-/** Between two looks, at least, in milliseconds: so long keys may outlive their lease. */
+/** Minimum pause between sweeps. Keys may outlive their lease by this long. */
 const PAUSE_MS = 500;
-/** The pause is so much longer than it took to check the leases, up to a limit: that must not keep a node busy. */
+/** The pause is this multiple of the time spent checking leases, up to a limit, so that sweeps cause little load. */
 const SHARE = 10;
 const LONGEST_PAUSE_MS = 5_000;
-/** Who does not answer for so long is asked again. */
+/** Timeout of a request. The next sweep retries it. */
 const TIMEOUT_MS = 2_000;
 /** Bytes of the keys of one transaction. It has each key twice, and must fit into an entry of any node. */
 const MAX_BATCH_BYTES = REQUEST_OVERHEAD_BYTES / 4;
 
-/** A key as it was before anybody was asked about its lease. */
+/** A key and its revision from before its lease was checked. */
 interface AttachedKey {
   readonly key: Uint8Array;
   readonly modRevision: number;
@@ -34,31 +34,31 @@ type KeyGroup = readonly AttachedKey[];
 
 export interface SweptShard {
   readonly store: () => Store;
-  /** Whether it is for this node to look after the keys of the shard. */
+  /** Whether this node is responsible for sweeping the shard. */
   readonly isActive: () => boolean;
   readonly clock: Clock;
-  /** Of the whole store. */
+  /** A client of the entire store. */
   readonly client: () => Pick<KvsClient, 'txn'> & { readonly leases: Pick<KvsClient['leases'], 'timesToLive'> };
   readonly feed: Pick<LeaseEndFeed, 'isComplete' | 'subscribe' | 'unsubscribe'>;
   /** Whether the shard's group has stopped. If the node's start fails, nothing else closes the sweeper. */
   readonly hasStopped: () => boolean;
-  /** Told why keys may outlive their lease. It is tried again. */
+  /** Called when a sweep fails, so that keys may outlive their lease. The sweep is retried. */
   readonly onTrouble: (error: unknown) => void;
 }
 
 /**
- * Deletes the keys of a shard whose lease has ended in another one, or here.
+ * Deletes a shard's keys whose lease has ended, in this shard or another.
  *
- * Only the shard that has the place of a lease knows whether it lives. It is asked once for each lease that keys here
- * are attached to, and again when the feed reports an end. Whatever was attached to an ended lease before the request
- * is deleted, unless it has changed since. Two sweepers at a time do no harm, nor does one that leads no more.
+ * Only the shard that owns a lease knows whether it is alive. The sweeper queries it once for each lease in use here,
+ * and again when the feed reports an end. A key that was attached to an ended lease before the request is deleted,
+ * unless it has changed since. So concurrent sweepers are safe, and so is one on a deposed leader.
  */
 export class LeaseSweeper {
   readonly #shard: SweptShard;
   readonly #end = new AbortController();
   /** Leases that were alive, and whose end the feed will report. */
   #alive = new Set<number>();
-  /** The store's revision at the last look. Undefined if another look is due anyway. */
+  /** The store's revision at the last sweep. Undefined forces another sweep. */
   #checkedRevision: number | undefined;
 
   constructor(shard: SweptShard) {
@@ -66,7 +66,7 @@ export class LeaseSweeper {
     void this.#run();
   }
 
-  /** Checks all leases at the next look. Call it when keys have come without a new revision. */
+  /** Makes the next sweep check all leases. Call it when keys have arrived without a new revision. */
   reset(): void {
     this.#alive.clear();
     this.#checkedRevision = undefined;
@@ -95,7 +95,7 @@ export class LeaseSweeper {
     feed.unsubscribe(this.#onEnded);
   }
 
-  /** Follows the feed as long as there are keys to look after. @returns whether a look is due. */
+  /** Stays subscribed to the feed while there are leased keys to sweep. @returns whether a sweep is due. */
   #prepareLook(): boolean {
     const { feed, isActive, store } = this.#shard;
     const hasWork = isActive() && store().leases.attached > 0;
@@ -117,7 +117,7 @@ export class LeaseSweeper {
   async #look(): Promise<number> {
     const { clock, client } = this.#shard;
     const begun = clock.now();
-    // What changes later is left alone.
+    // A copy, so that keys that change later are not deleted.
     const store = this.#shard.store().clone();
     const used = [...store.leases.used()];
     const unknown = used.filter((id) => !this.#alive.has(id));
@@ -160,7 +160,7 @@ export class LeaseSweeper {
     }
   }
 
-  /** Ends what is under way. */
+  /** Stops the sweeper and aborts its requests. */
   close(): void {
     this.#end.abort();
   }

@@ -4,18 +4,18 @@ import { varintLength, writeVarint } from '../state/bytes.js';
 import type { Store } from '../state/store.js';
 
 /**
- * Guards on their way to another shard: one byte, the version, which is none of those of moved keys; how many there are; and for each the length of its name
- * in UTF-8, the name, and the newest token that was seen. Numbers are base-128 varints.
+ * Format of guards that move to another shard: a version byte, distinct from the versions of moved keys; the count;
+ * then for each guard the length of its UTF-8 name, the name, and its newest token. Numbers are base-128 varints.
  */
 const VERSION = 3;
 
 export interface EncodedGuards {
   readonly bytes: Uint8Array;
-  /** Name of the first one that had no place any more. */
+  /** The name of the first guard that did not fit. */
   readonly next: string | undefined;
 }
 
-/** The guards from a name on: as many as have their place in `maxBytes`, and one at least if there is any. Without one, there are no bytes. */
+/** Encodes guards starting at `from`: as many as fit in `maxBytes`, but at least one. Empty if there are none. */
 export function encodeGuards({ guards }: Store, from: string, maxBytes: number): EncodedGuards {
   const parts: Buffer[] = [];
   let size = 1;
@@ -39,7 +39,7 @@ export function encodeGuards({ guards }: Store, from: string, maxBytes: number):
   return { bytes: Buffer.concat([head, ...parts]), next };
 }
 
-/** A token that is known here stays if it is newer. @throws {CorruptionError} */
+/** Merges encoded guards into the store, keeping the newer token of each. @throws {CorruptionError} */
 export function addGuards(store: Store, bytes: Uint8Array): void {
   const reader = new ByteReader(
     bytes,
