@@ -1,4 +1,4 @@
-// For the simulator of raft-testkit only. Nothing here is promised to stay.
+// Only for the simulator of raft-testkit. These exports are not stable.
 export { copyEnvelope as copyReceivedEnvelope, copyResponse } from './network/copy.js';
 export { copyEnvelope } from './network/copy-envelope.js';
 export { MemoryStream } from './network/memory-stream.js';

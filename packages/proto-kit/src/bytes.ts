@@ -1,12 +1,12 @@
 /**
- * V8 keeps so few bytes within their array. To copy them takes 20 ns; a view of them, or a look at their `buffer`, takes 500,
- * since they have to move out first.
+ * V8 stores typed arrays up to this size on the heap. Copying one takes 20 ns. Creating a view or reading its `buffer`
+ * takes 500 ns, because the bytes must first move off the heap.
  */
 export const INLINE_BYTES = 64;
 
 /**
- * The same bytes as a plain `Uint8Array`. A `Buffer` is one too, but its `slice` shares where that of `Uint8Array`
- * copies: one that got into the model would turn copies into aliases.
+ * Returns the same bytes as a plain `Uint8Array`. `slice` shares memory on a `Buffer` but copies on a `Uint8Array`, so
+ * a `Buffer` in the model would turn copies into aliases.
  */
 export function plainBytes(bytes: Uint8Array): Uint8Array {
   if (bytes.constructor === Uint8Array.prototype.constructor) return bytes;
@@ -14,8 +14,8 @@ export function plainBytes(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Bytes that may be kept for long. A view that makes up at least three quarters of the memory below it is kept as it
- * is; a smaller one is copied, so that it does not pin the whole of a receive buffer.
+ * Returns bytes that are safe to retain. Copies the view if it is tiny or covers less than three quarters of its
+ * buffer, so that it does not pin an entire receive buffer.
  */
 export function ownBytes(view: Uint8Array): Uint8Array {
   if (view.length <= INLINE_BYTES) return new Uint8Array(view);

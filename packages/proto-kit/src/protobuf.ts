@@ -1,6 +1,6 @@
 /**
- * What generated code stands on. It comes from here, and not from protobufjs itself, so that all generated code of a program has
- * the same copy as the readers and writers of this package, however an installer lays out `node_modules`: generated code
- * tells a reader by `instanceof`, which the reader of another copy fails.
+ * The runtime for generated code. Importing it from here gives all generated code the same copy of protobufjs as this
+ * package, whatever the layout of `node_modules`. Generated code checks readers with `instanceof`, which fails across
+ * copies.
  */
 export { default } from 'protobufjs/minimal.js';

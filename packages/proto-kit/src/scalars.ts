@@ -1,8 +1,8 @@
 type Scalar = number | bigint | string | boolean | Uint8Array;
 
 /**
- * The scalar fields of a decoded message, which are always there: a decoder makes instances that have the
- * defaults, where the generated types allow plain objects too. Not for fields that are marked `optional` in the .proto.
+ * The scalar fields of a decoded message, typed as always present. Decoded instances have defaults, but the generated
+ * types also allow plain objects. Not for fields marked `optional` in the .proto.
  */
 export type Scalars<T> = {
   readonly [K in keyof T as NonNullable<T[K]> extends Scalar ? K : never]-?: NonNullable<T[K]>;

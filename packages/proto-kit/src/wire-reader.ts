@@ -2,7 +2,7 @@ import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
 import protobuf from 'protobufjs/minimal.js';
 import { INLINE_BYTES, plainBytes } from './bytes.js';
 
-/** What is used of protobufjs's reader. Its `uint64` would give objects of another library; here it gives numbers. */
+/** The part of protobufjs's reader that is used. Omits `uint64`, which returns a `Long` instead of a number. */
 interface BaseReader {
   readonly buf: Uint8Array;
   readonly len: number;
@@ -18,33 +18,36 @@ interface BaseReader {
 const Reader = protobuf.Reader as unknown as new (bytes: Uint8Array) => BaseReader;
 
 const MAX_UINT32 = 0xffff_ffff;
-/** No message that anybody means comes near it. */
+/** Far above any legitimate message. */
 const DEFAULT_MAX_FIELDS = 1_000_000;
 
 export interface WireReaderOptions {
-  /** Of a message with all its inner ones: bounds what a small, hostile one can make of memory. 1,000,000 by default. */
+  /**
+   * Maximum number of fields, including nested ones. Bounds the memory that a small, hostile message can allocate.
+   * Default: 1,000,000.
+   */
   readonly maxFields?: number;
-  /** What whoever sends more should know: which bound of the protocol's own was broken. */
+  /** Appended to the error for too many fields, to name the protocol limit that the sender exceeded. */
   readonly tooManyFields?: string;
-  /** Refuses a field that this build does not know, where others skip it. */
+  /** Rejects unknown fields instead of skipping them. */
   readonly strict?: boolean;
 }
 
 /**
- * Reads protobuf, strictly: integers that do not fit are refused instead of cut, and the fields of a message are
- * counted, because an empty one of two bytes becomes an object of a hundred.
+ * A strict protobuf reader. It rejects out-of-range integers instead of truncating them. It also limits the number of
+ * fields, because an empty two-byte message decodes to an object of about 100 bytes.
  *
- * This is the one place where 64-bit integers become numbers.
+ * Only this class converts 64-bit integers to numbers.
  */
 export class WireReader extends Reader {
   readonly #maxFields: number;
   readonly #tooManyFields: string | undefined;
   readonly #strict: boolean;
   #fields = 0;
-  /** The calls of a frame mostly name the same group: one string serves them all, and is hashed once. */
+  /** Calls in a frame usually name the same group, so they share one string, which is hashed once. */
   #lastText = '';
 
-  /** Reads `bytes`, of which `bytes` fields are views, unless it is tiny. */
+  /** Decoded `bytes` fields are views of the input, unless the input is tiny. */
   constructor(bytes: Uint8Array, options: WireReaderOptions = {}) {
     const { maxFields = DEFAULT_MAX_FIELDS, tooManyFields, strict = false } = options;
     super(plainBytes(bytes));
@@ -54,7 +57,7 @@ export class WireReader extends Reader {
     this.#strict = strict;
   }
 
-  /** What protobufjs gives for a `bytes` field. */
+  /** Called by protobufjs for the value of a `bytes` field. */
   raw(start: number, end: number): Uint8Array {
     const { buf } = this;
     // eslint-disable-next-line lol/no-byte-slice -- the constructor has made it a plain array.
@@ -64,7 +67,7 @@ export class WireReader extends Reader {
   /** @throws {ProtocolError} above 2^53 - 1. */
   uint64(): number {
     const { buf, len } = this;
-    // Nearly all have 28 bits at most, which an engine counts without floating point.
+    // Fast path: nearly all values fit in 28 bits and need no floating point.
     for (let pos = this.pos, value = 0, shift = 0; shift < 28 && pos < len; shift += 7) {
       const byte = buf[pos++] as number;
       value |= (byte & 0x7f) << shift;
@@ -81,7 +84,7 @@ export class WireReader extends Reader {
     let pos = this.pos;
     let low = 0;
     let high = 0;
-    // Seven bits a byte: 28 in `low`, 28 in `high`; what follows must be zero.
+    // Seven bits per byte: 28 go in `low` and 28 in `high`. Any further bits must be zero.
     for (let i = 0; i < 10; i++) {
       if (pos >= len) throw new ProtocolError('a number ends too early');
       const byte = buf[pos++] as number;
@@ -99,13 +102,13 @@ export class WireReader extends Reader {
     throw new ProtocolError('a number is above 2^53 - 1');
   }
 
-  /** @throws {ProtocolError} beyond 2^53 - 1, to either side. */
+  /** @throws {ProtocolError} outside ±(2^53 - 1). */
   int64(): number {
     const { buf, len } = this;
     let pos = this.pos;
     let low = 0;
     let high = 0;
-    // Two's complement of 64 bits: 28 in `low`, 36 in `high`, of which the topmost says that all of it is below 0.
+    // 64-bit two's complement: 28 bits in `low` and 36 in `high`, whose top bit is the sign.
     for (let i = 0; i < 10; i++) {
       if (pos >= len) throw new ProtocolError('a number ends too early');
       const byte = buf[pos++] as number;
@@ -126,7 +129,7 @@ export class WireReader extends Reader {
     return this.#isShort() ? this.uint64() : narrowed(this.#bits64());
   }
 
-  /** Any int64: a number up to 2^53 - 1 to either side, and a bigint beyond. @throws as `exactUint64`. */
+  /** Any int64: a number within ±(2^53 - 1), and a bigint outside. @throws as `exactUint64`. */
   exactInt64(): number | bigint {
     return this.#isShort() ? this.uint64() : narrowed(BigInt.asIntN(64, this.#bits64()));
   }
@@ -156,20 +159,20 @@ export class WireReader extends Reader {
     return value;
   }
 
-  /** @throws {ProtocolError} on what is no UTF-8. */
+  /** @throws {ProtocolError} on invalid UTF-8. */
   override stringVerify(): string {
     if (this.#skipText(this.#lastText)) return this.#lastText;
     try {
       this.#lastText = super.stringVerify();
       return this.#lastText;
     } catch (error) {
-      // What a TextDecoder throws, where protobufjs uses one.
+      // protobufjs may use a TextDecoder, which throws TypeError.
       if (error instanceof TypeError) throw new ProtocolError('a text is no UTF-8', error);
       throw error;
     }
   }
 
-  /** Reads a text if it is this one, is short, and is ASCII. */
+  /** Skips the next string if it equals `text` and is short ASCII. Returns whether it did. */
   #skipText(text: string): boolean {
     const { buf, pos } = this;
     const { length } = text;
@@ -182,7 +185,7 @@ export class WireReader extends Reader {
     return true;
   }
 
-  /** @throws {ProtocolError} where the message has more fields than it may. */
+  /** @throws {ProtocolError} if the message has too many fields. */
   override tag(): number {
     if (++this.#fields > this.#maxFields)
       throw new ProtocolError(
@@ -191,7 +194,7 @@ export class WireReader extends Reader {
     return super.tag();
   }
 
-  /** @throws {UnknownEntryError} where it is strict: generated code skips what it does not know. */
+  /** Called by generated code for unknown fields. @throws {UnknownEntryError} in strict mode. */
   override skipType(wireType: number, depth?: number, field?: number): unknown {
     if (this.#strict) throw new UnknownEntryError(`it has a field ${String(field)}, which this build does not know`);
     return super.skipType(wireType, depth, field);
@@ -202,7 +205,7 @@ function narrowed(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
-/** The reader as generated code takes it. */
+/** Casts the reader to the type that generated code expects. */
 export function asReader(reader: WireReader): protobuf.Reader {
   return reader as unknown as protobuf.Reader;
 }

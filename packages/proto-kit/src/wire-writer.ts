@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import protobuf from 'protobufjs/minimal.js';
 
 const MAX_UINT32 = 0xffff_ffff;
-/** Capacity behind a long value, for its length and for short fields. */
+/** Extra capacity after a long value, for its length and for short fields. */
 const SPARE_BYTES = 256;
 
 function checkUint64(value: unknown): asserts value is number {
@@ -10,37 +10,37 @@ function checkUint64(value: unknown): asserts value is number {
     throw new InvalidArgumentError(`${String(value)} cannot be sent: expected a whole number from 0 to 2^53 - 1`);
 }
 
-/** Memory of the writer that is being made. */
+/** Passes the initial buffer from the constructor to `alloc`. */
 let firstMemory: Uint8Array | undefined;
 
 /**
- * Writes protobuf into a plain `Uint8Array` of the capacity given, and of more where that does not do.
+ * Writes protobuf into a plain `Uint8Array`, which grows if the initial capacity is too small.
  *
- * This is the one place where numbers become 64-bit integers: what is not a whole number from 0 to 2^53 - 1 is refused,
- * where protobufjs would write some other number.
+ * Only this class converts numbers to 64-bit integers. It rejects non-integers and out-of-range values, for which
+ * protobufjs would write a different number.
  */
 export class WireWriter extends protobuf.Writer {
-  /** Inner messages that are begun, and not ended. */
+  /** Number of open nested messages. */
   #depth = 0;
-  /** By depth: where such a message begins, behind the room for its length. */
+  /** By depth: the offset of the open message, after the bytes reserved for its length. */
   readonly #starts: number[] = [];
-  /** By depth: the bytes of that room. As many as the message before it needed, so that most need not be moved. */
+  /** By depth: the bytes reserved for the length. Taken from the previous message, so that most need no move. */
   readonly #widths: number[] = [];
 
-  /** `capacity` is the expected number of bytes, or memory for them. */
+  /** `capacity` is the expected number of bytes, or the buffer to use. */
   constructor(capacity: number | Uint8Array) {
     firstMemory = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
     super();
   }
 
-  /** The first call is that of the constructor, for a size of its own choice. */
+  /** The first call comes from the base constructor, whose `size` is ignored. */
   static override alloc(size: number): Uint8Array {
     const bytes = firstMemory ?? new Uint8Array(size);
     firstMemory = undefined;
     return bytes;
   }
 
-  /** @throws {InvalidArgumentError} on what is not a whole number from 0 to 2^53 - 1. */
+  /** @throws {InvalidArgumentError} unless the value is an integer from 0 to 2^53 - 1. */
   override uint64(value: unknown): protobuf.Writer {
     checkUint64(value);
     return value <= MAX_UINT32 ? super.uint32(value) : super.uint64(value);
@@ -52,7 +52,7 @@ export class WireWriter extends protobuf.Writer {
     return super.uint64s(values);
   }
 
-  /** @throws {InvalidArgumentError} on what is not a whole number, or beyond 2^53 - 1 to either side. */
+  /** @throws {InvalidArgumentError} unless the value is a safe integer. */
   override int64(value: unknown): protobuf.Writer {
     if (typeof value === 'number' && value < 0 && Number.isSafeInteger(value)) return super.int64(value);
     return this.uint64(value);
@@ -66,7 +66,7 @@ export class WireWriter extends protobuf.Writer {
     return super.uint64({ low, high, unsigned: true });
   }
 
-  /** @throws {InvalidArgumentError} on what is not a whole number from 0 to 2^32 - 1. */
+  /** @throws {InvalidArgumentError} unless the value is an integer from 0 to 2^32 - 1. */
   override uint32(value: number): protobuf.Writer {
     if (value >>> 0 !== value)
       throw new InvalidArgumentError(`${String(value)} cannot be sent: expected a whole number from 0 to 2^32 - 1`);
@@ -84,7 +84,7 @@ export class WireWriter extends protobuf.Writer {
     return super.bytes(value);
   }
 
-  /** Begins an inner message. */
+  /** Begins a nested message. */
   override fork(): protobuf.Writer {
     const depth = this.#depth++;
     if (depth === this.#widths.length) this.#widths.push(1);
@@ -93,7 +93,7 @@ export class WireWriter extends protobuf.Writer {
     return this;
   }
 
-  /** Ends an inner message: writes its length before it. */
+  /** Ends a nested message and writes its length prefix. */
   override ldelim(): protobuf.Writer {
     if (this.#depth === 0) return super.ldelim();
     const depth = --this.#depth;
@@ -114,7 +114,7 @@ export class WireWriter extends protobuf.Writer {
     return this;
   }
 
-  /** Takes back the inner message that was begun last, or everything if there is none. */
+  /** Discards the innermost open message, or everything if none is open. */
   override reset(): protobuf.Writer {
     if (this.#depth === 0) return super.reset();
     const depth = --this.#depth;
@@ -126,7 +126,7 @@ export class WireWriter extends protobuf.Writer {
     for (let i = 0; i < bytes; i++) super.uint32(0);
   }
 
-  /** What was written; a view of the writer's memory, which nothing writes to any more. */
+  /** Returns the written bytes as a view of the writer's buffer. */
   take(): Uint8Array {
     return this.finish(true);
   }

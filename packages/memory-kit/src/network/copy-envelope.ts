@@ -1,13 +1,13 @@
 import { copyBytes, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
 
-/** What a wire does to a message: the receiver shares no object and no byte with the sender. */
+/** Deep-copies an envelope, so that the receiver shares no objects or bytes with the sender. */
 export function copyEnvelope({ group, message }: PeerEnvelope): PeerEnvelope {
   return { group, message: copyMessage(message) };
 }
 
 function copyMessage(message: PeerMessage): PeerMessage {
   switch (message.type) {
-    // The frequent ones field by field: a spread over objects of many shapes costs many times as much.
+    // Frequent types are copied field by field: a spread over objects of many shapes is much slower.
     case 'append': {
       if (message.seat !== undefined) return { ...message, entries: message.entries?.copy() };
       const { type, term, prevIndex, prevTerm, commit, entries } = message;

@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import { copyEnvelope as copyPlain } from './copy-envelope.js';
 
-/** What a wire would make of an envelope: nothing is shared with the sender. */
+/** Copies an envelope and decodes its entries, as a real transport would. */
 export function copyEnvelope({ group, message }: PeerEnvelope): ReceivedEnvelope {
   if (message.type !== 'append' || message.entries === undefined) return copyPlain({ group, message });
   const { entries, term } = message;
@@ -20,7 +20,7 @@ export function copyEnvelope({ group, message }: PeerEnvelope): ReceivedEnvelope
   }
 }
 
-/** Bytes that an envelope would take, about. */
+/** Approximate size of an envelope, in bytes. */
 export function sizeOf({ message }: ReceivedEnvelope): number {
   if (message.type === 'snapshotChunk') return 64 + message.bytes.length;
   return 64 + (message.type === 'append' ? (message.entries?.byteLength ?? 0) : 0);

@@ -1,16 +1,16 @@
 import type { Clock, LocalIdentity, NodeId, PeerEnvelope, PeerIdentity, TransportHandlers } from '@lolraft/raft-core';
 import type { LinkLimits } from './memory-link.js';
 
-/** A connection of two nodes. */
+/** A connection between two nodes. */
 export interface Connection {
   readonly dialler: Endpoint;
-  /** Whether nothing is under way on it. */
+  /** Whether no message is in flight. */
   readonly isIdle: boolean;
   /** The node at the other end. */
   other(side: Endpoint): Endpoint;
-  /** Returns how many messages found no room. */
+  /** Returns the number of dropped messages. */
   send(from: Endpoint, envelopes: readonly PeerEnvelope[]): number;
-  /** Whatever is under way is lost. */
+  /** Messages in flight are lost. */
   close(reason: string): void;
 }
 
@@ -19,30 +19,33 @@ export interface Endpoint {
   readonly address: string;
   readonly identity: LocalIdentity;
   readonly handlers: TransportHandlers;
-  /** Of its queues to each other node. */
+  /** Limits of the node's send queues, per peer. */
   readonly limits: LinkLimits;
-  /** How many had started in the network before: tells a restarted node from its former self. */
+  /** The number of earlier starts in this network. Orders the incarnations of a restarted node. */
   readonly started: number;
-  /** Whom the node wants to be connected to, and where they ought to be. */
+  /** The peers to connect to, with their addresses. */
   readonly peers: ReadonlyMap<NodeId, string>;
   readonly connections: ReadonlyMap<NodeId, Connection>;
   joined(peer: PeerIdentity, connection: Connection): void;
   parted(peer: PeerIdentity, reason: string): void;
-  /** Tells the node in a later turn, in the order of the calls, unless it has closed by then. */
+  /** Delivers an event in a later turn, in call order, unless the node has closed by then. */
   report(event: (handlers: TransportHandlers) => void): void;
-  /** A dial to a peer failed, or one of its was refused. The same reason twice in a row is reported once. */
+  /** Reports a failed dial to or from a peer. A repeated reason is reported once. */
   refused(peer: NodeId, reason: string): void;
-  /** Calls `listener` when the node closes; returns the function that takes it back. */
+  /** Calls `listener` when the node closes. Returns a function that unsubscribes. */
   onClose(listener: () => void): () => void;
 }
 
-/** The network as its ends see it. */
+/** The network as its endpoints see it. */
 export interface Exchange {
   readonly clock: Clock;
   at(address: string): Endpoint | undefined;
-  /** @returns how many have listened before. @throws {InvalidArgumentError} where the address is taken. */
+  /**
+   * @returns the number of earlier starts.
+   * @throws {InvalidArgumentError} if the address is in use.
+   */
   listen(endpoint: Endpoint): number;
   remove(endpoint: Endpoint): void;
-  /** In the next turn, every node leaves the peers that it does not want any more, and dials those that it lacks. */
+  /** In the next turn, every node closes the connections it no longer needs and dials missing peers. */
   redial(): void;
 }

@@ -14,8 +14,8 @@ import {
 import type { Endpoint } from './exchange.js';
 
 /**
- * A call or stream of a client, from its asking to its end, and what the node sees of it. It is over when it has its
- * answer, or at once when it fails: given up, too late, or without its connection.
+ * A client's call or stream, which is also the node's `CallContext`. It ends with the response, or as soon as it is
+ * aborted, times out or loses its connection.
  */
 export class MemoryCall implements CallContext {
   readonly request: AnyRequest;
@@ -67,12 +67,12 @@ export class MemoryCall implements CallContext {
     return this.#state === 'over';
   }
 
-  /** What a failure leaves open: only what has reached the node may be applied, whatever happens to the call. */
+  /** The outcome to report on failure. Only a request that reached the node can have been applied. */
   get #outcome(): Outcome {
     return this.#state === 'sent' && mayHaveEffect(this.request) ? 'unknown' : 'not_applied';
   }
 
-  /** Reaches the node in a later turn, unless it is over by then. */
+  /** Delivers the call to the node in a later turn, unless it has ended by then. */
   send(arrive: () => void): void {
     this.#clock.defer(() => {
       if (this.isOver) return;
@@ -81,7 +81,7 @@ export class MemoryCall implements CallContext {
     });
   }
 
-  /** The node has answered. Returns false where nobody waits for it any more. */
+  /** Ends the call. Returns false if it had already ended. */
   finish(): boolean {
     if (this.isOver) return false;
     this.#state = 'over';
@@ -94,12 +94,12 @@ export class MemoryCall implements CallContext {
     this.#onFailure(error);
   }
 
-  /** Fails with what `errorOf` makes of the outcome. */
+  /** Fails with the error that `errorOf` builds for the current outcome. */
   breakOff(errorOf: (outcome: Outcome) => RaftError): void {
     this.fail(errorOf(this.#outcome));
   }
 
-  /** Nobody waits any more, and the node is told. */
+  /** Ends the call and aborts the node's signal. */
   leave(): boolean {
     if (!this.finish()) return false;
     this.#controller.abort();
@@ -108,11 +108,11 @@ export class MemoryCall implements CallContext {
 }
 
 /**
- * What a client is told where the node failed. What the node raised on purpose goes to the client as it is; all else is the
- * node's own business, and is reported there.
+ * Maps a handler's error to the error for the client. A `RaftError` passes through. Any other error is reported on the
+ * node and becomes an `InternalError`.
  */
 export function failureOf(error: unknown, server: Endpoint): RaftError {
-  // As it would come over a wire, which knows nothing of the app's own classes and shares no bytes.
+  // Like a real transport, drop the app's subclass and share no bytes.
   if (error instanceof AppError) {
     const { appCode, message, outcome, retryable, details } = error;
     return new AppError(appCode, message, { outcome, retryable, details });

@@ -24,10 +24,10 @@ import type { Endpoint, Exchange } from './exchange.js';
 import { failureOf, MemoryCall } from './memory-call.js';
 import { MemoryStream } from './memory-stream.js';
 
-/** Messages of a call that streams both ways that may wait for their reader, in each direction. */
+/** Messages that a duplex call buffers in each direction. */
 const AHEAD = 16;
 
-/** The clients' half of a `MemoryNetwork`. */
+/** The client side of a `MemoryNetwork`. */
 export class MemoryClientTransport implements ClientTransport {
   readonly #network: Exchange;
 
@@ -50,7 +50,7 @@ class MemoryClientConnection implements ClientConnection {
   readonly #calls = new Set<MemoryCall>();
   readonly #forgetServer: () => void;
   #markClosed: () => void = () => undefined;
-  /** Why there are no calls any more. */
+  /** Set when the connection ends. Builds the error for pending and later calls. */
   #ended: ((outcome: Outcome) => RaftError) | undefined;
 
   constructor(network: Exchange, server: Endpoint) {
@@ -117,7 +117,7 @@ class MemoryClientConnection implements ClientConnection {
         const given = new MemoryStream<Uint8Array>({
           onOver: () => undefined,
           onFault: (error) => {
-            // It is the caller's own, and goes back to it as it is.
+            // The caller's own iterable threw, so the caller gets that error unchanged.
             stream.fail(error instanceof Error ? error : new Error(String(error)));
             return new AbortedError('unknown', error);
           },
@@ -158,7 +158,7 @@ class MemoryClientConnection implements ClientConnection {
     return call;
   }
 
-  /** Sends what is not over before it begins. */
+  /** Sends the call, or fails it if the connection is closed, the signal aborted or the timeout expired. */
   #send(call: MemoryCall, { signal, timeout }: CallOptions, arrive: () => void): void {
     if (this.#ended !== undefined) call.breakOff(this.#ended);
     else if (signal?.aborted === true) call.breakOff((outcome) => new AbortedError(outcome, signal.reason));

@@ -2,12 +2,12 @@ import type { Clock, LocalIdentity, PeerEnvelope, PeerIdentity } from '@lolraft/
 import type { Connection, Endpoint } from './exchange.js';
 import { MemoryLink } from './memory-link.js';
 
-/** What a handshake would tell of a node: its cluster is the same, or there would be no connection. */
+/** The identity that a handshake would send. The cluster is omitted, because connected nodes share it. */
 function shown({ cluster: _, ...identity }: LocalIdentity): PeerIdentity {
   return identity.history === undefined ? identity : { ...identity, history: [...identity.history] };
 }
 
-/** A connection of two nodes: a link in each direction. Both are told when it opens and when it closes. */
+/** A connection between two nodes, with a link in each direction. Both are notified when it opens and closes. */
 export class MemoryConnection implements Connection {
   readonly #sides: readonly [Endpoint, Endpoint];
   readonly #links: ReadonlyMap<Endpoint, MemoryLink>;

@@ -1,13 +1,13 @@
 import { classOf, type Clock, type MessageClass, type PeerEnvelope, type ReceivedEnvelope } from '@lolraft/raft-core';
 import { copyEnvelope, sizeOf } from './copy.js';
 
-/** Bulk and background bytes that are delivered in one turn: what follows lets control messages overtake it. */
+/** Bulk and background bytes delivered per turn. Control messages can overtake the remainder. */
 const BULK_PER_TURN = 256 * 1024;
 
-/** Bytes of payload of the largest message that is carried. */
+/** Maximum payload of a message, in bytes. */
 export const MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
 
-/** Room for what is around a payload. */
+/** Allowance for the fields around a payload. */
 const OVERHEAD = 64 * 1024;
 
 export interface LinkLimits {
@@ -42,13 +42,13 @@ export class MemoryLink {
     this.#deliver = deliver;
   }
 
-  /** Copies and queues; returns how many messages found no room. */
+  /** Copies and queues the messages. Returns the number dropped. */
   send(envelopes: readonly PeerEnvelope[]): number {
     let dropped = 0;
     for (const envelope of envelopes) {
       const queue = this.#queues[classOf(envelope.message)];
       const size = sizeOf(envelope);
-      // An empty queue takes any message, so that a large one is not refused for ever.
+      // An empty queue ignores its byte limit, so that a large message is not rejected forever.
       const full =
         size > MAX_MESSAGE_BYTES + OVERHEAD ||
         queue.envelopes.length >= this.#limits.maxQueuedMessages ||
@@ -90,7 +90,7 @@ export class MemoryLink {
     for (const queue of [bulk, background]) {
       let bytes = 0;
       let count = 0;
-      // One of each at least: bulk without end must not keep background waiting for ever.
+      // Take at least one of each class, so that bulk traffic cannot starve background traffic.
       while (count < queue.envelopes.length && (count === 0 || bytes < room)) {
         bytes += sizeOf(queue.envelopes[count] as ReceivedEnvelope);
         count++;
@@ -102,7 +102,7 @@ export class MemoryLink {
     return batch;
   }
 
-  /** What is queued is lost. */
+  /** Queued messages are lost. */
   close(): void {
     this.#open = false;
     for (const queue of Object.values(this.#queues)) queue.envelopes = [];

@@ -9,13 +9,13 @@ const DEFAULT_LIMITS: LinkLimits = { maxQueuedMessages: 4096, maxQueuedBytes: 64
 
 export interface MemoryNetworkOptions {
   readonly clock?: Clock;
-  /** Of the queue from one node to one other, for each class of messages. */
+  /** Limits of each send queue. There is one queue per sender, receiver and message class. */
   readonly limits?: Partial<LinkLimits>;
 }
 
 /**
- * A network within one process, for tests, examples and browsers: peers and clients over nothing but memory. Everything is
- * copied on its way, connections can be cut and healed, and with a virtual clock all of it is deterministic.
+ * An in-process network of peers and clients, for tests, examples and browsers. Messages are copied in transit, and
+ * connections can be cut and healed. With a virtual clock it is deterministic.
  */
 export class MemoryNetwork implements Exchange {
   readonly clock: Clock;
@@ -31,12 +31,12 @@ export class MemoryNetwork implements Exchange {
     this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
   }
 
-  /** A transport for one node; by default at an address of its own, and with the limits of the network. */
+  /** Creates a transport for one node. Defaults to a new address and the network's limits. */
   transport(address = `mem:${this.#next++}`, limits: Partial<LinkLimits> = {}): MemoryTransport {
     return new MemoryTransport(this, address, { ...this.#limits, ...limits });
   }
 
-  /** The clients' half. */
+  /** Creates a client transport. */
   client(): MemoryClientTransport {
     return new MemoryClientTransport(this);
   }
@@ -89,7 +89,7 @@ export class MemoryNetwork implements Exchange {
     });
   }
 
-  /** Whoever has dialled keeps the connection for as long as it needs it; the other side has no say. */
+  /** Closes a connection that `node` dialled and no longer needs. Only the dialler decides this. */
   #leaveUnlessWanted(node: Endpoint, peer: NodeId, connection: Connection): void {
     const address = node.peers.get(peer);
     if (address === undefined) {
@@ -120,7 +120,10 @@ export class MemoryNetwork implements Exchange {
     return true;
   }
 
-  /** @param isCheck Whether it looks for an original. It causes no further dial, which could go on in a circle. */
+  /**
+   * @param isCheck Whether this dial probes for the original of a copied node. A probe causes no further dial, which
+   * could loop.
+   */
   #dial(dialler: Endpoint, peer: NodeId, address: string, isCheck = false): void {
     const found = this.#nodes.get(address);
     if (found === undefined || this.#isCut(dialler, found)) {
@@ -136,7 +139,7 @@ export class MemoryNetwork implements Exchange {
       return;
     }
     if (this.#refusesCopy(found, dialler, !isCheck)) return;
-    // At a peer's address, a later start replaces an earlier one; never the other way round.
+    // A later start of a node replaces an earlier one, never the reverse.
     for (const [near, far] of [
       [found, dialler],
       [dialler, found],
@@ -162,7 +165,7 @@ export class MemoryNetwork implements Exchange {
   }
 }
 
-/** Why the two are not to be connected, as a handshake would find out. */
+/** Why a handshake between the two would fail, if it would. */
 function mismatchOf({ identity }: Endpoint, peer: NodeId, found: Endpoint): string | undefined {
   const { cluster, node } = found.identity;
   if (cluster !== identity.cluster) return `${found.address} belongs to cluster ${cluster}, not to ${identity.cluster}`;
@@ -170,7 +173,7 @@ function mismatchOf({ identity }: Endpoint, peer: NodeId, found: Endpoint): stri
   return undefined;
 }
 
-/** Which of two nodes of one id the cluster of `near` knows, where that tells them apart. */
+/** Of two nodes with the same id, the one that `near` recognizes. `undefined` if it recognizes both or neither. */
 function knownOf({ handlers }: Endpoint, a: Endpoint, b: Endpoint): Endpoint | undefined {
   if (a.identity.store === b.identity.store) return undefined;
   const [knowsA, knowsB] = [a, b].map(({ identity }) => handlers.knows?.(identity) ?? false);

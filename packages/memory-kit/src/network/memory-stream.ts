@@ -6,17 +6,17 @@ interface Waiter<T> {
 const DONE: IteratorResult<never> = { done: true, value: undefined };
 
 export interface MemoryStreamOptions<T> {
-  /** The stream is over, where `isEarly` before its source is. */
+  /** Called when the stream ends. `isEarly` means that the source had not finished. */
   onOver(isEarly: boolean): void;
-  /** The source failed: with what the reader is told. */
+  /** Called if the source fails. Returns the error for the reader. */
   onFault(error: unknown): Error;
-  /** What a wire would make of an item: nothing is shared with the source. */
+  /** Copies an item, so that the reader shares nothing with the source. */
   copy(item: T): T;
-  /** Items that the source is asked for before the reader asks. Default: none. */
+  /** Number of items to prefetch from the source. Default: 0. */
   readonly ahead?: number;
 }
 
-/** The two ends of a stream: asks the source for an item when its reader asks, and for no more before than it may. */
+/** Connects a source to a reader with backpressure: pulls on demand, and prefetches at most `ahead` items. */
 export class MemoryStream<T> implements AsyncIterableIterator<T> {
   readonly #options: MemoryStreamOptions<T>;
   readonly #waiters: Waiter<T>[] = [];
@@ -24,7 +24,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   #source: AsyncIterator<T> | undefined;
   #isAsking = false;
   #isOver = false;
-  /** Why it ended, where no `next` has been told yet. */
+  /** The error that ended the stream, until `next` has reported it. */
   #failure: Error | undefined;
 
   constructor(options: MemoryStreamOptions<T>) {
@@ -35,7 +35,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
     return this;
   }
 
-  /** The other side has been reached. */
+  /** Attaches the source and starts pulling. */
   open(source: () => AsyncIterable<T>): void {
     try {
       this.#source = source()[Symbol.asyncIterator]();
@@ -72,7 +72,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
     return Promise.resolve(DONE);
   }
 
-  /** Nothing more comes from the other side. */
+  /** Ends the stream with an error and discards buffered items. */
   fail(error: Error): void {
     if (this.#isOver) return;
     this.#ready = [];
@@ -110,7 +110,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
     this.#options.onOver(false);
   }
 
-  /** Puts the source away, without waiting for an item that is still being made: it may wait for this very end. */
+  /** Closes the source without awaiting a pending item, which may itself be waiting for the cancellation. */
   #leave(failure?: Error): void {
     if (this.#isOver) return;
     const source = this.#source;

@@ -27,7 +27,7 @@ export class MemoryTransport implements Transport {
     this.address = address;
   }
 
-  /** @throws {InvalidArgumentError} where the address is taken. */
+  /** @throws {InvalidArgumentError} if the address is in use. */
   async start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#closed) throw new ClosedError('the transport');
     this.#endpoint = new MemoryEndpoint(this.#network, this.address, this.#limits, identity, handlers);

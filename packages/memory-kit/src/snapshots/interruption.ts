@@ -1,4 +1,4 @@
-/** Who is to be told that a signal fires. The signal has one listener for all of them, since each is far more than most steps cost. */
+/** Abort callbacks by signal. They share one event listener, because adding one costs more than most steps. */
 const told = new WeakMap<AbortSignal, Set<() => void>>();
 
 function toldBy(signal: AbortSignal): Set<() => void> {
@@ -17,12 +17,12 @@ function toldBy(signal: AbortSignal): Set<() => void> {
   return all;
 }
 
-/** Ends waiting as soon as a signal fires, or whoever holds the set of all that wait ends them all. */
+/** Interrupts a wait when the signal aborts, or when the owner of `waiting` runs the callbacks in that set. */
 export class Interruption {
   readonly #waiting: Set<() => void>;
   readonly #told: Set<() => void> | undefined;
   #isOver = false;
-  /** Ends the wait that is under way. */
+  /** Ends the current wait. */
   #leave: (() => void) | undefined;
   readonly #fire = (): void => {
     this.#isOver = true;
@@ -37,7 +37,7 @@ export class Interruption {
     this.#told.add(this.#fire);
   }
 
-  /** Resolves with the promise or once interrupted; rejects where the promise does. */
+  /** Settles like `promise`, but resolves early if interrupted. */
   race(promise: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#leave = resolve;

@@ -1,13 +1,13 @@
 import type { SnapshotTag } from '@lolraft/raft-core';
 
-/** What a folder or a bucket would hold. It outlives the stores on it, and several may use it at once. */
+/** The in-memory equivalent of a folder or bucket. It outlives its stores, and several stores may share it. */
 export class MemorySnapshotPlace {
   /** The bytes of committed resources, by tag as text. */
   readonly whole = new Map<string, Uint8Array>();
-  /** What writers have left, or are writing. */
+  /** The bytes of uncommitted resources, suspended or still being written. */
   readonly partial = new Map<string, Uint8Array>();
 
-  /** Everything that is there, as text of tags; for assertions. */
+  /** The tags of all resources as text, for assertions. */
   get paths(): readonly string[] {
     return [...this.whole.keys(), ...this.partial.keys()].sort();
   }
@@ -20,24 +20,24 @@ export class MemorySnapshotPlace {
     bytes[offset] = byte ^ mask;
   }
 
-  /** Loses a resource, as an operator's mistake would. */
+  /** Deletes a resource, as an operator might by mistake. */
   lose(tag: SnapshotTag): void {
     this.whole.delete(pathOf(tag));
   }
 }
 
-/** Arguments that a call can have, to be safe. */
+/** A safe number of arguments for one function call. */
 const MAX_AT_ONCE = 4096;
 
-/** Tags are ASCII where they are valid, and any bytes otherwise. */
+/** Converts a tag to text. Valid tags are ASCII, but invalid ones may contain any bytes. */
 export function pathOf(tag: SnapshotTag): string {
-  // Not by a spread, which makes an object for each byte.
+  // A spread would allocate an object for each byte.
   const text = (bytes: Uint8Array): string => Reflect.apply(String.fromCharCode, undefined, bytes) as string;
   if (tag.length <= MAX_AT_ONCE) return text(tag);
   return text(tag.subarray(0, MAX_AT_ONCE)) + pathOf(tag.subarray(MAX_AT_ONCE));
 }
 
-/** One thing that a store is about to do, or has just done. */
+/** An operation of a store, as passed to its hooks. */
 export interface SnapshotStep {
   readonly what: 'create' | 'write' | 'commit' | 'suspend' | 'abort' | 'open' | 'read' | 'adopt' | 'delete' | 'list';
   /** The tag of the resource as text; the owner's path for `list`. */

@@ -22,19 +22,19 @@ import { MemorySnapshotPlace, pathOf, type SnapshotHook, type SnapshotStep } fro
 import { MemorySnapshotWriter } from './memory-writer.js';
 
 export interface MemorySnapshotsOptions {
-  /** Where the bytes are; a place of its own by default. */
+  /** Holds the bytes. Default: a new, unshared bucket. */
   readonly place?: MemorySnapshotPlace;
-  /** Given where the stores of several nodes share `place`. */
+  /** Set this if the stores of several nodes share `place`. */
   readonly realm?: string;
-  /** Called before each step has its effect; may delay it, or throw instead of it. */
+  /** Called before each step takes effect. May delay the step, or throw to prevent it. */
   readonly before?: SnapshotHook;
-  /** Called after its effect; what it throws is an answer that was lost. */
+  /** Called after each step takes effect. Throwing simulates a lost response. */
   readonly after?: SnapshotHook;
-  /** Bytes of the chunks that a reader gets; 64 KiB by default. */
+  /** Size of the chunks that a reader gets. Default: 64 KiB. */
   readonly chunkBytes?: number;
 }
 
-/** A `SnapshotStore` in memory, for tests, examples and the simulator: no timer, no randomness, nothing but microtasks. */
+/** An in-memory `SnapshotStore` for tests, examples and the simulator. It uses no timers or randomness. */
 export class MemorySnapshots implements SnapshotStore {
   readonly realm: string | undefined;
   readonly place: MemorySnapshotPlace;
@@ -131,8 +131,8 @@ export class MemorySnapshots implements SnapshotStore {
   }
 
   /**
-   * The end of its process: like `close`, but of each resource in the making only the first `keep(path, written)` bytes are
-   * left; none by default, though its name is.
+   * Simulates a process crash. Like `close`, but each unfinished resource keeps only its first `keep(path, written)`
+   * bytes. By default it remains as an empty resource.
    */
   crash(keep: (path: string, written: number) => number = () => 0): void {
     if (this.#closed) return;
@@ -161,7 +161,7 @@ export class MemorySnapshots implements SnapshotStore {
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
   }
 
-  /** A hook that never answers holds up no caller that gives up, and not `close`. */
+  /** Runs `effect` between the hooks. A hook that hangs blocks neither an abort nor `close`. */
   async #step<T>(step: SnapshotStep, signal: AbortSignal | undefined, effect: () => T): Promise<T> {
     const interruption = new Interruption(this.#waiting, signal);
     try {
@@ -178,7 +178,7 @@ export class MemorySnapshots implements SnapshotStore {
     }
   }
 
-  /** Works after `close` and abortion too. */
+  /** Like `#step`, but also works after `close` or an abort. */
   async #finish(step: SnapshotStep, effect: () => void): Promise<void> {
     if (!this.#closed) await this.#options.before?.(step);
     effect();

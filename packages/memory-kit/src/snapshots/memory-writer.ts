@@ -8,9 +8,9 @@ import {
 } from '@lolraft/raft-core';
 import { pathOf, type MemorySnapshotPlace } from './memory-place.js';
 
-/** What a writer asks of its store. */
+/** The store operations that a writer needs. */
 export interface WriterStore {
-  /** Throws where the store is closed or the signal has fired. */
+  /** Throws if the store is closed or the signal has aborted. */
   check(): void;
   step<T>(what: 'write' | 'commit', bytes: number, effect: () => T): Promise<T>;
   end(what: 'suspend' | 'abort', effect: () => void): Promise<void>;
@@ -25,7 +25,7 @@ export class MemorySnapshotWriter implements SnapshotWriter {
   readonly #tag: SnapshotTag;
   readonly #path: string;
   readonly #store: WriterStore;
-  /** Pieces of `#written` bytes; put together when somebody may look. */
+  /** `#written` bytes in total. Concatenated when the writer ends. */
   #chunks: Uint8Array[];
   #written: number;
   #state: 'open' | 'busy' | 'failed' | 'ended' = 'open';
@@ -81,7 +81,7 @@ export class MemorySnapshotWriter implements SnapshotWriter {
     });
   }
 
-  /** Ends, and leaves the first `keep` bytes for a later writer; all of them by default. */
+  /** Ends the writer and keeps the first `keep` bytes for a later one. Default: all bytes. */
   leave(keep = this.#written): void {
     if (this.#state === 'ended') return;
     this.#place.partial.set(this.#path, this.#gather().subarray(0, keep));

@@ -6,7 +6,10 @@ import { invariant } from '../model/errors.js';
 import { SINCE } from '../model/features.js';
 import type { ConsensusState, Leadership } from './state.js';
 
-/** Appends the first `count` of a draft as leader. Log time goes on from `timeBase` by the own clock (rule 15). */
+/**
+ * Appends the first `count` entries of a draft as leader. Log time advances from `timeBase` by the local clock (rule
+ * 15).
+ */
 export function appendOwn(s: ConsensusState, l: Leadership, draft: EntryDraft, count = draft.count): EntryBatch {
   const { clusterVersion } = s.configuration;
   for (let at = 0; at < count; at++) {
