@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-// The same command, for those who call it by this file.
+// The same command as lock.cjs, for callers that use this path.
 import './lock.cjs';

@@ -1,7 +1,9 @@
 import { runIfCalled } from '@lolraft/cli-kit';
 import { clientCommands, newProgram } from './program.js';
 
-/** Runs the command line if it calls a client command, and resolves with whether it does; `whole.ts` runs every other one. */
+/**
+ * Runs the command line if it names a client command, and returns whether it did. `whole.ts` runs all other commands.
+ */
 export function runClient(): Promise<boolean> {
   return runIfCalled(newProgram(), clientCommands());
 }

@@ -5,10 +5,12 @@ import type { LockSettings } from './lock-settings.js';
 import { encodeQuery, LockApp } from './machine/index.js';
 import { LockFeed, type LockHttpAnswer, lockMetricSource, lockRoutes, LockService } from './service/index.js';
 
-/** What every state answers, and costs nothing: whether a namespace that may not be there holds a lock. */
+/**
+ * A cheap query that succeeds in any state, used as a read barrier. Neither the namespace nor the lock has to exist.
+ */
 const NOTHING = encodeQuery({ type: 'object', namespace: 'default', name: 'nothing', limit: 1 });
 
-/** What the leader's own routes have answered. */
+/** Converts the leader's response to a forwarded request. */
 function jsonOf({ status, body, headers = {} }: HttpAnswer): LockHttpAnswer {
   return {
     status,
@@ -18,7 +20,7 @@ function jsonOf({ status, body, headers = {} }: HttpAnswer): LockHttpAnswer {
   };
 }
 
-/** The lock service on one node. @throws {InvalidArgumentError} where the node has several groups. */
+/** Builds the lock service of one node. @throws {InvalidArgumentError} unless the node has exactly one group. */
 export function compose({ groups, httpMembers }: Settings & LockSettings): Composition {
   const [group, ...more] = groups;
   if (group === undefined || more.length > 0)

@@ -1,4 +1,4 @@
-// What `npm start -- --lock` runs: the lock service on this machine, for a person who tries it.
+// Entry point of `npm start -- --lock`: a local demo cluster of the lock service.
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { type LocalApp, localCommand, type LocalOptions, runInteractive, runLocal } from '@lolraft/node-kit/local';

@@ -1,4 +1,4 @@
 export interface LockSettings {
-  /** Where members take requests over HTTP: a node that does not lead sends callers there. */
+  /** The members' HTTP addresses, which a non-leader uses to direct requests to the leader. */
   readonly httpMembers: ReadonlyMap<string, string>;
 }

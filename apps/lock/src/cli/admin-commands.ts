@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withClient } from './session.js';
 
-/** @throws {InvalidArgumentError} where there is nobody to ask. */
+/** @throws {InvalidArgumentError} if `yes` is false and there is no terminal to prompt on. */
 export async function confirmed(question: string, yes: boolean, terminal: Terminal): Promise<boolean> {
   if (yes) return true;
   if (!terminal.canAsk) throw new InvalidArgumentError('there is no terminal to ask at; say --yes');
@@ -38,7 +38,7 @@ function breakCommand(): Command {
     });
 }
 
-/** Names on the command line, such as `session-requests`. */
+/** Quotas by their command-line names, such as `session-requests`. */
 const NAMES: Readonly<Record<string, keyof Quotas>> = {
   sessions: 'sessions',
   objects: 'objects',

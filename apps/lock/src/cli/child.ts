@@ -17,13 +17,14 @@ export class CommandError extends Error {
 }
 
 /**
- * A command with its own standard streams of this process. Away from a terminal it is a process group of its own, so that what it has started
- * ends with it; at a terminal it stays in the foreground, where it can read, and only itself is ended.
+ * A child process that inherits the standard streams. Without a terminal it gets its own process group, so that its
+ * descendants are terminated with it. On a terminal it stays in the foreground group, so that it can read input, and
+ * only the child itself is terminated.
  */
 export class Child {
   readonly #process: ChildProcess;
   readonly #hasGroup: boolean;
-  /** Its exit code, or 128 and the number of the signal that ended it. */
+  /** The exit code, or 128 plus the number of the signal that terminated the child. */
   readonly ended: Promise<number>;
   #isOver = false;
 
@@ -55,7 +56,7 @@ export class Child {
     });
   }
 
-  /** Whether a signal of the terminal reaches it without being passed on. */
+  /** Whether terminal signals reach the child directly, without forwarding. */
   get sharesTerminal(): boolean {
     return !this.#hasGroup;
   }
@@ -64,7 +65,7 @@ export class Child {
     const { pid } = this.#process;
     if (pid === undefined) return;
     try {
-      // The group outlives its first process as long as another one is in it.
+      // A process group outlives its leader while it has other members.
       if (this.#hasGroup) process.kill(-pid, signal);
       else if (!this.#isOver) process.kill(pid, signal);
     } catch (error) {
@@ -72,13 +73,13 @@ export class Child {
     }
   }
 
-  /** Asks it to end, and ends it by force after so many milliseconds; resolves when it has. */
+  /** Sends SIGTERM, then SIGKILL after `grace` milliseconds. Resolves when the child has exited. */
   async end(grace: number): Promise<void> {
     this.signal('SIGTERM');
     const timer = setTimeout(() => this.signal('SIGKILL'), grace);
     await this.ended;
     clearTimeout(timer);
-    // What it has started, and left behind.
+    // Kill any remaining descendants.
     if (this.#hasGroup) this.signal('SIGKILL');
   }
 }

@@ -18,7 +18,7 @@ function show(leader: Leader | undefined, json: boolean): void {
   else print(`token ${leader.token}, ${leader.owner || leader.session}: ${valueText(leader.value)}`);
 }
 
-/** Prints who leads, whenever that changes, until it is interrupted. */
+/** Prints the leader after each change, until the process is interrupted. */
 async function observe(client: LockClient, name: string, options: ElectOptions): Promise<number> {
   using interruptions = new Interruptions();
   try {

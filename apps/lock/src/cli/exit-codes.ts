@@ -1,18 +1,20 @@
 import { constants } from 'node:os';
 
-/** Exit codes of commands that run another: those of sysexits.h, which few programs have of their own, and those of shells. */
+/**
+ * Exit codes of commands that run a child process. They come from sysexits.h, which few programs use, and from shells.
+ */
 export const RUN_EXIT = {
-  /** The cluster was not reached, or has refused. */
+  /** The cluster was unreachable or rejected the request. */
   unavailable: 69,
-  /** Held by others: at once, or for as long as was to be waited. */
+  /** Another session held the lock for the entire wait time, which may be zero. */
   notAcquired: 75,
-  /** Lost while the command ran, which was ended. */
+  /** The lock was lost while the command ran, and the command was terminated. */
   lost: 76,
   notExecutable: 126,
   notFound: 127,
 } as const;
 
-/** As shells say that a signal has ended a program. */
+/** The exit code that a shell reports for a process terminated by `signal`. */
 export function exitCodeOf(signal: NodeJS.Signals): number {
   return 128 + constants.signals[signal];
 }

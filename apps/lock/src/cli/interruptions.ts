@@ -5,7 +5,10 @@ import { exitCodeOf } from './exit-codes.js';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 type Interruption = (typeof SIGNALS)[number];
 
-/** Signals to this process: before there is a command, they end the wait; then they are the command's. */
+/**
+ * Handles signals to this process. They are forwarded to the child while it runs, and otherwise abort the current
+ * wait.
+ */
 export class Interruptions implements Disposable {
   readonly #controller = new AbortController();
   #first: Interruption | undefined;
@@ -22,23 +25,23 @@ export class Interruptions implements Disposable {
     }
   }
 
-  /** Fires with the first one that comes while there is no command. */
+  /** Aborts on the first signal that arrives while no child is running. */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }
 
-  /** As a shell would say it; undefined where none has come while there was no command. */
+  /** The shell-style exit code for the first signal that arrived while no child was running, if any. */
   get exitCode(): number | undefined {
     return this.#first === undefined ? undefined : exitCodeOf(this.#first);
   }
 
-  /** From now on they are passed on, and so is the one that came while the command was about to begin. */
+  /** Starts forwarding signals to `child`, including one that arrived while it was starting. */
   passTo(child: Child): void {
     this.#child = child;
     if (this.#first !== undefined) child.signal(this.#first);
   }
 
-  /** The command is over: from now on they end what is still waited for. */
+  /** Stops forwarding. Later signals abort any remaining wait. */
   commandEnded(): void {
     this.#child = undefined;
   }
@@ -49,7 +52,7 @@ export class Interruptions implements Disposable {
       this.#controller.abort();
       return;
     }
-    // What is typed at a terminal goes to the command anyway.
+    // The terminal already delivers keyboard signals to the child.
     if (this.#child.sharesTerminal && (signal === 'SIGINT' || signal === 'SIGQUIT')) return;
     this.#child.signal(signal);
   }

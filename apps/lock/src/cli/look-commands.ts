@@ -4,10 +4,10 @@ import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withClient } from './session.js';
 import { valueText } from './text.js';
 
-/** A page of a long list: its columns are as wide as it needs, and it is shown before the next one comes. */
+/** Rows per page. Each page has its own column widths, and is printed before the next one is read. */
 const PAGE = 1_000;
 
-/** Prints rows as they come: as a table for people, or as objects. */
+/** Prints rows as they arrive, as a table or as JSON lines. */
 async function printAll<T>(
   rows: AsyncIterable<T>,
   header: readonly string[],

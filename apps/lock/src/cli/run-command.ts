@@ -4,7 +4,7 @@ import { Command, Option } from 'commander';
 import { runHolding } from './run-holding.js';
 import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
 
-/** How long things take, of commands that run another. */
+/** Timing options of commands that run a child process. */
 export interface HoldOptions extends ClientOptions {
   readonly ttl: string;
   readonly grace: string;
@@ -24,7 +24,7 @@ export const RUN_HELP = `
 The command gets LOL_LOCK_NAME and LOL_LOCK_TOKEN in its environment. The token grows with each holder. Whatever the command writes
 to should refuse a smaller token than it has seen: a paused command can go on writing after it has lost the lock.
 
-Signals are passed on to the command. If the lock is lost, the command gets SIGTERM, and SIGKILL after the time of --grace. Without a
+Signals are forwarded to the command. If the lock is lost, the command gets SIGTERM, and SIGKILL after the time of --grace. Without a
 terminal, all processes that it has started get them too.
 
 Exit codes: that of the command, or 128 plus the number of the signal that ended it;
@@ -45,8 +45,8 @@ export function addHoldOptions(command: Command): Command {
 }
 
 /**
- * Prints a note for each time without a unit, except with `--json`: then standard error is JSON. Call it after the
- * times are checked, so that a wrong time gets one line: its error.
+ * Prints a note for each duration without a unit, except with `--json`, which keeps stderr as JSON. Call this after
+ * validation, so that an invalid duration prints only its error.
  */
 export function noteMissingUnits({ json, ttl, grace, wait, atLeast }: HoldOptions & Pick<RunOptions, 'atLeast'>): void {
   if (json === true) return;

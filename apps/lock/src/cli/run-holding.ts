@@ -7,15 +7,15 @@ import { type ClientOptions, clientOf, PROGRAM, tell } from './session.js';
 
 export interface RunTerms {
   readonly options: ClientOptions;
-  /** Milliseconds that the session lives without a sign of life. */
+  /** How long the session lives without a keep-alive, in milliseconds. */
   readonly ttl: number;
-  /** Milliseconds between asking the command to end and ending it by force. */
+  /** Milliseconds between SIGTERM and SIGKILL. */
   readonly grace: number;
   readonly acquire: (client: LockClient, signal: AbortSignal) => Promise<Lock>;
   readonly command: readonly string[];
 }
 
-/** Runs a command while something is held. @returns the exit code. */
+/** Acquires a lock and runs a command while holding it. @returns the exit code. */
 export async function runHolding(terms: RunTerms): Promise<number> {
   const json = terms.options.json === true;
   using interruptions = new Interruptions();
@@ -33,14 +33,14 @@ export async function runHolding(terms: RunTerms): Promise<number> {
   }
 }
 
-/** Runs the command, and gives back what is held; ends the command where that is lost. @returns the exit code. */
+/** Runs the command, then releases the lock. Terminates the command if the lock is lost. @returns the exit code. */
 export async function holding(
   lock: Lock,
   { command, grace, options }: Pick<RunTerms, 'command' | 'grace' | 'options'>,
   interruptions: Interruptions,
 ): Promise<number> {
   const { signal } = lock;
-  // The last look before the command begins, which throws where it is lost.
+  // Last check before the command starts: reading `token` throws if the lock is lost.
   const env = { LOL_LOCK_NAME: lock.name, LOL_LOCK_TOKEN: String(lock.token) };
   interruptions.signal.throwIfAborted();
   const child = await Child.start(command, env);
@@ -56,14 +56,14 @@ export async function holding(
     await child.end(grace);
     return RUN_EXIT.lost;
   }
-  // It may have ended after a pause of this process, which nobody has noticed yet.
+  // This process may have been paused, and lost the lock without noticing yet.
   if (!lock.isHeld) {
     report(signal.reason, options);
     return RUN_EXIT.lost;
   }
   interruptions.commandEnded();
   await lock.release({ signal: interruptions.signal }).catch((error: unknown) => {
-    // The end of the session frees it then.
+    // If the release fails, the lock is freed when the session ends.
     if (!interruptions.signal.aborted) report(error, options);
   });
   return end;

@@ -10,7 +10,7 @@ import {
 import { LockClient } from '@lolraft/lock-client';
 import type { Command } from 'commander';
 
-/** What every client command can be told. */
+/** Options common to all client commands. */
 export interface ClientOptions extends ConnectionOptions {
   readonly namespace: string;
   readonly json?: true;
@@ -24,7 +24,7 @@ export function addClientOptions(command: Command): Command {
     .option('--json', 'print JSON, one object per line');
 }
 
-/** Whom people see as the owner of a command's session. */
+/** The human-readable owner label of a command's session. */
 export function owner(): string {
   return `${hostname()} ${process.pid}`;
 }
@@ -33,7 +33,7 @@ export function clientOf(options: ClientOptions, session: { readonly ttl?: numbe
   return new LockClient({ ...connectionOf(options), namespace: options.namespace, owner: owner(), ...session });
 }
 
-/** Runs a client command against the cluster; what it resolves with becomes the exit code. */
+/** Runs a client command against the cluster. Its result becomes the exit code. */
 export async function withClient(options: ClientOptions, run: (client: LockClient) => Promise<number>): Promise<void> {
   await reportFailure(options.json === true, async () => {
     await using client = clientOf(options);
@@ -45,7 +45,7 @@ export function tell(line: string): void {
   processTerminal.note(line);
 }
 
-/** Runs a command; what it resolves with becomes the exit code, and how it fails is told. */
+/** Runs a command and reports any failure. Its result becomes the exit code. */
 export async function reportFailure(json: boolean, run: () => Promise<number>): Promise<void> {
   await runCommand(PROGRAM, json, run);
 }

@@ -29,9 +29,9 @@ import { execute } from './state/machine.js';
 import { Store } from './state/store.js';
 
 export interface LockAppOptions {
-  /** Told of what each command has changed on this node, after it. */
+  /** Called with the events of each command after this node has applied it. */
   readonly onEvents?: LockListener;
-  /** How `install` leaves the event loop to others; for simulations, which have none. */
+  /** Controls how `install` yields to the event loop. For simulations, which have none. */
   readonly slices?: () => Pick<Slices, 'areDue' | 'pause'>;
 }
 
@@ -42,7 +42,7 @@ export class LockApp implements RaftApp {
   readonly #onEvents: LockListener;
   readonly #slices: () => Pick<Slices, 'areDue' | 'pause'>;
   #store = Store.empty();
-  /** @internal The service of this node sets it. */
+  /** @internal Set by this node's lock service. */
   onHandover: (() => Promise<void>) | undefined;
 
   constructor({ onEvents = () => undefined, slices = () => new Slices() }: LockAppOptions = {}) {
@@ -50,12 +50,12 @@ export class LockApp implements RaftApp {
     this.#slices = slices;
   }
 
-  /** The state as of the last command; for reading. */
+  /** The state after the last applied command. Callers must not modify it. */
   get store(): Store {
     return this.#store;
   }
 
-  /** @throws {UnknownEntryError} on a command that this build cannot read: to skip it would make members differ. */
+  /** @throws {UnknownEntryError} if this build cannot decode a command. Skipping it would make replicas diverge. */
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return commands.map(({ index, term, payload }) => {
       const { result, events } = execute(this.#store, readCommand(payload, index), { index, term });
@@ -64,12 +64,12 @@ export class LockApp implements RaftApp {
     });
   }
 
-  /** @throws {ProtocolError | UnknownEntryError} on what is no query. */
+  /** @throws {ProtocolError | UnknownEntryError} if the bytes are not a valid query. */
   query(request: Uint8Array): Uint8Array {
     return encodeAnswer(answer(this.#store, decodeQuery(request)));
   }
 
-  /** The present state, at a cost that does not grow with it; `apply` goes on beside the reading. */
+  /** Captures the current state in constant time. `apply` may continue while the snapshot is read. */
   snapshot(): SnapshotSource {
     let view: Store | undefined = this.#store.clone();
     return {
@@ -84,15 +84,15 @@ export class LockApp implements RaftApp {
   }
 
   /**
-   * The new state is built beside the old one, in slices, and takes its place when it is whole.
-   * @throws {CorruptionError | UnknownEntryError} on bytes that are no state of this build; the old state stays.
+   * Builds the new state in time slices, and replaces the old state once the new one is complete.
+   * @throws {CorruptionError | UnknownEntryError} if this build cannot decode the snapshot. The old state is kept.
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read(), this.#slices());
     this.#onEvents(snapshot?.index ?? 0, [{ type: 'reset' }]);
   }
 
-  /** @throws {RaftError} on a command that could not be read, here or by a member with an older build. */
+  /** @throws {RaftError} if this node, or a member with an older build, could not decode the command. */
   validate(payload: Uint8Array, { clusterVersion }: CommandTerms): void {
     const command = decodeCommand(payload);
     requireClusterVersion(sinceOf(command), clusterVersion, `a command of kind ${command.type}`);
@@ -103,7 +103,10 @@ export class LockApp implements RaftApp {
     await this.onHandover?.();
   }
 
-  /** SHA-256 of the state, in hexadecimal: equal on members that have applied the same commands. Costs as much as a snapshot. */
+  /**
+   * The SHA-256 of the state, in hexadecimal. It is equal on members that have applied the same commands, and costs as
+   * much as a snapshot.
+   */
   digest(): string {
     const hash = createHash('sha256');
     for (const piece of encodeState(this.#store.clone())) hash.update(piece);
@@ -117,12 +120,12 @@ export class LockApp implements RaftApp {
     return session === undefined ? undefined : sessionInfo(session);
   }
 
-  /** What a repetition of this request is answered, where it is known here what has become of it; undefined otherwise. */
+  /** The result that a retry of this request would get, or undefined if this node does not know the outcome. */
   decided(command: Acquire): AcquireResult | undefined {
     return decided(this.#store, command);
   }
 
-  /** All sessions, in the order of their ids, as of the call: commands may be applied meanwhile. */
+  /** All sessions at the time of the call, ordered by id. Commands may be applied during the iteration. */
   sessions(): Iterable<SessionInfo> {
     return infosOf(this.#store.clone());
   }

@@ -82,7 +82,7 @@ export function encodeAnswer(value: Answer): Uint8Array {
   return encodeAs(answer, value);
 }
 
-/** @throws {UnknownEntryError | ProtocolError} on what is no answer. */
+/** @throws {UnknownEntryError | ProtocolError} if the bytes are not a valid query response. */
 export function decodeAnswer(bytes: Uint8Array): Answer {
   return decodeAs('the answer', answer, bytes);
 }

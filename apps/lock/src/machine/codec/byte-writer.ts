@@ -2,12 +2,12 @@ import { copyBytes } from '@lolraft/raft-core';
 
 const encoder = new TextEncoder();
 
-/** Bytes that grow as they are written. */
+/** A growable byte buffer. */
 export class ByteWriter {
   #bytes = new Uint8Array(128);
   #at = 0;
 
-  /** What is written: a copy. */
+  /** Returns a copy of the bytes written. */
   finish(): Uint8Array {
     return copyBytes(this.#bytes.subarray(0, this.#at));
   }
@@ -24,7 +24,7 @@ export class ByteWriter {
     this.#bytes[this.#at++] = value;
   }
 
-  /** Base 128, as in Protocol Buffers. @param value is a safe integer that is not negative. */
+  /** Writes a base-128 varint, as in Protocol Buffers. @param value A non-negative safe integer. */
   varint(value: number): void {
     this.#room(8);
     let rest = value;
@@ -50,7 +50,7 @@ export class ByteWriter {
     this.bytes(encoder.encode(text));
   }
 
-  /** Digits in pairs, each a byte. */
+  /** Writes each pair of hexadecimal digits as one byte. */
   hex(digits: string): void {
     for (let i = 0; i < digits.length; i += 2) this.byte(Number.parseInt(digits.slice(i, i + 2), 16));
   }

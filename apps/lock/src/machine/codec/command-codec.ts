@@ -37,7 +37,7 @@ const command = union<Command, 'type'>(
   unknownVariant('the command'),
 );
 
-/** @throws {InvalidArgumentError} on what no client may ask for, whatever the quotas are. */
+/** @throws {InvalidArgumentError} if the command is invalid under any quotas. */
 export function encodeCommand(value: Command): Uint8Array {
   const fault = findFault(value);
   if (fault !== undefined) throw new InvalidArgumentError(fault);
@@ -45,9 +45,9 @@ export function encodeCommand(value: Command): Uint8Array {
 }
 
 /**
- * Reads a command; nothing of it is a view of the bytes.
- * @throws {UnknownEntryError} on what a later build may have written.
- * @throws {ProtocolError} on what is no command.
+ * Decodes a command. The result shares no memory with `payload`.
+ * @throws {UnknownEntryError} if a newer build may have written the bytes.
+ * @throws {ProtocolError} if the bytes are not a valid command.
  */
 export function decodeCommand(payload: Uint8Array): Command {
   const value = decodeAs('the command', command, payload);

@@ -3,10 +3,10 @@ import { ByteReader } from '@lolraft/app-kit';
 import { ByteWriter } from './byte-writer.js';
 import type { Shape } from './shape.js';
 
-/** The first byte of each command, result, query and answer. */
+/** The first byte of each command, result, query and query response. */
 export const FORMAT_VERSION = 1;
 
-/** A value as bytes of its own: the version of the format, then the value. */
+/** Encodes the format version and then the value into a new buffer. */
 export function encodeAs<T>(shape: Shape<T>, value: T): Uint8Array {
   const writer = new ByteWriter();
   writer.byte(FORMAT_VERSION);
@@ -15,8 +15,8 @@ export function encodeAs<T>(shape: Shape<T>, value: T): Uint8Array {
 }
 
 /**
- * @throws {UnknownEntryError} on another version: to guess would make members differ.
- * @throws {ProtocolError} where the bytes are not in their form.
+ * @throws {UnknownEntryError} for another format version, because guessing could make replicas diverge.
+ * @throws {ProtocolError} if the bytes are malformed.
  */
 export function decodeAs<T>(what: string, shape: Shape<T>, bytes: Uint8Array): T {
   const reader = new ByteReader(bytes, (why) => new ProtocolError(`${what} does not decode: ${why}`));
@@ -28,7 +28,7 @@ export function decodeAs<T>(what: string, shape: Shape<T>, bytes: Uint8Array): T
   return value;
 }
 
-/** For the variants of `union`. */
+/** Creates the error factory that `union` calls for an unknown tag. */
 export function unknownVariant(what: string): (tag: number) => Error {
   return (tag) => new UnknownEntryError(`${what} is of a kind (${tag}) that this build does not know`);
 }

@@ -19,14 +19,14 @@ const query = union<Query, 'type'>(
   unknownVariant('the query'),
 );
 
-/** @throws {InvalidArgumentError} on what cannot be asked. */
+/** @throws {InvalidArgumentError} if the query is invalid. */
 export function encodeQuery(value: Query): Uint8Array {
   const fault = findQueryFault(value);
   if (fault !== undefined) throw new InvalidArgumentError(fault);
   return encodeAs(query, value);
 }
 
-/** @throws {UnknownEntryError | ProtocolError} on what is no query. */
+/** @throws {UnknownEntryError | ProtocolError} if the bytes are not a valid query. */
 export function decodeQuery(bytes: Uint8Array): Query {
   const value = decodeAs('the query', query, bytes);
   const fault = findQueryFault(value);

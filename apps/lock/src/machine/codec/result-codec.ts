@@ -4,7 +4,7 @@ import { decodeAs, encodeAs, unknownVariant } from './envelope.js';
 import { number, oneOf, union } from './shape.js';
 import { kind, token } from './shapes.js';
 
-/** Numbered: only ever add behind the last one. */
+/** Encoded by position: only append to these lists. */
 export const ending = oneOf<Ending>(['released', 'cancelled', 'broken', 'left', 'forgotten']);
 const which = oneOf([...QUOTA_NAMES, 'namespaces', 'stakeRequests'] as const);
 
@@ -39,7 +39,7 @@ export function encodeResult(value: Result): Uint8Array {
   return encodeAs(result, value);
 }
 
-/** @throws {UnknownEntryError | ProtocolError} on what is no result. */
+/** @throws {UnknownEntryError | ProtocolError} if the bytes are not a valid result. */
 export function decodeResult(bytes: Uint8Array): Result {
   return decodeAs('the result', result, bytes);
 }

@@ -7,7 +7,7 @@ export interface Shape<T> {
   read(reader: ByteReader): T;
 }
 
-/** A whole number from 0 to 2^53 - 1; of any branded number type. */
+/** An integer from 0 to 2^53 - 1, optionally of a branded type. */
 export function number<T extends number = number>(): Shape<T> {
   return { write: (writer, value) => writer.varint(value), read: (reader) => reader.varint() as T };
 }
@@ -30,12 +30,12 @@ export const bytes: Shape<Uint8Array> = {
   read: (reader) => reader.bytes(),
 };
 
-/** 128 bits. */
+/** 32 hexadecimal digits, encoded as 16 bytes. */
 export function hex128<T extends string>(): Shape<T> {
   return { write: (writer, value) => writer.hex(value), read: (reader) => reader.hex(32) as T };
 }
 
-/** One of these, which are numbered from 0 in this order. */
+/** One of `names`, encoded as its index. */
 export function oneOf<T extends string>(names: readonly T[]): Shape<T> {
   return {
     write: (writer, value) => writer.byte(names.indexOf(value)),
@@ -53,7 +53,7 @@ export function optional<T extends object | string>(shape: Shape<T>): Shape<T | 
   };
 }
 
-/** At most `most` of them are read. */
+/** A list. Decoding fails if it has more than `most` items. */
 export function list<T>(shape: Shape<T>, most: number): Shape<readonly T[]> {
   return {
     write: (writer, values) => {
@@ -87,12 +87,12 @@ export function struct<T extends object>(fields: Fields<T>): Shape<T> {
 
 type Variant<U, D extends keyof U, N> = Omit<Extract<U, Readonly<Record<D, N>>>, D>;
 
-/** The variants of a union by the value of its discriminant `D`: the byte that stands for each, and its other fields. */
+/** Maps each value of the discriminant `D` to the variant's tag byte and its other fields. */
 export type Variants<U, D extends keyof U> = {
   readonly [N in U[D] & string]: readonly [tag: number, fields: Fields<Variant<U, D, N>>];
 };
 
-/** @param unknown is what is thrown on a byte that stands for no variant. */
+/** @param unknown Creates the error for an unknown tag. */
 export function union<U extends object, D extends keyof U & string>(
   discriminant: D,
   variants: Variants<U, D>,

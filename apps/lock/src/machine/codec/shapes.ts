@@ -8,7 +8,7 @@ export const session = hex128<SessionId>();
 export const request = number<RequestId>();
 export const token = number<Token>();
 
-/** Numbered: only ever add behind the last one. */
+/** Encoded by position: only append to these lists. */
 export const kind: Shape<Kind> = oneOf<Kind>(['mutex', 'rwlock', 'semaphore', 'election', 'barrier']);
 export const mode: Shape<RwMode> = oneOf<RwMode>(['read', 'write']);
 

@@ -11,20 +11,23 @@ import {
   QUOTA_NAMES,
 } from './quotas.js';
 
-/** Checkpoints that one command sets at most, and that it clears at most: the batch of app-kit's `Checkpointer`. */
+/**
+ * The most checkpoints that one command sets, and the most that it clears. Equals the batch size of app-kit's
+ * `Checkpointer`.
+ */
 export const MAX_CHECKPOINT_BATCH = 1_024;
 
 const encoder = new TextEncoder();
-/** Half of a surrogate pair: not a text that UTF-8 can hold. */
+/** Matches a lone surrogate, which UTF-8 cannot encode. */
 const BROKEN_TEXT = /\p{Surrogate}/u;
 
-/** Bytes of UTF-8. */
+/** The length in UTF-8 bytes. */
 export function sizeOf(text: string): number {
   return encoder.encode(text).length;
 }
 
 function faultOfText(what: string, text: string, least: number, most: number): string | undefined {
-  // A character takes a byte at least: no need to encode what is much too long.
+  // Each character takes at least one byte, so a string with too many characters need not be encoded.
   const size = text.length > most ? text.length : sizeOf(text);
   if (size < least || size > most) return `${what} must be ${least} to ${most} bytes, not ${size}`;
   return BROKEN_TEXT.test(text) ? `${what} is not Unicode` : undefined;
@@ -48,7 +51,7 @@ function faultOfNumber(what: string, value: number, least: number, most: number)
 
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** A request that is yet to be decided is not below the floor; what is released, or cancelled, may be. */
+/** An `acquire` or `leave` request must not be below the floor. A request being released or cancelled may be. */
 function faultOfFloor(command: Extract<Command, { readonly floor: number }>): string | undefined {
   const most = command.type === 'acquire' || command.type === 'leave' ? command.request : ANY;
   return faultOfNumber('floor', command.floor, 0, most);
@@ -74,7 +77,7 @@ function faultOfWant(want: Want): string | undefined {
   }
 }
 
-/** Why a command cannot be applied, whatever the state is; undefined where it can. */
+/** Returns why a command is invalid in any state, or undefined if it is valid. */
 export function findFault(command: Command): string | undefined {
   if ('session' in command) {
     const fault = faultOfSession(command.session);
@@ -157,7 +160,7 @@ function faultOfCheckpoints({ term, clock, sessions, cleared }: CheckpointSessio
   ].find((fault) => fault !== undefined);
 }
 
-/** Why a query cannot be answered, whatever the state is; undefined where it can. */
+/** Returns why a query is invalid in any state, or undefined if it is valid. */
 export function findQueryFault(query: Query): string | undefined {
   if ('session' in query) {
     const fault = faultOfSession(query.session);

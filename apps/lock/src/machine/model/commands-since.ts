@@ -3,8 +3,8 @@ import type { Command } from './commands.js';
 export const CHECKPOINTS_SINCE = 5;
 
 /**
- * The cluster version since which each kind of command may be in the log (rule 20). A new kind gets a line with the next version; so does
- * what is new within a command, beside the kind, in `sinceOf`.
+ * The minimum cluster version for each command type (rule 20). Add a new type here with the next version. Handle a new
+ * feature of an existing type in `sinceOf`.
  */
 const SINCE: Readonly<Record<Command['type'], number>> = {
   openSession: 1,

@@ -4,63 +4,63 @@ import type { Quotas } from './quotas.js';
 export type RwMode = 'read' | 'write';
 
 /**
- * What a request wants of an object. The kind of an object, and the size of a semaphore or barrier, are those of its first
- * request, and stay while it has holders or waiters.
+ * The type of access requested. The first request fixes an object's kind, and the size of a semaphore or barrier, for
+ * as long as the object has holders or waiters.
  */
 export type Want =
   | { readonly kind: 'mutex' }
   | { readonly kind: 'rwlock'; readonly mode: RwMode }
-  /** `weight` of the `permits` that there are: 1 to `permits`. */
+  /** Takes `weight` permits out of `permits`. `weight` is 1 to `permits`. */
   | { readonly kind: 'semaphore'; readonly permits: number; readonly weight: number }
   /** A mutex that carries a value, which others may observe. */
   | { readonly kind: 'election'; readonly value: Uint8Array }
-  /** Granted when `parties` sessions are there, to all of them at once. */
+  /** Granted to all sessions at once, when `parties` of them have arrived. */
   | { readonly kind: 'barrier'; readonly parties: number };
 
 export type Kind = Want['kind'];
 
-/** What every request of a client names. */
+/** Fields common to all client requests. */
 interface Request {
   readonly session: SessionId;
   readonly request: RequestId;
   /**
-   * The client will not retry any request below this number: what has become of those need not be remembered. What they hold stays
-   * held. 0: nothing said.
+   * The client will not retry any request below this id, so their outcomes may be forgotten. Their holds remain. 0
+   * means no floor.
    */
   readonly floor: number;
 }
 
-/** Opens a session; repeated, it changes nothing. */
+/** Opens a session. Idempotent. */
 export interface OpenSession {
   readonly type: 'openSession';
   readonly session: SessionId;
   readonly namespace: string;
-  /** Says to people who this is. */
+  /** A human-readable label for the client. */
   readonly owner: string;
-  /** After so long without a sign of life, the leader may expire the session (milliseconds). */
+  /** The leader may expire the session after this many milliseconds without a keep-alive. */
   readonly ttlMs: number;
 }
 
-/** Ends a session, with all that it holds and waits for. */
+/** Ends a session, releasing its holds and withdrawing its waiters. */
 export interface CloseSession {
   readonly type: 'closeSession';
   readonly session: SessionId;
 }
 
 /**
- * The leader of `term` has had no sign of life of these sessions. One is removed only if the entry is of that term, and the
- * session's client has sent no command since: its epoch is still the one that the leader saw.
+ * The leader of `term` has received no keep-alive for these sessions. A session is removed only if the entry has that
+ * term and the session still has the epoch that the leader saw, which means that its client has sent no command since.
  */
 export interface ExpireSessions {
   readonly type: 'expireSessions';
   readonly term: number;
-  /** Each once, and at most `MAX_EXPIRY_BATCH`. */
+  /** No duplicates, and at most `MAX_EXPIRY_BATCH`. */
   readonly sessions: readonly { readonly session: SessionId; readonly epoch: number }[];
 }
 
 /**
- * The leader of `term` records how long idle sessions still live, so that the next leader does not give them their full
- * time. Times are milliseconds on the lease clock, which runs while a leader can take renewals.
+ * The leader of `term` records the deadlines of idle sessions, so that the next leader does not restart their TTL.
+ * Times are milliseconds on the lease clock, which runs while a leader can accept renewals.
  */
 export interface CheckpointSessions {
   readonly type: 'checkpointSessions';
@@ -73,21 +73,21 @@ export interface CheckpointSessions {
   readonly cleared: readonly SessionId[];
 }
 
-/** Acquire, campaign, or enter. */
+/** Acquires a lock, campaigns in an election, or enters a barrier. */
 export interface Acquire extends Request {
   readonly type: 'acquire';
   readonly name: string;
   readonly want: Want;
-  /** Whether to join the queue where it cannot be granted at once. */
+  /** Whether to join the queue if the request cannot be granted immediately. */
   readonly wait: boolean;
 }
 
-/** Gives back one request: of its hold, its share. A request that still waits is withdrawn. */
+/** Releases one request's share of its hold. A request that is still waiting is withdrawn. */
 export interface Release extends Request {
   readonly type: 'release';
 }
 
-/** Gives back all that the session holds of an object under this token. */
+/** Releases everything that the session holds of an object under this token. */
 export interface ReleaseToken {
   readonly type: 'releaseToken';
   readonly session: SessionId;
@@ -96,18 +96,18 @@ export interface ReleaseToken {
   readonly token: Token;
 }
 
-/** Waits at a barrier that the session has entered, until all who entered it with it have left. */
+/** Waits at a barrier that the session has entered, until all parties of the same round have left. */
 export interface Leave extends Request {
   readonly type: 'leave';
   readonly name: string;
 }
 
-/** Withdraws a request that waits; one that is granted stays granted. */
+/** Withdraws a waiting request. A granted request stays granted. */
 export interface Cancel extends Request {
   readonly type: 'cancel';
 }
 
-/** The leader of an election sets another value. */
+/** Changes the value of an election's leader. */
 export interface Proclaim {
   readonly type: 'proclaim';
   readonly session: SessionId;
@@ -116,7 +116,7 @@ export interface Proclaim {
   readonly value: Uint8Array;
 }
 
-/** An administrator takes away what is held under this token, whoever holds it. */
+/** Forcibly releases all holds with this token, in any session. For administrators. */
 export interface Break {
   readonly type: 'break';
   readonly namespace: string;
@@ -124,7 +124,7 @@ export interface Break {
   readonly token: Token;
 }
 
-/** Gives a namespace quotas of its own, for what is to come; undefined: the default ones again. */
+/** Sets a namespace's quotas for future requests. Undefined restores the defaults. */
 export interface SetQuotas {
   readonly type: 'setQuotas';
   readonly namespace: string;

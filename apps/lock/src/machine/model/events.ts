@@ -1,7 +1,7 @@
 import type { Kind } from './commands.js';
 import type { RequestId, SessionId, Token } from './ids.js';
 
-/** What happens to an object at one of its holders or waiters. */
+/** Identifies the holder or waiter that an event is about. */
 interface Stake {
   readonly namespace: string;
   readonly name: string;
@@ -14,20 +14,20 @@ export type ReleaseCause = 'released' | 'broken' | 'sessionEnded' | 'left';
 export type SessionEnding = 'closed' | 'expired';
 
 /**
- * What a command has changed, for observers on this node: not replicated, and seen by each node as it applies. Restarts and
- * snapshots (`reset`) skip some, so an observer looks at the state then.
+ * A change made by a command, for local observers. Events are not replicated: each node emits them as it applies.
+ * Restarts and snapshots (`reset`) skip events, so an observer must then read the state again.
  */
 export type LockEvent =
   | { readonly type: 'sessionOpened'; readonly session: SessionId; readonly ttlMs: number; readonly epoch: number }
-  /** Everything that it held or waited for is told of besides, before. */
+  /** Preceded by an event for each of the session's holds and waiters. */
   | { readonly type: 'sessionEnded'; readonly session: SessionId; readonly how: SessionEnding }
-  /** A grant, at once or after waiting: these requests hold now. */
+  /** These requests were granted, immediately or after waiting. */
   | ({ readonly type: 'granted'; readonly token: Token } & Stake)
-  /** These requests do not hold any more; `left` others still do, by the same hold. */
+  /** These requests were released. `left` other requests still share the hold. */
   | ({ readonly type: 'released'; readonly token: Token; readonly left: number; readonly cause: ReleaseCause } & Stake)
-  /** These requests do not wait any more, and hold nothing. */
+  /** These requests were removed from the queue without a grant. */
   | ({ readonly type: 'withdrawn'; readonly cause: 'cancelled' | 'sessionEnded' } & Stake)
-  /** An election has another leader, or none, or its leader another value. */
+  /** An election's leader, or the leader's value, has changed. There may be no leader now. */
   | {
       readonly type: 'leader';
       readonly namespace: string;
@@ -39,5 +39,5 @@ export type LockEvent =
   /** The state was replaced. */
   | { readonly type: 'reset' };
 
-/** Told of each command that has changed something, in order. It must not throw. */
+/** Called in log order for each command that produced events. It must not throw. */
 export type LockListener = (index: number, events: readonly LockEvent[]) => void;

@@ -1,17 +1,17 @@
 declare const brand: unique symbol;
 
-/** 128 random bits that a client has drawn for its session, as 32 lower-case hexadecimal digits. */
+/** 128 random bits chosen by the client, as 32 lower-case hexadecimal digits. */
 export type SessionId = string & { readonly [brand]: 'SessionId' };
 
 /**
- * Names a request within its session: a number from 1 up, which the client never uses for another request. Whatever becomes of the
- * request, a retry under the same number gets the same answer.
+ * Identifies a request within its session: a positive integer that the client never reuses. A retry with the same id
+ * gets the outcome of the original request.
  */
 export type RequestId = number & { readonly [brand]: 'RequestId' };
 
 /**
- * Fencing token: the log index of the grant. A later grant of the same object has a larger one, also where the object has been forgotten in
- * between. Only shared holders who were granted together have the same one.
+ * Fencing token: the log index of the grant. A later grant of the same object has a larger token, even if the object
+ * was deleted in between. Only shared holders that were granted together have the same token.
  */
 export type Token = number & { readonly [brand]: 'Token' };
 
@@ -22,12 +22,12 @@ export function isSessionId(value: string): value is SessionId {
   return SESSION.test(value);
 }
 
-/** Whether it is 1 to 63 letters, digits, `-`, `_` or `.`, the first a letter or digit. */
+/** Whether `value` is 1 to 63 letters, digits, `-`, `_` or `.`, starting with a letter or digit. */
 export function isNamespace(value: string): boolean {
   return NAMESPACE.test(value);
 }
 
-/** Whether it is a whole number from 1 to 2^53 - 1: what request ids, tokens and indexes are. */
+/** Whether `value` is an integer from 1 to 2^53 - 1, the range of request ids, tokens and indexes. */
 export function isPositive(value: number): boolean {
   return Number.isSafeInteger(value) && value > 0;
 }

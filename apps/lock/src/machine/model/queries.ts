@@ -4,20 +4,20 @@ import type { Quotas } from './quotas.js';
 import type { AcquireResult, LeaveResult } from './results.js';
 
 export type Query =
-  /** Whether something of the object is held under this token now. */
+  /** Whether the object is currently held under this token. */
   | { readonly type: 'check'; readonly namespace: string; readonly name: string; readonly token: Token }
-  /** Who leads an election, holds or waits; the first `limit` of each. */
+  /** An object with its first `limit` holders and first `limit` waiters. The holder of an election is its leader. */
   | { readonly type: 'object'; readonly namespace: string; readonly name: string; readonly limit: number }
   | { readonly type: 'session'; readonly session: SessionId }
-  /** What has become of a request. */
+  /** The state of a request. */
   | { readonly type: 'request'; readonly session: SessionId; readonly request: RequestId }
-  /** The names behind `after` ('' for all), in their order, at most `limit` of them. */
+  /** Up to `limit` objects after the name `after` ('' to start), ordered by name. */
   | { readonly type: 'objects'; readonly namespace: string; readonly after: string; readonly limit: number }
-  /** The sessions behind `after` ('' for all), in the order of their ids, at most `limit` of them. */
+  /** Up to `limit` sessions after the id `after` ('' to start), ordered by id. */
   | { readonly type: 'sessions'; readonly namespace: string; readonly after: string; readonly limit: number }
   | { readonly type: 'namespace'; readonly namespace: string };
 
-/** The most that a list in an answer has. */
+/** The maximum length of a list in a response. */
 export const MAX_LIST = 1_000;
 
 export interface SessionInfo {
@@ -27,7 +27,7 @@ export interface SessionInfo {
   readonly ttlMs: number;
   /** Index of the last command that its client has sent. */
   readonly epoch: number;
-  /** Requests that are remembered. */
+  /** The number of stored request records. */
   readonly requests: number;
 }
 
@@ -35,28 +35,28 @@ export interface StakeInfo {
   readonly session: SessionId;
   readonly owner: string;
   readonly requests: readonly RequestId[];
-  /** Of a hold; 0 where it waits. */
+  /** The token of a holder; 0 for a waiter. */
   readonly token: number;
   readonly mode: RwMode | undefined;
-  /** 1 where it is no semaphore. */
+  /** 1 unless the object is a semaphore. */
   readonly weight: number;
-  /** Of a candidate or leader. */
+  /** The value of a candidate or leader. */
   readonly value: Uint8Array | undefined;
-  /** At a barrier: it waits for the others to leave. */
+  /** Whether this barrier party is waiting for the others to leave. */
   readonly isLeaving: boolean;
 }
 
 export interface ObjectInfo {
   readonly name: string;
   readonly kind: Kind;
-  /** Permits or parties; 1 of others. */
+  /** The number of permits or parties; 1 for other kinds. */
   readonly size: number;
   readonly holds: number;
   readonly waiters: number;
 }
 
 export type Answer =
-  /** `newest`: of the present holds; 0 where there is none. */
+  /** `newest` is the largest token of the current holds, or 0 if there are none. */
   | { readonly type: 'checked'; readonly isCurrent: boolean; readonly newest: number }
   | {
       readonly type: 'object';
@@ -72,7 +72,7 @@ export type Answer =
   | {
       readonly type: 'namespace';
       readonly quotas: Quotas;
-      /** Whether these are not the default ones. */
+      /** Whether the namespace has custom quotas. */
       readonly isOwn: boolean;
       readonly sessions: number;
       readonly objects: number;

@@ -1,19 +1,19 @@
-/** How much the clients of one namespace may make the cluster remember. Sizes are bytes of UTF-8. */
+/** Limits on the state that the clients of one namespace may create. Sizes are in UTF-8 bytes. */
 export interface Quotas {
   /** Open sessions. */
   readonly sessions: number;
   /** Objects that have holders or waiters. */
   readonly objects: number;
-  /** Places in queues, over all objects. */
+  /** Waiters, across all objects. */
   readonly waiters: number;
-  /** Requests that are remembered, over all sessions: those that hold or wait, and those that are over but may be retried. */
+  /** Request records, across all sessions: requests that hold or wait, and finished ones that may be retried. */
   readonly requests: number;
-  /** The same, of one session. */
+  /** Request records of one session. */
   readonly sessionRequests: number;
   readonly nameBytes: number;
-  /** Of what a candidate proclaims. */
+  /** The size of a candidate's value. */
   readonly valueBytes: number;
-  /** Of the label that says who a session is. */
+  /** The size of a session's owner label. */
   readonly ownerBytes: number;
 }
 
@@ -30,7 +30,7 @@ export const DEFAULT_QUOTAS: Quotas = {
   ownerBytes: 256,
 };
 
-/** What no quota exceeds. */
+/** The upper bound of each quota. */
 export const MAX_QUOTAS: Quotas = {
   sessions: 1_000_000,
   objects: 10_000_000,
@@ -42,19 +42,19 @@ export const MAX_QUOTAS: Quotas = {
   ownerBytes: 4_096,
 };
 
-/** In the order in which they are written. */
+/** In encoding order. */
 export const QUOTA_NAMES = Object.keys(DEFAULT_QUOTAS) as readonly QuotaName[];
 
-/** Namespaces that have sessions, or quotas of their own. */
+/** The maximum number of namespaces with sessions or custom quotas. */
 export const MAX_NAMESPACES = 1_024;
-/** Requests that share one hold, or one place in a queue. */
+/** The maximum number of requests that share one hold or one queue position. */
 export const MAX_STAKE_REQUESTS = 64;
-/** Sessions that one command expires. */
+/** The maximum number of sessions that one command expires. */
 export const MAX_EXPIRY_BATCH = 256;
-/** Permits of a semaphore. */
+/** The maximum number of permits of a semaphore. */
 export const MAX_PERMITS = 0xffff_ffff;
-/** Parties of a barrier. */
+/** The maximum number of parties of a barrier. */
 export const MAX_PARTIES = 65_536;
-/** A session's time to live (milliseconds). */
+/** Bounds of a session's TTL, in milliseconds. */
 export const MIN_TTL_MS = 100;
 export const MAX_TTL_MS = 7 * 24 * 3_600_000;

@@ -7,13 +7,13 @@ export interface Granted {
   readonly token: Token;
 }
 
-/** In the queue, at this place: 1 is the next one. */
+/** The request is queued. Position 1 is next. */
 export interface Queued {
   readonly type: 'queued';
   readonly position: number;
 }
 
-/** It was not to wait, and would have had to. */
+/** The request could not be granted immediately, and `wait` was false. */
 export interface Busy {
   readonly type: 'busy';
 }
@@ -22,8 +22,8 @@ export interface Busy {
 export type Ending = 'released' | 'cancelled' | 'broken' | 'left' | 'forgotten';
 
 /**
- * This request is over, and no retry revives it. `token` is that of its hold, 0 if it never held. `forgotten`: it is below the floor that
- * its client has named, and what became of it is not known any more.
+ * The request has ended, and a retry does not restart it. `token` is the token of its hold, or 0 if it was never
+ * granted. `forgotten` means that it is below its client's floor and its outcome is no longer known.
  */
 export interface Ended {
   readonly type: 'ended';
@@ -31,34 +31,34 @@ export interface Ended {
   readonly token: number;
 }
 
-/** The session does not hold this. */
+/** The session has no such hold. */
 export interface NotHeld {
   readonly type: 'notHeld';
 }
 
-/** There is no such session, or not any more. Nothing was done. */
+/** The session does not exist or has ended. Nothing was changed. */
 export interface SessionGone {
   readonly type: 'sessionGone';
 }
 
-/** The object is, for as long as it is used, of another kind. */
+/** The object is in use with a different kind. */
 export interface KindMismatch {
   readonly type: 'kindMismatch';
   readonly kind: Kind;
 }
 
-/** The semaphore has so many permits, the barrier so many parties, for as long as it is used. */
+/** The object is in use with a different number of permits or parties, `size`. */
 export interface SizeMismatch {
   readonly type: 'sizeMismatch';
   readonly size: number;
 }
 
-/** The session reads, or waits to: to wait for a write besides would be to wait for itself. */
+/** The session holds or awaits a read lock, so waiting for the write lock would deadlock. */
 export interface UpgradeRefused {
   readonly type: 'upgradeRefused';
 }
 
-/** The request id, or the session id, stands for something else already. */
+/** The request id or session id was already used with different arguments. */
 export interface Reused {
   readonly type: 'reused';
 }
@@ -75,14 +75,14 @@ export type OpenResult =
 
 export type CloseResult = { readonly type: 'closed' } | SessionGone;
 
-/** `stale`: those that have gone already, have sent a command since, or were named by another leader. */
+/** `stale` counts sessions that had already ended, have sent a command since, or were listed by another leader. */
 export interface ExpireResult {
   readonly type: 'expired';
   readonly expired: number;
   readonly stale: number;
 }
 
-/** What a request is told for good, where it neither holds nor waits. */
+/** The final result of a request that was neither granted nor queued. */
 export type Refusal = Busy | KindMismatch | SizeMismatch | UpgradeRefused | QuotaExceeded;
 
 export type AcquireResult = Granted | Queued | Ended | Refusal | SessionGone | Reused;
@@ -98,18 +98,18 @@ export interface Cancelled {
   readonly type: 'cancelled';
 }
 
-/** `ended`: so it was before, and a repeated release did nothing. */
+/** `ended`: the request had already ended, and the release changed nothing. */
 export type ReleaseResult = Released | Cancelled | Ended | NotHeld | SessionGone | QuotaExceeded;
 
-/** `ended` with `left`: all have left. */
+/** `ended` with `left`: all parties have left. */
 export type LeaveResult = Queued | Ended | NotHeld | Refusal | SessionGone | Reused;
 
-/** `granted`: it came too late, and the hold is there to be used, or released. */
+/** `granted`: the cancellation came too late, and the client must use or release the hold. */
 export type CancelResult = Cancelled | Granted | Ended | NotHeld | Refusal | SessionGone;
 
 export type ProclaimResult = { readonly type: 'proclaimed' } | NotHeld | SessionGone | QuotaExceeded;
 
-/** `notHeld`: nothing is held under that token (any more); nothing was done. */
+/** `notHeld`: nothing is held under that token, and nothing was changed. */
 export type BreakResult = { readonly type: 'broken'; readonly holds: number } | NotHeld;
 
 export type SetQuotasResult = { readonly type: 'quotasSet' } | QuotaExceeded;

@@ -5,9 +5,9 @@ import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS } from './fo
 import { StateBuilder } from './state-builder.js';
 
 /**
- * Builds a store from the bytes of a state (see `format.ts`), in slices. Ends well only where they are whole and make sense.
- * @throws {CorruptionError} on damage.
- * @throws {UnknownEntryError} where a newer build wrote them.
+ * Decodes a snapshot (see `format.ts`) into a store, in time slices. The snapshot must be complete and consistent.
+ * @throws {CorruptionError} if it is corrupt.
+ * @throws {UnknownEntryError} if a newer build wrote it.
  */
 export async function decodeState(
   source: AsyncIterable<Uint8Array>,
