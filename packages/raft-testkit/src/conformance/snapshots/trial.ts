@@ -15,7 +15,7 @@ import { MIB } from '../../aids/bytes.js';
 import { cut, join, nextName, OWNER, textOf } from './samples.js';
 import type { SnapshotFactory, SnapshotPlace } from './suite.js';
 
-/** A store under test, on a place of its own. */
+/** A snapshot store under test, on its own fixture. */
 export class Trial {
   readonly factory: SnapshotFactory;
   readonly place: SnapshotPlace;
@@ -43,7 +43,7 @@ export class Trial {
     }
   }
 
-  /** One more store on the same place. */
+  /** Opens another store on the same fixture. */
   async another(): Promise<SnapshotStore> {
     const store = await this.place.open();
     this.#stores.add(store);
@@ -55,7 +55,7 @@ export class Trial {
     this.store = await this.another();
   }
 
-  /** Where the factory can: the end of the process, and a new store. */
+  /** Crashes the store and opens a new one. */
   async crash(crash: (store: SnapshotStore) => Promise<void>): Promise<void> {
     await crash(this.store);
     this.#stores.delete(this.store);
@@ -69,7 +69,7 @@ export class Trial {
     await writeAll(writer, bytes, chunk);
     const saved = await writer.commit();
     const expected = { tag: saved.tag, size: bytes.length, checksum: crc32c(bytes) };
-    equal(saved, expected, 'what commit says');
+    equal(saved, expected, 'the result of commit');
     return saved;
   }
 
@@ -99,10 +99,12 @@ export class Trial {
   async expectWhole(owner: SnapshotOwner, saved: readonly SavedSnapshot[], what: string): Promise<void> {
     const listed = await this.list(owner);
     const shown = listed.filter(({ partial }) => !partial).map(({ tag, size }) => [textOf(tag), size]);
-    equal(shown.sort(), saved.map(({ tag, size }) => [textOf(tag), size]).sort(), `${what}: the whole ones`);
+    equal(shown.sort(), saved.map(({ tag, size }) => [textOf(tag), size]).sort(), `${what}: the complete snapshots`);
   }
 
-  /** Whatever is whole is one of those written: the end of a commit whose answer never came is not known. */
+  /**
+   * Checks that every complete snapshot is one of `written`. An interrupted commit may or may not have taken effect.
+   */
   async expectWholeOnesAre(written: readonly Uint8Array[], what: string): Promise<void> {
     for (const { tag, partial } of await this.list()) {
       if (partial) continue;
@@ -114,7 +116,7 @@ export class Trial {
     }
   }
 
-  /** What attempts have left, at most `count` of them: it is not whole, and goes when it is deleted. */
+  /** Checks that at most `count` partial snapshots are left, and that they can be deleted. */
   async expectRemains(owner: SnapshotOwner, count: number, what: string): Promise<void> {
     const remains = (await this.list(owner)).filter(({ partial }) => partial);
     check(remains.length <= count, `${what}: ${remains.length} partial ones are listed`);

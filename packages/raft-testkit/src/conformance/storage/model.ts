@@ -1,10 +1,12 @@
 import type { GroupId, GroupWrite, HardState, SnapshotRecord, StoredGroup } from '@lolraft/raft-core';
 
-/** One group, in the plainest form that the port's words allow: one map of entries, no arithmetic kept. */
+/**
+ * The simplest model of one group that meets the storage contract: a map of entries, from which bounds are derived.
+ */
 export class ModelGroup {
   hardState: HardState = { term: 0, votedFor: undefined };
   snapshot: SnapshotRecord;
-  /** Packed bytes of each entry that is held. */
+  /** The packed bytes of each entry, by index. */
   readonly entries = new Map<number, Uint8Array>();
   readonly terms = new Map<number, number>();
 
@@ -54,14 +56,14 @@ export class ModelGroup {
 /** What a storage must hold after a run of acknowledged calls. */
 export class StorageModel {
   readonly groups = new Map<GroupId, ModelGroup>();
-  /** Those that did not begin anew. */
+  /** Removed groups that have not been recreated. */
   readonly removed = new Set<GroupId>();
 
   write(writes: readonly GroupWrite[]): void {
     for (const write of writes) {
       let group = this.groups.get(write.group);
       if (group === undefined) {
-        if (write.snapshot === undefined) throw new Error('a new group begins with its founding record');
+        if (write.snapshot === undefined) throw new Error('a new group begins with its bootstrap record');
         group = new ModelGroup(write.snapshot);
         this.groups.set(write.group, group);
         this.removed.delete(write.group);

@@ -16,9 +16,9 @@ export const OTHER_NODE: NodeId = nodeId('n2');
 
 export interface EntrySample {
   readonly term?: number;
-  /** Bytes of payload of each. */
+  /** Payload size of each entry. */
   readonly bytes?: number;
-  /** Other entries for another seed. */
+  /** Different seeds give different entries. */
   readonly seed?: number;
 }
 

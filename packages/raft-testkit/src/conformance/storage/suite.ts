@@ -1,19 +1,19 @@
 import type { RaftStorage } from '@lolraft/raft-core';
 
-/** One place that a store can live in: a folder, or a place in memory. */
+/** A test fixture that holds one store: a directory or memory. */
 export interface StoragePlace {
-  /** Opens the store of this place; the first call formats it. Never called while one is open. */
+  /** Opens the store. The first call formats it. Never called while the store is open. */
   open(): Promise<RaftStorage>;
   /**
-   * Ends the open store as the end of its process would, without `close` and without anything that it has not synced; the
-   * next `open` finds what is left. Without it, crashes are not tested.
+   * Simulates a process crash of the open store: `close` is not called, and unsynced data is lost. The next `open`
+   * recovers what is left. If absent, crashes are not tested.
    */
   crash?(): Promise<void>;
-  /** Removes the place. The store is closed. */
+  /** Removes the fixture. The store is already closed. */
   destroy(): Promise<void>;
 }
 
-/** How the suite gets at the storage under test. */
+/** Gives the suite access to the storage under test. */
 export interface StorageFactory {
   create(): Promise<StoragePlace>;
 }

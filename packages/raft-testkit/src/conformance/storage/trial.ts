@@ -6,7 +6,7 @@ import type { StorageFactory, StoragePlace } from './suite.js';
 
 const PAGE_BYTES = 64 * 1024;
 
-/** A store under test beside the model of what it must hold. */
+/** A store under test, with a model of its expected contents. */
 export class Trial {
   readonly place: StoragePlace;
   store: RaftStorage;
@@ -17,7 +17,7 @@ export class Trial {
     this.store = store;
   }
 
-  /** Runs `body` over a fresh store, checks it against the model once more, and cleans up. */
+  /** Runs `body` on a fresh store, then cleans up. */
   static async run(factory: StorageFactory, body: (trial: Trial) => Promise<void>): Promise<void> {
     const place = await factory.create();
     try {
@@ -42,7 +42,7 @@ export class Trial {
     this.model.removeGroup(group);
   }
 
-  /** Everything as the model says, and, where the storage is durable, still so after a close and after a crash. */
+  /** Compares the store with the model. A durable store is compared again after a reopen and after a crash. */
   async verify(): Promise<void> {
     await this.compare('now');
     if (!this.store.capabilities.durable) return;
@@ -74,19 +74,19 @@ export class Trial {
     }
   }
 
-  /** Everything but the entries. */
+  /** Loads the store and compares everything except the entries with the model. */
   async load(when: string): Promise<StoredState> {
     const state = await this.store.load();
     const byName = (a: { group: string }, b: { group: string }): number => (a.group < b.group ? -1 : 1);
     const expected = [...this.model.groups].map(([id, group]) => group.describe(id));
     equal([...state.groups].sort(byName), expected.sort(byName), `load ${when}`);
-    // A storage may leave it out, but not say what is not so.
+    // `removed` is optional, but must be correct if present.
     if (state.removed !== undefined)
       equal([...state.removed].sort(), [...this.model.removed].sort(), `names of removed groups ${when}`);
     return state;
   }
 
-  /** One read, checked against the model; returns what it gave. */
+  /** Reads a range, checks it against the model and returns it. */
   async read(from: number, to: number, maxBytes: number, group: GroupId = GROUP): Promise<EntryBatch> {
     const batch = await this.store.read(group, from, to, maxBytes);
     check(batch.lastIndex <= to, `read ${from}..${to} gave ${batch.firstIndex}..${batch.lastIndex}`);

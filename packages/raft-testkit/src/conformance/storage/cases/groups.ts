@@ -5,7 +5,7 @@ import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
-/** Prefixes of each other, neighbours in every order of characters, and one of the greatest length. */
+/** Names that are prefixes of each other or sort next to each other, and one of maximum length. */
 const NAMES = ['a', 'aa', 'aaa', 'a-', 'a_', 'a0', 'aA', 'b', 'B', '0', `a${'z'.repeat(62)}`];
 const GROUPS: GroupId[] = NAMES.map(groupId);
 
@@ -87,7 +87,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
         await trial.write(founding(GROUP, 2));
         await trial.verify();
-        // It has no part in what the former one had, however often it is looked at.
+        // The recreated group inherits nothing from the removed one, even after repeated reopening.
         await trial.write({
           group: GROUP,
           hardState: { term: 2, votedFor: NODE },

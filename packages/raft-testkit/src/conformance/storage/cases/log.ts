@@ -16,7 +16,7 @@ function append(group: GroupId, first: number, count: number, term = 2): GroupWr
   return { group, entries: [entries(first, count, { term, seed: term })] };
 }
 
-/** Around every border between writes, inside one, everything, and nothing; a group for each. */
+/** Truncation points, each with its own group: around write boundaries, inside a write, all entries, and none. */
 const CUTS = [1, 2, 5, 10, 11, 12, 20, 21, 22, 30, 31].map((cut) => ({ cut, group: groupId(`cut-${cut}`) }));
 
 export function logCases(factory: StorageFactory): ConformanceGroup {
@@ -60,7 +60,7 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
 
       trial('truncate and append in one write', async (trial) => {
         for (const { group } of CUTS) await threeBlocks(trial, group);
-        // The same number of entries too: the new last index may be the old one.
+        // Appends as many entries as it removes, so that the last index does not change.
         for (const { group, cut } of CUTS) {
           await trial.write({ ...append(group, cut, 31 - cut || 3), truncateFrom: cut });
         }

@@ -5,7 +5,7 @@ import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
-/** Entries 6..20 of term 3, a snapshot at 10 of term 2, a vote for n1 in term 3. */
+/** Sets up entries 6..12 of term 2 and 13..20 of term 3, a snapshot at 10, and a vote for n1 in term 3. */
 async function begin(trial: Trial): Promise<void> {
   await trial.write(founding(GROUP, 2));
   await trial.write({ group: GROUP, entries: [entries(1, 12, { term: 2 })] });
@@ -73,7 +73,7 @@ export function refusalCases(factory: StorageFactory): ConformanceGroup {
           const good: GroupWrite = { group: other, entries: [entries(1, 2)] };
           await refusal(trial.store.write([good, write]), 'INVALID_ARGUMENT', `${title}, behind a good part`);
           await trial.compare('after the refusal');
-          // It is not poisoned.
+          // The store still accepts writes.
           await trial.write({ group: GROUP, truncateFrom: 18, entries: [entries(18, 1, { term: 3 })] }, good);
           await trial.compare('after the next write');
         }),

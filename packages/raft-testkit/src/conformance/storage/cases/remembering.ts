@@ -11,7 +11,10 @@ async function stored(trial: Trial, id = GROUP): Promise<StoredGroup | undefined
   return (await trial.store.load()).groups.find(({ group }) => group === id);
 }
 
-/** What a storage with `capabilities.remembers` keeps beside the promises; any other one may do with it as it likes. */
+/**
+ * Metadata that a storage with `capabilities.remembers` must keep: notes, commit index and open count. Other storages
+ * may drop it.
+ */
 export function rememberingCases(factory: StorageFactory): ConformanceGroup {
   const trial = (title: string, body: (trial: Trial, remembers: boolean) => Promise<void>) =>
     testCase(title, () =>
@@ -34,7 +37,7 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
         if (again) await trial.store.close();
         if (again) trial.store = await trial.place.open();
         const { notes } = (await stored(trial)) ?? {};
-        check(!remembers || (notes !== undefined && sameBytes(notes, NOTES)), 'the notes are others');
+        check(!remembers || (notes !== undefined && sameBytes(notes, NOTES)), 'the notes differ from those written');
         await trial.store.write([{ group: GROUP, notes: Uint8Array.of(7) }]);
         if (remembers) equal((await stored(trial))?.notes?.length, 1, 'shorter notes');
       }),
@@ -62,7 +65,7 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
           trial.store = await trial.place.open();
         }
         const { notes } = await trial.store.load();
-        check(notes !== undefined && sameBytes(notes, NOTES), 'the notes are others');
+        check(notes !== undefined && sameBytes(notes, NOTES), 'the notes differ from those written');
       }),
 
       trial('a removed group leaves no notes to the next one of its name', async (trial) => {

@@ -40,7 +40,7 @@ function failure(
   return later(failed());
 }
 
-/** A handler that never answers, and the contexts that it was given. */
+/** A handler that never responds, and the contexts that it has received. */
 function hanging(): {
   contexts: CallContext[];
   onCall: (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
@@ -127,7 +127,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
             { type: 'invoke', service: 'E', method: 'x', payload: new Uint8Array() },
           ];
           for (const request of asked) equal(await connection.call(request), answers[request.type], request.type);
-          equal(requests, asked, 'what the node was asked');
+          equal(requests, asked, 'the requests that the node received');
         }),
       ),
 
@@ -196,7 +196,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
             },
           });
           const connection = await world.connect(a);
-          // Far more than a socket takes at once, so that the last ones wait.
+          // Far more than a socket buffers, so that the last calls are queued.
           const sent = Array.from({ length: 40 }, (_, i) => pattern(100_000, i));
           const calls = sent.map((expected) => {
             const payload = Buffer.from(expected);
@@ -227,7 +227,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
             window: 0,
             payload,
           });
-          equal(response, { type: 'write', index: 1, value: payload }, 'the answer');
+          equal(response, { type: 'write', index: 1, value: payload }, 'the response');
         }),
       ),
 
@@ -263,7 +263,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
           const a = await world.node('a', { onCall: () => Promise.reject(new TypeError('a secret of the node')) });
           const connection = await world.connect(a);
           const error = await failure(world, 'the call', connection.call(WRITE), 'INTERNAL', 'unknown');
-          check(!error.message.includes('secret'), 'the caller was told what is not its business');
+          check(!error.message.includes('secret'), 'the internal error message leaked to the caller');
           await world.until('the node reports it', () =>
             a.refused.some((reason) => reason.includes('a secret of the node')),
           );
@@ -287,7 +287,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
               'ABORTED',
               outcome,
             );
-            await world.until('the handler is asked', () => contexts.length === 1);
+            await world.until('the handler is called', () => contexts.length === 1);
             const context = contexts.pop();
             check(context !== undefined && !context.signal.aborted, 'the signal has fired already');
             controller.abort();
@@ -331,7 +331,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
             failure(world, 'a query', connection.call(QUERY, { timeout: 40 }), 'DEADLINE_EXCEEDED', 'not_applied'),
           ]);
           check(performance.now() - begin >= 59, 'they ended before their deadlines');
-          // The caller may give up a moment before, by its own clock, and say so.
+          // The caller may time out slightly earlier by its own clock, and cancel the call.
           await world.until('the signals fire', () => contexts.every(({ signal }) => signal.aborted));
           await world.until('nothing remains', () => contexts.every(({ remaining }) => remaining === 0));
         }),
