@@ -4,7 +4,7 @@ const path = require('node:path');
 module.exports = {
   reporter: path.join(__dirname, 'tools/bootstrap/mocha-reporter.cjs'),
   require: path.join(__dirname, 'tools/bootstrap/mocha-setup.cjs'),
-  // Only tells a test that hangs: no test takes nearly as long, but what takes seconds takes many where the machine is busy.
+  // Only detects a hanging test. No test takes nearly this long, but a busy machine makes tests many times slower.
   timeout: 300_000,
   'forbid-only': Boolean(process.env.CI),
 };

@@ -1,4 +1,4 @@
-// For projects whose files of tests are independent, and often wait: two at a time, or more where there are many cores.
+// For projects whose test files are independent and often wait. Runs two files at a time, or more on many cores.
 const os = require('node:os');
 
 module.exports = {

@@ -5,7 +5,7 @@ const globalThisProperty = (property, message) => ({ object: 'globalThis', prope
 const restrict = (names, message) => names.map((name) => ({ name, message }));
 const mathProperties = (names, message) => names.map((property) => ({ object: 'Math', property, message }));
 
-// raft-core runs anywhere, and a whole cluster is a function of a seed: nothing of Node, and nothing that surprises.
+// raft-core runs anywhere, and a simulated cluster depends only on its seed: no Node globals, no nondeterminism.
 const platform = restrict(
   ['Buffer', 'process', 'setImmediate', 'clearImmediate', 'require', 'module', 'global', '__dirname', '__filename'],
   'raft-core runs in a browser too.',
@@ -14,7 +14,7 @@ const nondeterminism = restrict(
   ['crypto', 'WeakRef', 'FinalizationRegistry'],
   'raft-core is deterministic: take it from a port.',
 );
-// Time, timers and randomness come from the Clock port; only its implementation (a file named after it) has the real ones.
+// Time, timers and randomness come from the Clock port. Only its implementation (*clock*.ts) uses the real ones.
 const clock = restrict(
   ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
   'Take time and timers from the Clock port.',

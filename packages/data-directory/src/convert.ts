@@ -20,24 +20,25 @@ export interface ConvertedGroup {
 }
 
 export interface ConvertedDirectory {
-  /** Without symbolic links. */
+  /** The path, with symbolic links resolved. */
   readonly directory: string;
-  /** What the directory was kept by; equal to `to` where there was nothing to do. */
+  /** The storage that the directory used before. Equal to `to` if there was nothing to do. */
   readonly from: StorageName;
   readonly to: StorageName;
-  /** Undefined where an earlier conversion only had to be finished, or nothing was to be done. */
+  /** Undefined if the call only finished an earlier conversion, or had nothing to do. */
   readonly groups: readonly ConvertedGroup[] | undefined;
 }
 
 /**
- * Has another storage keep what a data directory holds: every group, and the name of the store, so that its cluster knows the node as
- * before. The copy is compared with the old store before it takes its place, and then the old files are removed: they would be an older copy
- * as soon as the node runs. Takes as much space again meanwhile. Whatever ends it, the same call goes on.
+ * Converts a data directory to another storage. Copies every group and the store id, so the cluster still recognizes
+ * the node. The copy is compared with the old store before it replaces it. The old files are then removed, because
+ * they would be stale as soon as the node runs. Needs twice the space meanwhile. After any interruption, call it
+ * again.
  *
- * @throws {StorageLockedError} where the node runs.
+ * @throws {StorageLockedError} if the node is running.
  * @throws {InvalidArgumentError} if a file of the store is a symbolic link. The directory itself may be one.
- * @throws {StorageFullError} where there is no room for the copy; the directory is as it was.
- * @throws as the `open` of the storages does.
+ * @throws {StorageFullError} if there is no space for the copy. The directory is unchanged.
+ * @throws any error of the storages' `open`.
  */
 export async function convertDirectory(directory: string, to: StorageName): Promise<ConvertedDirectory> {
   if (to === 'wal' && process.platform === 'win32')
@@ -47,7 +48,7 @@ export async function convertDirectory(directory: string, to: StorageName): Prom
     return await convert(root, to);
   } catch (error) {
     if (error instanceof RaftError || !(error instanceof Error)) throw error;
-    throw new StorageFailedError(`${root} cannot be converted: ${error.message}. Give the command again.`, error);
+    throw new StorageFailedError(`${root} cannot be converted: ${error.message}. Run the command again.`, error);
   }
 }
 
@@ -57,7 +58,7 @@ async function convert(root: string, to: StorageName): Promise<ConvertedDirector
   const found = await findFormat(root);
   const from = await existingFormat(root);
   if (found === undefined || found === to) {
-    // Refuses a directory without a store. What is left of an earlier conversion only who has the lock may remove.
+    // Throws if the directory has no store. Only the lock holder may remove leftovers of an earlier conversion.
     await (await from.inspect(root)).close();
     if (await swap.isBegun()) await removeRest(root, from, swap);
     return { directory: root, from: finished ?? to, to, groups: undefined };
@@ -81,7 +82,10 @@ async function refuseLinks(root: string, { files }: DirectoryFormat): Promise<vo
   }
 }
 
-/** Ends what was decided. @returns what the directory was kept by; undefined where there was nothing to end. */
+/**
+ * Finishes an interrupted conversion that had passed its commit point.
+ * @returns the storage that the directory used before, or undefined if there was nothing to finish.
+ */
 async function finishEarlier(swap: FileSwap): Promise<StorageName | undefined> {
   for (const from of STORAGE_NAMES) {
     if (!(await swap.isDecided(formatNamed(from)))) continue;
@@ -106,7 +110,7 @@ interface Formats {
   readonly to: DirectoryFormat;
 }
 
-/** Makes the new store, compares it, and gives up the old one, which is locked from the beginning to the end. */
+/** Creates the new store, verifies it, and commits the swap. The old store stays locked throughout. */
 async function makeCopy(root: string, { from, to }: Formats, swap: FileSwap): Promise<StoredState> {
   const source = await from.open(root, { create: false, reserveBytes: 0 });
   try {
@@ -115,7 +119,7 @@ async function makeCopy(root: string, { from, to }: Formats, swap: FileSwap): Pr
     try {
       await to.succeed(swap.draft, { store: state.store, opened: state.opened ?? 0 });
       await withStorage(to, swap.draft, (copy) => copyStore(state, source, copy));
-      // From the disk, as the node will find it.
+      // Reopen the copy, to compare what the node will read from disk.
       await withStorage(to, swap.draft, async (copy) => compareStores(state, source, await copy.load(), copy));
     } catch (error) {
       await swap.abandon();

@@ -11,12 +11,13 @@ import {
 
 const PAGE_BYTES = 1024 * 1024;
 
-/** Copies all that a store holds into one that is new, and has its name. */
+/** Copies the contents of a store into a new store with the same id. */
 export async function copyStore(state: StoredState, from: RaftStorage, to: RaftStorage): Promise<void> {
   if (state.identity !== undefined) await to.bind(state.identity);
   for (const stored of state.groups) {
     const { group, hardState, snapshot, notes, firstIndex, commitIndex } = stored;
-    // A log that reaches below its snapshot begins with a record of its own, or the new one would begin behind the snapshot.
+    // If the log has entries that its snapshot covers, write a placeholder snapshot record first. Otherwise the new
+    // log would start after the snapshot.
     const isTrailing = firstIndex <= snapshot.index;
     const founding = isTrailing ? recordBefore(firstIndex, snapshot) : snapshot;
     await to.write([{ group, hardState, snapshot: founding, ...(notes === undefined ? undefined : { notes }) }]);
@@ -24,7 +25,7 @@ export async function copyStore(state: StoredState, from: RaftStorage, to: RaftS
     if (isTrailing) await to.write([{ group, snapshot }]);
     if (commitIndex !== undefined) to.noteCommit?.(group, commitIndex);
   }
-  // A name is known as removed once its group has been there.
+  // A storage records a group as removed only if the group existed.
   for (const group of state.removed ?? []) {
     await to.write([{ group, snapshot: recordBefore(1, { configuration: BLANK_CONFIGURATION, version: 1 }) }]);
     await to.removeGroup(group);
@@ -50,7 +51,7 @@ async function* pages(storage: RaftStorage, { group, firstIndex, lastIndex }: St
 }
 
 /**
- * Compares all that two stores hold, to the last byte.
+ * Compares the contents of two stores, byte for byte.
  * @throws {CorruptionError} at the first difference.
  */
 export async function compareStores(

@@ -12,9 +12,9 @@ export function formatNamed(name: StorageName): DirectoryFormat {
 }
 
 /**
- * Finds out from its files by which storage a directory is kept, also where some of them are missing.
- * @returns undefined where it holds nothing of any storage, or is not there.
- * @throws {StorageFormatError} where it holds two stores.
+ * Detects the storage of a directory from its files, even if some of them are missing.
+ * @returns undefined if the directory does not exist or has no storage files.
+ * @throws {StorageFormatError} if it holds two stores.
  */
 export async function findFormat(directory: string): Promise<StorageName | undefined> {
   const names = new Set(await namesIn(directory));
@@ -27,12 +27,13 @@ export async function findFormat(directory: string): Promise<StorageName | undef
 }
 
 /**
- * How a directory is kept that holds a store.
- * @throws {StorageFormatError} where it holds none, or is not there.
+ * The format of a directory that should hold a store. If it holds none, returns the default format, which reports that
+ * when asked for an existing store.
+ * @throws {StorageFormatError} if the directory holds two stores.
  */
 export async function existingFormat(directory: string): Promise<DirectoryFormat> {
   const found = await findFormat(directory);
-  // What is wrong with such a directory, every storage can say.
+  // Any storage can report a missing store.
   return FORMATS[found ?? DEFAULT_STORAGE];
 }
 
@@ -41,7 +42,7 @@ async function namesIn(directory: string): Promise<string[]> {
     return await readdir(directory);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
-    // A new directory, or none at all: the storage that is to open it says which.
+    // The path is missing or is not a directory. The storage that opens it handles both cases.
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
     throw new StorageFailedError(`${path.resolve(directory)} cannot be read: ${String(error)}`, error);
   }

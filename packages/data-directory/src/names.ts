@@ -1,10 +1,12 @@
 import process from 'node:process';
 
-// Without the storages: command lines name them long before a node needs one.
+// Imports no storage: command lines need the names long before a node loads one.
 
-/** The storages that keep a data directory, as administrators say them. */
+/** The names of the storages that a data directory can use, as written on the command line. */
 export const STORAGE_NAMES = ['wal', 'rocksdb'] as const;
 export type StorageName = (typeof STORAGE_NAMES)[number];
 
-/** What a new directory is kept by, unless somebody says it, or its file system takes no sockets. Windows has none at all. */
+/**
+ * The storage for a new directory, unless the user chooses one or the file system lacks Unix sockets, as on Windows.
+ */
 export const DEFAULT_STORAGE: StorageName = process.platform === 'win32' ? 'rocksdb' : 'wal';

@@ -5,16 +5,17 @@ import { DEFAULT_STORAGE, type StorageName } from './names.js';
 
 export interface StorageOptions extends DirectoryOptions {
   /**
-   * What a new directory is to be kept by: `wal` by default, and `rocksdb` where that cannot lock it, on Windows and on file systems without sockets. An
-   * existing one must be kept by it; without this option, it is opened as what it is.
+   * The storage for a new directory. Default: `wal`, or `rocksdb` if `wal` cannot lock the directory (on Windows and
+   * on file systems without sockets). An existing directory must match this option. Without the option, its storage is
+   * detected.
    */
   readonly storage?: StorageName | undefined;
 }
 
 /**
- * Opens the store of a node in its data directory, whichever storage has made it, or makes a new one.
- * @throws {InvalidArgumentError} where the directory is kept by another storage than the one that was asked for.
- * @throws as the `open` of the storage does.
+ * Opens the store in a node's data directory with the storage that created it, or creates a new store.
+ * @throws {InvalidArgumentError} if the directory uses a different storage than the requested one.
+ * @throws any error of the storage's `open`.
  */
 export async function openStorage(
   directory: string,

@@ -3,20 +3,20 @@ import path from 'node:path';
 import type { DirectoryFormat } from '@lolraft/raft-core';
 import { syncDirectory } from './sync-directory.js';
 
-/** Storages refuse a directory that has this folder and no store, and name the command that goes on. */
+/** Storages reject a directory that has this folder but no store, and name the command that resumes the conversion. */
 const FOLDER = 'conversion';
 
 /**
- * Puts the files of another store in the place of a directory's own, so that at each moment there is one store or none to open,
- * and never two. The new store is made in a folder of the directory, which need not be empty otherwise, nor be moved.
+ * Replaces the store files of a directory with those of another store, so that at most one store can be opened at any
+ * moment. The new store is built in a subfolder, so the directory may hold other files and is never moved.
  *
- * One renaming decides: that of the old store's first file, without which no storage opens it. Whatever ends the process before,
- * the old store is as it was; behind it, `finish` goes on.
+ * The commit point is the rename of the old store's first file, without which no storage opens it. A crash before that
+ * leaves the old store unchanged. After it, `finish` completes the swap.
  */
 export class FileSwap {
   readonly #root: string;
   readonly #folder: string;
-  /** Where the new store is made. */
+  /** The folder in which the new store is built. */
   readonly draft: string;
   readonly #old: string;
 
@@ -27,29 +27,32 @@ export class FileSwap {
     this.#old = path.join(this.#folder, 'old');
   }
 
-  /** Whether something is left of an earlier one. */
+  /** Whether an earlier swap left its folder behind. */
   isBegun(): Promise<boolean> {
     return isThere(this.#folder);
   }
 
-  /** Whether the old store was given up. */
+  /** Whether the swap has passed its commit point. */
   isDecided({ files: [first] }: DirectoryFormat): Promise<boolean> {
     return isThere(path.join(this.#old, first));
   }
 
-  /** Makes room for a new store. Only for who has locked the old one. */
+  /** Creates a fresh conversion folder. The caller must hold the old store's lock. */
   async begin(): Promise<void> {
     await this.abandon();
     await mkdir(this.#old, { recursive: true, mode: 0o700 });
   }
 
-  /** Removes what is left of one that was not decided, or is finished. Only for who has locked the store. */
+  /**
+   * Removes the leftovers of an uncommitted or finished swap. Unless it is finished, the caller must hold the store's
+   * lock.
+   */
   async abandon(): Promise<void> {
     await rm(this.#folder, { recursive: true, force: true });
     await syncDirectory(this.#root);
   }
 
-  /** Gives up the old store. Only for who has locked it, and once the new one is whole and durable. */
+  /** Commits the swap. The caller must hold the old store's lock, and the new store must be complete and durable. */
   async decide({ files: [first] }: DirectoryFormat): Promise<void> {
     await syncDirectory(this.#folder);
     await syncDirectory(this.#root);
@@ -58,7 +61,7 @@ export class FileSwap {
     await syncDirectory(this.#root);
   }
 
-  /** Puts each file in its place, and removes the old ones. May be done again, and by two at once. */
+  /** Moves the new files in and removes the old ones. Idempotent, and safe to run in two processes at once. */
   async finish(from: DirectoryFormat, to: DirectoryFormat): Promise<void> {
     for (const file of from.files) await move(file, this.#root, this.#old);
     const [first, ...others] = to.files;
@@ -71,7 +74,7 @@ export class FileSwap {
   }
 }
 
-/** Whether it was there to be moved. */
+/** Returns false if the file does not exist. */
 async function move(name: string, from: string, to: string): Promise<boolean> {
   try {
     await rename(path.join(from, name), path.join(to, name));

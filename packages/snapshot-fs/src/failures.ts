@@ -1,7 +1,7 @@
 import { RaftError, SnapshotStoreError, StorageFullError } from '@lolraft/raft-core';
 
 const FULL = new Set(['ENOSPC', 'EDQUOT']);
-/** What passes without anybody's doing. */
+/** Errors that may clear up without intervention. */
 const PASSING = new Set(['EMFILE', 'ENFILE', 'EAGAIN', 'EINTR', 'EBUSY', 'ENOMEM', 'ESTALE', 'ETIMEDOUT']);
 
 /** The `code` of an error from the file system (`ENOENT`, ...). */
@@ -9,7 +9,7 @@ export function errorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 }
 
-/** What a failure of the file system is to a caller. Errors of ours pass as they are. */
+/** Converts a file system error to a snapshot store error. Returns a `RaftError` unchanged. */
 export function failure(error: unknown, doing: string, file: string): Error {
   if (error instanceof RaftError) return error;
   const code = errorCode(error) ?? '';

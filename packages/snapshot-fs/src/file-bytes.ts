@@ -2,7 +2,7 @@ import { crc32c } from '@lolraft/raft-core';
 import type { File } from './file-system.js';
 import { HEADER_BYTES } from './resource-header.js';
 
-/** Bytes that are read, written and summed at once: what the event loop is kept from other work for. */
+/** Bytes that are read, written and checksummed at a time. Bounds how long the event loop is blocked. */
 export const BLOCK_BYTES = 256 * 1024;
 
 export async function writeFully(file: File, bytes: Uint8Array, position: number): Promise<void> {
@@ -23,7 +23,10 @@ export async function readFully(file: File, length: number, position: number): P
   return bytes.subarray(0, done);
 }
 
-/** The CRC-32C of the first `size` bytes of a resource; undefined where the file has fewer. `check` may throw between pieces. */
+/**
+ * The CRC-32C of the first `size` bytes of a resource, or undefined if it is shorter. `check` may throw between
+ * blocks.
+ */
 export async function checksumOf(file: File, size: number, check: () => void): Promise<number | undefined> {
   let checksum = 0;
   for (let at = 0; at < size; ) {

@@ -5,7 +5,7 @@ import * as fs from 'node:fs/promises';
 /** The part of a file handle that is used here. */
 export type File = Pick<fs.FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
 
-/** Every call to the system, in one place, so that tests can fail or end the process at each. */
+/** All system calls of this package, so that tests can inject an error or a crash at each. */
 export interface FileSystem {
   readonly open: (file: string, flags: number) => Promise<File>;
   readonly mkdir: (directory: string) => Promise<void>;
@@ -21,7 +21,7 @@ export interface FileSystem {
   readonly freeBytes: (directory: string) => Promise<number>;
 }
 
-/** A symbolic link is never followed to what it names: what is written here are files, and nothing else. */
+/** The store writes only regular files, so it never follows a symbolic link. */
 const NO_FOLLOW = (constants as { readonly O_NOFOLLOW?: number }).O_NOFOLLOW ?? 0;
 
 export const READ = constants.O_RDONLY | NO_FOLLOW;
@@ -30,11 +30,11 @@ export const CREATE = constants.O_RDWR | constants.O_CREAT | NO_FOLLOW;
 export const nodeFileSystem: FileSystem = {
   open: (file, flags) => fs.open(file, flags, 0o600),
   mkdir: async (directory) => {
-    // Snapshots hold all that a store holds.
+    // Owner only: snapshots contain all of the application's data.
     await fs.mkdir(directory, { mode: 0o700 });
   },
   async syncDirectory(directory) {
-    // Windows knows no sync of a directory; its file systems journal names themselves.
+    // Windows cannot sync a directory. Its file systems journal directory entries.
     if (process.platform === 'win32') return;
     const handle = await fs.open(directory, 'r');
     try {

@@ -11,7 +11,7 @@ import { BLOCK_BYTES, readFully } from './file-bytes.js';
 import { READ, type File, type FileSystem } from './file-system.js';
 import { decodeHeader, HEADER_BYTES, type ResourceHeader } from './resource-header.js';
 
-/** A whole resource that is open for reading. */
+/** A committed resource that is open for reading. */
 export interface OpenResource {
   readonly file: File;
   readonly header: ResourceHeader;
@@ -19,7 +19,7 @@ export interface OpenResource {
 
 /**
  * @throws {SnapshotNotFoundError}
- * @throws {CorruptionError} where the file is not as long as its header says, or has no good header.
+ * @throws {CorruptionError} if the header is invalid or does not match the file's length.
  */
 export async function openResource(fs: FileSystem, path: string): Promise<OpenResource> {
   let file: File;
@@ -34,7 +34,7 @@ export async function openResource(fs: FileSystem, path: string): Promise<OpenRe
   }
   try {
     const stats = await file.stat();
-    if (!stats.isFile()) throw new SnapshotStoreError(`${path} is no file`, { retryable: false });
+    if (!stats.isFile()) throw new SnapshotStoreError(`${path} is not a file`, { retryable: false });
     const header = decodeHeader(await readFully(file, HEADER_BYTES, 0));
     if (typeof header === 'string') throw new CorruptionError(`snapshot ${path} is damaged: ${header}`);
     const size = stats.size - HEADER_BYTES;
@@ -50,7 +50,7 @@ export async function openResource(fs: FileSystem, path: string): Promise<OpenRe
   }
 }
 
-/** Reads a range; where it is all of the resource, the checksum too is compared, before the stream ends. */
+/** Reads a range. If the range is the entire resource, verifies the checksum before yielding the last chunk. */
 export async function* readResource(
   { file, header }: OpenResource,
   path: string,

@@ -27,19 +27,19 @@ import { HEADER_BYTES } from './resource-header.js';
 
 export interface FsSnapshotsOptions {
   /**
-   * Given where every node mounts this same folder: any name that all of them give. Followers then read the leader's
-   * snapshots from the folder, instead of through the leader.
+   * If all nodes mount the same folder, set this to the same name on each. Followers then read the leader's snapshots
+   * from the folder instead of through the leader.
    */
   readonly shared?: string;
-  /** Space in bytes that is left free on the disk: with less, writers get `StorageFullError`. 256 MiB by default. */
+  /** Bytes to leave free on the disk. With less, writers get `StorageFullError`. Default: 256 MiB. */
   readonly reserveBytes?: number;
 }
 
 const DEFAULT_RESERVE = 256 * 1024 * 1024;
-/** File systems without hard links, and links that they refuse. */
+/** Errors that mean that the file system has no hard links, or refuses this one. */
 const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EXDEV', 'EMLINK']);
 
-/** Snapshots as files of a folder. Made without touching the disk; the folder is made when it is needed. */
+/** Stores snapshots as files in a folder. The constructor does no I/O. The folder is created on first use. */
 export class FsSnapshots implements SnapshotStore {
   readonly realm: string | undefined;
   readonly #fs: FileSystem;
@@ -55,7 +55,7 @@ export class FsSnapshots implements SnapshotStore {
 
   /**
    * The last two arguments are for tests.
-   * @throws {InvalidArgumentError} where an option is none.
+   * @throws {InvalidArgumentError} if an option is unknown or invalid.
    */
   constructor(
     folder: string,
@@ -123,7 +123,7 @@ export class FsSnapshots implements SnapshotStore {
       const files = this.#layout.files(owner, named.name);
       if (this.#making.has(files.whole)) throw new InvalidArgumentError(`${files.whole} is being written`);
       if (!(await this.#layout.exists(owner))) return;
-      // Not synced: what comes back after a loss of power is listed, and deleted again.
+      // No sync: a file that reappears after a power loss is listed and deleted again.
       await this.#unlink(files.partial);
       await this.#unlink(files.whole);
     });
@@ -170,7 +170,7 @@ export class FsSnapshots implements SnapshotStore {
   }
 
   /**
-   * Takes a name that has never been used, for as long as it is in `#making`; gives it free where `body` fails.
+   * Claims an unused name by adding it to `#making`, and runs `body`. Releases the name if `body` fails.
    * @throws {SnapshotExistsError}
    */
   async #take<T>(owner: SnapshotOwner, { whole }: ResourceFiles, body: () => Promise<T>): Promise<T> {
@@ -179,7 +179,7 @@ export class FsSnapshots implements SnapshotStore {
     try {
       await this.#layout.make(owner);
       if ((await this.#sizeOf(whole)) !== undefined)
-        throw new SnapshotExistsError(`snapshot ${whole} is there already`);
+        throw new SnapshotExistsError(`snapshot ${whole} already exists`);
       return await body();
     } catch (error) {
       this.#making.delete(whole);
@@ -188,7 +188,8 @@ export class FsSnapshots implements SnapshotStore {
   }
 
   /**
-   * A second name for the same bytes, which nobody changes ever again. False where the file system has no such thing.
+   * Hard-links a snapshot, which is safe because snapshots are immutable. Returns false if the file system cannot link
+   * it.
    * @throws {SnapshotNotFoundError}
    */
   async #link(from: ResourceFiles, to: ResourceFiles): Promise<boolean> {
@@ -198,7 +199,7 @@ export class FsSnapshots implements SnapshotStore {
       const code = errorCode(error) ?? '';
       if (NO_LINK.has(code)) return false;
       if (code === 'ENOENT') throw new SnapshotNotFoundError(`there is no snapshot ${from.whole}`);
-      if (code === 'EEXIST') throw new SnapshotExistsError(`snapshot ${to.whole} is there already`);
+      if (code === 'EEXIST') throw new SnapshotExistsError(`snapshot ${to.whole} already exists`);
       throw error;
     }
     await this.#fs.syncDirectory(to.directory);
@@ -218,7 +219,7 @@ export class FsSnapshots implements SnapshotStore {
     }
   }
 
-  /** The files that a tag names, in a directory that is one. */
+  /** Resolves a tag to its files, and checks that their directory exists and is not behind a symbolic link. */
   async #find(tag: SnapshotTag): Promise<ResourceFiles> {
     const named = parseSnapshotTag(tag);
     if (named === undefined) throw new SnapshotNotFoundError('no snapshot has such a tag');
@@ -237,7 +238,7 @@ export class FsSnapshots implements SnapshotStore {
       if (found === undefined) continue;
       const size = await this.#sizeOf(path.join(directory, file));
       const { whole } = this.#layout.files(owner, found.name);
-      // A name that has both files is whole; deleting it deletes both.
+      // A snapshot that has both files counts as committed. Deleting it deletes both.
       if (size === undefined || (found.partial && listed.has(whole))) continue;
       listed.set(whole, {
         tag: snapshotTag(owner, found.name),
@@ -248,7 +249,7 @@ export class FsSnapshots implements SnapshotStore {
     return [...listed.values()];
   }
 
-  /** Undefined where there is no such file. */
+  /** Undefined if there is no such regular file. */
   async #sizeOf(file: string): Promise<number | undefined> {
     try {
       const stats = await this.#fs.lstat(file);
@@ -270,7 +271,7 @@ export class FsSnapshots implements SnapshotStore {
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
   }
 
-  /** One call, which `close` waits for. */
+  /** Runs an operation and tracks it, so that `close` waits for it. */
   #run<T>(doing: string, signal: AbortSignal | undefined, body: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       this.#check(signal);

@@ -16,10 +16,10 @@ import type { ResourceFiles } from './layout.js';
 import { decodeHeader, encodeHeader, HEADER_BYTES } from './resource-header.js';
 import { checkSpace } from './space.js';
 
-/** What is written at once: also a few pieces of 64 KiB that have something around them. */
+/** Size of the write buffer. The extra bytes fit the framing of a few 64 KiB chunks. */
 const ROOM_BYTES = BLOCK_BYTES + 1024;
 
-/** How often what is written is synced, so that the last sync is short and an interrupted writer is gone on with. */
+/** Bytes between syncs. Regular syncs keep the final sync short and let an interrupted write resume. */
 export const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 
 export interface FsWriterSetting {
@@ -28,26 +28,29 @@ export interface FsWriterSetting {
   readonly tag: SnapshotTag;
   readonly reserve: number;
   readonly checkpointBytes: number;
-  /** Throws where the store is closed or the signal has fired. */
+  /** Throws if the store is closed or the signal is aborted. */
   check(): void;
   ended(): void;
 }
 
-/** Writes `<name>.partial`, and gives it its name once all of it is durable. */
+/** Writes `<name>.partial`, and renames it to `<name>` once all of it is durable. */
 export class FsWriter implements SnapshotWriter {
   readonly offset: number;
   readonly #setting: FsWriterSetting;
   readonly #file: File;
   readonly #block = new Uint8Array(ROOM_BYTES);
   #filled = 0;
-  /** Of what the block has. */
+  /** Checksum of the bytes in `#block`. */
   #blockChecksum = 0;
-  /** Bytes in the file, without those in the block, and their checksum. */
+  /** Count and checksum of the bytes written to the file, excluding those still in `#block`. */
   #written: number;
   #checksum: number;
   #checkpoint: number;
   #state: 'open' | 'busy' | 'failed' | 'committed' | 'ending' = 'open';
-  /** A write or sync failed: the system may show bytes as written that it has given up, so nobody goes on with them. */
+  /**
+   * A write or sync failed. The kernel may still serve bytes that never reach the disk, so the file must not be
+   * resumed.
+   */
   #isDoubtful = false;
   #current: Promise<unknown> = Promise.resolve();
   #ending: Promise<void> | undefined;
@@ -61,14 +64,14 @@ export class FsWriter implements SnapshotWriter {
     this.offset = written;
   }
 
-  /** Goes on with what its last checkpoint says is there, if it is. */
+  /** Opens the partial file. Resumes from its last checkpoint if the checksum matches, and otherwise starts over. */
   static async open(setting: FsWriterSetting): Promise<FsWriter> {
     const { fs, files, reserve } = setting;
     await checkSpace(fs, files.directory, reserve, 0);
     const file = await fs.open(files.partial, CREATE);
     try {
       if (!(await file.stat()).isFile()) {
-        throw new SnapshotStoreError(`${files.partial} is in the way: it is no file`, { retryable: false });
+        throw new SnapshotStoreError(`${files.partial} is in the way: it is not a file`, { retryable: false });
       }
       const header = decodeHeader(await readFully(file, HEADER_BYTES, 0));
       if (typeof header !== 'string') {
@@ -104,7 +107,7 @@ export class FsWriter implements SnapshotWriter {
     });
   }
 
-  /** There is room for it. */
+  /** The caller ensures that the bytes fit in `#block`. */
   #add(piece: Uint8Array, checksum: number): void {
     this.#block.set(piece, this.#filled);
     this.#filled += piece.length;
@@ -176,7 +179,7 @@ export class FsWriter implements SnapshotWriter {
     await checkSpace(fs, files.directory, reserve, checkpointBytes);
   }
 
-  /** Not synced: where it, or what it vouches for, is lost, its checksum says so. */
+  /** No sync: if the header or the data that it covers is lost, a checksum mismatch reveals that. */
   async #writeHeader(): Promise<void> {
     await writeFully(this.#file, encodeHeader({ whole: false, size: this.#written, checksum: this.#checksum }), 0);
     this.#checkpoint = this.#written;
@@ -202,7 +205,7 @@ export class FsWriter implements SnapshotWriter {
     return running;
   }
 
-  /** Once only, and after the call that is under way. */
+  /** Ends the writer once, after the call in progress. */
   #end(body: (isSound: boolean) => Promise<void>): Promise<void> {
     if (this.#is('committed')) return Promise.resolve();
     this.#ending ??= this.#current.then(async () => {
@@ -220,7 +223,7 @@ export class FsWriter implements SnapshotWriter {
     return this.#ending;
   }
 
-  /** A state that another call may have set meanwhile. */
+  /** Reads the state without type narrowing, because another call may have changed it. */
   #is(state: string): boolean {
     return this.#state === state;
   }

@@ -11,7 +11,7 @@ import { errorCode } from './failures.js';
 import type { FileSystem } from './file-system.js';
 
 const PARTIAL = '.partial';
-/** Names that Windows gives to devices, in every folder. */
+/** Names that Windows reserves for devices, in every folder. */
 const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 
 /** The two files that a resource may have. */
@@ -22,9 +22,9 @@ export interface ResourceFiles {
 }
 
 /**
- * Where things are: `<folder>/<cluster>/<group>/<node>/<store>/<index>-<term>-<nonce>`, with `.partial` behind it until it is
- * committed. Nothing outside the folder is ever touched: parts of a path are ids of a small alphabet, and every directory
- * on the way must be one, not a link to one.
+ * The paths of snapshots: `<folder>/<cluster>/<group>/<node>/<store>/<index>-<term>-<nonce>`, with the suffix
+ * `.partial` until committed. Nothing outside the folder is touched: path segments are ids from a small alphabet, and
+ * no directory below the folder may be a symbolic link.
  */
 export class Layout {
   readonly root: string;
@@ -47,13 +47,16 @@ export class Layout {
     return path.join(this.root, ...segments(owner));
   }
 
-  /** Makes an owner's directory, durably. Those that are there are synced too: whoever made them may have ended before. */
+  /**
+   * Creates an owner's directory durably. Also syncs existing directories, whose creator may have crashed before
+   * syncing.
+   */
   async make(owner: SnapshotOwner): Promise<void> {
     const directory = this.directory(owner);
     if (this.#durable.has(directory)) {
       await this.#durable.get(directory);
       if (await this.exists(owner)) return;
-      // Somebody has removed it since.
+      // The directory has been removed since.
     }
     const making = this.#make(segments(owner));
     this.#durable.set(directory, making);
@@ -64,7 +67,7 @@ export class Layout {
 
   /**
    * Whether an owner has a directory.
-   * @throws {SnapshotStoreError} where a link is on the way to it.
+   * @throws {SnapshotStoreError} if the path to it has a symbolic link.
    */
   async exists(owner: SnapshotOwner): Promise<boolean> {
     const directory = this.directory(owner);
@@ -91,7 +94,7 @@ export class Layout {
     }
   }
 
-  /** The folder itself, which an operator may well have made a link; and what it lies in. */
+  /** Creates the root folder and its parents. These may be symbolic links. */
   async #makeAll(directory: string): Promise<void> {
     const parent = path.dirname(directory);
     try {
@@ -104,7 +107,7 @@ export class Layout {
       if (errorCode(error) !== 'EEXIST') throw error;
     }
     await this.#fs.syncDirectory(parent).catch((error: unknown) => {
-      // Somebody else has made the folder, for us, in a place that we may not read.
+      // Another user may have created the folder in a parent that this process cannot read.
       if (errorCode(error) !== 'EACCES') throw error;
     });
   }
@@ -115,13 +118,13 @@ export class Layout {
     } catch (error) {
       if (errorCode(error) !== 'EEXIST') throw error;
       if (!(await this.#fs.lstat(directory)).isDirectory()) {
-        throw new SnapshotStoreError(`${directory} is in the way: it is no directory`, { retryable: false });
+        throw new SnapshotStoreError(`${directory} is in the way: it is not a directory`, { retryable: false });
       }
     }
   }
 }
 
-/** What a file of an owner's directory is; undefined for what is not of this store. */
+/** Parses a file name in an owner's directory. Undefined if the file is not a snapshot. */
 export function parseResourceFile(
   file: string,
 ): { readonly name: SnapshotName; readonly partial: boolean } | undefined {
@@ -134,7 +137,7 @@ function segments(owner: SnapshotOwner): string[] {
   return snapshotOwnerPath(owner).split('/').map(segment);
 }
 
-/** Ids that differ only in the case of letters must not meet on file systems that take them for equal. */
+/** Escapes an id, so that ids that differ only in case do not collide on case-insensitive file systems. */
 function segment(id: string): string {
   const lower = id.replace(/[A-Z]/g, (letter) => `=${letter.toLowerCase()}`);
   return DEVICE.test(lower) ? `${lower}=` : lower;

@@ -1,6 +1,6 @@
 import { crc32c } from '@lolraft/raft-core';
 
-/** Every file begins with so many bytes of our own; the resource follows. */
+/** Size of the header that precedes the resource in every file. */
 export const HEADER_BYTES = 64;
 
 const MAGIC = 'lolsnap\n';
@@ -8,7 +8,7 @@ const VERSION = 1;
 const CRC_AT = HEADER_BYTES - 4;
 const TWO_32 = 0x1_0000_0000;
 
-/** What the first `size` bytes of a resource are: all of it, once it is whole. */
+/** Describes the first `size` bytes of a resource, which are all of it once it is complete. */
 export interface ResourceHeader {
   readonly whole: boolean;
   readonly size: number;
@@ -16,7 +16,10 @@ export interface ResourceHeader {
   readonly checksum: number;
 }
 
-/** Format version 1, little endian: 8 bytes magic, u32 version, u32 whole, u64 size, u32 checksum, zeros, u32 CRC-32C of the header. */
+/**
+ * Format version 1, little endian: 8 bytes magic, u32 version, u32 complete flag, u64 size, u32 checksum, zeros, u32
+ * CRC-32C of the header.
+ */
 export function encodeHeader({ whole, size, checksum }: ResourceHeader): Uint8Array {
   const header = Buffer.alloc(HEADER_BYTES);
   header.write(MAGIC, 'latin1');
@@ -29,11 +32,11 @@ export function encodeHeader({ whole, size, checksum }: ResourceHeader): Uint8Ar
   return header;
 }
 
-/** Or why it is none. */
+/** Returns the header, or the reason why it is invalid. */
 export function decodeHeader(bytes: Uint8Array): ResourceHeader | string {
   if (bytes.length < HEADER_BYTES) return `it ends after ${bytes.length} bytes`;
   const header = Buffer.from(bytes.buffer, bytes.byteOffset, HEADER_BYTES);
-  if (header.toString('latin1', 0, MAGIC.length) !== MAGIC) return 'it is no snapshot file';
+  if (header.toString('latin1', 0, MAGIC.length) !== MAGIC) return 'it is not a snapshot file';
   if (header.readUInt32LE(CRC_AT) !== crc32c(header, 0, CRC_AT)) return 'its header is damaged';
   const version = header.readUInt32LE(8);
   if (version !== VERSION) return `its format is version ${version}, and this build reads ${VERSION}`;

@@ -4,7 +4,7 @@ import type { FileSystem } from './file-system.js';
 const inMiB = (bytes: number): string => `${Math.max(0, Math.floor(bytes / 1_048_576))} MiB`;
 
 /**
- * Leaves space for what matters more: a log on the same disk that cannot be written stops its node.
+ * Keeps a reserve free for the log, which may share the disk: a node stops if it cannot write its log.
  * @throws {StorageFullError}
  */
 export async function checkSpace(fs: FileSystem, directory: string, reserve: number, next: number): Promise<void> {

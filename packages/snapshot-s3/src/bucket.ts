@@ -29,17 +29,17 @@ import {
 import { Interruptible, type Interruptibles } from './interruptible.js';
 import type { Settings } from './options.js';
 
-/** Who asks, and for how long. */
+/** Controls what can cancel a request. */
 export interface Asker {
   readonly signal?: AbortSignal | undefined;
-  /** True for what must be done although the store has been closed. */
+  /** Send the request even if the store is closed. */
   readonly afterClose?: boolean;
 }
 
 export interface ObjectFacts {
   readonly size: number;
   readonly etag: string | undefined;
-  /** Of the writer that put it there. */
+  /** The id of the writer that created the object. */
   readonly writer: string | undefined;
 }
 
@@ -48,18 +48,18 @@ export interface Upload {
   readonly id: string;
 }
 
-/** A piece of what is uploaded. */
+/** The body of one upload request. */
 export interface Body {
   readonly bytes: Uint8Array;
   /** Base64. */
   readonly md5: string | undefined;
-  /** Hexadecimal. What the signature of the request rests on; without it the client would hash all of the bytes at once. */
+  /** Hexadecimal. Used to sign the request. Without it, the client would hash all the bytes in one blocking call. */
   readonly sha256: string;
 }
 
 const BUILD = { step: 'build', name: 'lolContentSha256' } as const;
 
-/** Tells the signer the hash of the body, which was made while the body came. */
+/** Middleware that passes the body's incrementally computed hash to the signer. */
 function contentSha256(sha256: string) {
   return <A extends { readonly request: unknown }, R>(next: (args: A) => Promise<R>) =>
     (args: A): Promise<R> => {
@@ -70,21 +70,21 @@ function contentSha256(sha256: string) {
 }
 
 const WRITER = 'lol-writer';
-/** That the SDK uses where nobody says another. */
+/** The SDK's default algorithm. */
 const CHECKSUM: ChecksumAlgorithm = 'CRC32';
 
 interface SendOptions {
   readonly abortSignal: AbortSignal;
 }
 
-/** The requests that are made of one bucket: each with its time limit, its caller's signal, and errors that say where. */
+/** Sends requests to one bucket. Each has a timeout, the caller's signal, and errors that name the object. */
 export class Bucket {
   readonly settings: Settings;
   readonly #client: S3Client;
   readonly #underWay: Interruptibles;
-  /** Whether writes say that nothing may be there: unknown, until a server has refused to hear it. */
+  /** Whether writes send `If-None-Match`. True until the server rejects the header. */
   #isConditional = true;
-  /** Whether copies say which object they are of: likewise. */
+  /** Whether copies are conditional on the source's ETag. True until the server rejects the header. */
   #isCopyConditional = true;
 
   constructor(client: S3Client, settings: Settings, underWay: Interruptibles) {
@@ -97,7 +97,7 @@ export class Bucket {
     return `${this.settings.bucket}/${key}`;
   }
 
-  /** Undefined where there is no such object. */
+  /** Undefined if the object does not exist. */
   async head(key: string, asker: Asker = {}): Promise<ObjectFacts | undefined> {
     try {
       const command = new HeadObjectCommand({ Bucket: this.settings.bucket, Key: key });
@@ -110,13 +110,16 @@ export class Bucket {
     }
   }
 
-  /** An answer to HEAD has no body, so it cannot say what is wrong. @throws what a question with a body is refused for. */
+  /**
+   * A HEAD response has no body to explain a failure, so this sends a list request instead.
+   * @throws the error of that request.
+   */
   async #explain(key: string, asker: Asker): Promise<void> {
     const command = new ListObjectsV2Command({ Bucket: this.settings.bucket, Prefix: key, MaxKeys: 1 });
     await this.#ask('ListObjectsV2', key, asker, (options) => this.#client.send(command, options));
   }
 
-  /** @throws the SDK's error where the name is taken (412), if the server looks. */
+  /** @throws the SDK's error if the key exists (412) and the server checks that. */
   async put(key: string, { bytes, md5, sha256 }: Body, writer: string, asker: Asker): Promise<void> {
     await this.#conditionally((condition) => {
       const command = new PutObjectCommand({
@@ -132,7 +135,7 @@ export class Bucket {
   }
 
   async begin(key: string, writer: string | undefined, asker: Asker): Promise<Upload> {
-    // What is copied gets no checksums from here.
+    // Copied parts are sent without checksums.
     const checksum = writer !== undefined && (await this.#sendsChecksums()) ? { ChecksumAlgorithm: CHECKSUM } : {};
     const command = new CreateMultipartUploadCommand({ ...this.#target(key, writer), ...checksum });
     const action = 'CreateMultipartUpload';
@@ -141,7 +144,9 @@ export class Bucket {
     return { key, id };
   }
 
-  /** Whether the client adds checksums to what it uploads; then an upload has to be begun for them. */
+  /**
+   * Whether the client adds checksums to uploads. If so, a multipart upload must declare the algorithm when it starts.
+   */
   async #sendsChecksums(): Promise<boolean> {
     return (await this.#client.config.requestChecksumCalculation()) === 'WHEN_SUPPORTED';
   }
@@ -164,7 +169,7 @@ export class Bucket {
     return { ETag, PartNumber: number, ...(ChecksumCRC32 === undefined ? {} : { ChecksumCRC32 }) };
   }
 
-  /** @throws the SDK's error where the upload is not there (404) or the name is taken (412). */
+  /** @throws the SDK's error if the upload does not exist (404) or the key exists (412). */
   async complete({ key, id }: Upload, parts: readonly CompletedPart[], asker: Asker): Promise<void> {
     await this.#conditionally((condition) => {
       const command = new CompleteMultipartUploadCommand({
@@ -176,7 +181,7 @@ export class Bucket {
     });
   }
 
-  /** One that is not there is no error. */
+  /** Aborts a multipart upload. A missing upload is not an error. */
   async abandon({ key, id }: Upload, asker: Asker = {}): Promise<void> {
     const command = new AbortMultipartUploadCommand({ Bucket: this.settings.bucket, Key: key, UploadId: id });
     const action = 'AbortMultipartUpload';
@@ -187,7 +192,10 @@ export class Bucket {
     }
   }
 
-  /** `range` as in HTTP. @throws the SDK's error where the object is not there, or is another than `etag` says. */
+  /**
+   * `range` is an HTTP Range value.
+   * @throws the SDK's error if the object does not exist or does not match `etag`.
+   */
   get(
     key: string,
     range: string | undefined,
@@ -199,7 +207,7 @@ export class Bucket {
     return work.within(sent, this.settings.timeoutMs, `GetObject of ${this.place(key)}`);
   }
 
-  /** @throws the SDK's error where the source is not there. */
+  /** @throws the SDK's error if the source does not exist. */
   async copy(from: string, etag: string | undefined, to: string, asker: Asker): Promise<void> {
     await this.#copy('CopyObject', to, etag, (condition) => {
       const command = new CopyObjectCommand({
@@ -211,7 +219,7 @@ export class Bucket {
     });
   }
 
-  /** `end` is not included. @throws the SDK's error where the source is not there. */
+  /** `end` is exclusive. @throws the SDK's error if the source does not exist. */
   async copyPart(
     { key, id }: Upload,
     number: number,
@@ -233,9 +241,9 @@ export class Bucket {
   }
 
   /**
-   * With the condition that the source is still the one of `etag`, until a server has refused to hear it. It only saves work: a name is never used
-   * for other bytes, and what is copied is verified.
-   * @throws the SDK's error, or that the server does not copy.
+   * Copies on condition that the source still matches `etag`, unless the server has rejected that header. The
+   * condition only saves work: a name is never reused for other bytes, and the copy is verified.
+   * @throws the SDK's error, or `SnapshotStoreError` if the server does not support copying.
    */
   async #copy<T>(
     action: string,
@@ -251,7 +259,7 @@ export class Bucket {
         return send({});
       });
     } catch (error) {
-      // To try again would not help, and whoever wants the copy has another way.
+      // A retry would not help, and the caller has a fallback.
       throw isWithoutAnswer(error) ? this.#nonsense(action, to, 'nothing in it') : error;
     }
   }
@@ -261,7 +269,7 @@ export class Bucket {
     try {
       await this.#send('DeleteObject', key, {}, (options) => this.#client.send(command, options));
     } catch (error) {
-      // Some servers tell.
+      // Some servers report a missing object.
       if (!isNotFound(error)) throw this.#failure(error, 'DeleteObject', key);
     }
   }
@@ -281,7 +289,7 @@ export class Bucket {
     } while (token !== undefined);
   }
 
-  /** Uploads that were begun and not ended. Servers that do not list them have none. */
+  /** Lists unfinished multipart uploads. Yields nothing if the server cannot list them. */
   async *uploads(prefix: string): AsyncGenerator<Upload> {
     const action = 'ListMultipartUploads';
     let marker: { readonly key: string | undefined; readonly id: string | undefined } | undefined;
@@ -318,7 +326,7 @@ export class Bucket {
     return `${this.settings.bucket}/${key.split('/').map(encodeURIComponent).join('/')}`;
   }
 
-  /** Names are unique anyhow: that nothing is overwritten is asked of servers that understand it, and never relied on. */
+  /** Asks the server not to overwrite, if it supports that. Names are unique anyway, so nothing relies on it. */
   async #conditionally(send: (condition: { readonly IfNoneMatch?: string }) => Promise<unknown>): Promise<void> {
     if (this.#isConditional) {
       try {
@@ -362,6 +370,6 @@ export class Bucket {
   }
 
   #nonsense(action: string, key: string, what: string): Error {
-    return new SnapshotStoreError(`${action} of ${this.place(key)}: the answer has ${what}`, { retryable: false });
+    return new SnapshotStoreError(`${action} of ${this.place(key)}: the response has ${what}`, { retryable: false });
   }
 }
