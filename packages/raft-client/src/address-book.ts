@@ -1,22 +1,22 @@
 import type { MembershipStatus } from '@lolraft/raft-core';
 
-/** Addresses that were learned and not given; the oldest one makes room. */
+/** The limit on learned addresses. Beyond it, the oldest is evicted. */
 const MAX_LEARNED = 64;
 
-/** Where nodes may be: as the user said, and as nodes said of each other. */
+/** The known node addresses: configured by the user, or learned from nodes. */
 export class AddressBook {
   #given: readonly string[];
   readonly #learned = new Set<string>();
-  /** Of the newest committed configuration that was heard of. */
+  /** The index of the newest committed configuration seen. */
   #membership = -1;
-  /** Where the members themselves say that they are. */
+  /** The addresses that the members advertise. */
   #ofMembers: ReadonlySet<string> | undefined;
 
   constructor(given: readonly string[]) {
     this.#given = given;
   }
 
-  /** Replaces the given addresses. */
+  /** Replaces the configured addresses. */
   give(addresses: readonly string[]): void {
     this.#given = [...new Set(addresses)];
     for (const address of addresses) this.#learned.delete(address);
@@ -24,15 +24,15 @@ export class AddressBook {
 
   learn(address: string): void {
     if (address === '' || this.#given.includes(address)) return;
-    // Again the youngest.
+    // Reinsert the address as the newest.
     this.#learned.delete(address);
     this.#learned.add(address);
     if (this.#learned.size > MAX_LEARNED) for (const oldest of this.#learned) return void this.#learned.delete(oldest);
   }
 
-  /** The members as a node knows them; a newer configuration, once it is committed, has those forgotten that are gone. */
+  /** Learns the members that a node reports. A newer committed configuration replaces all learned addresses. */
   learnMembers({ index, committed, members }: MembershipStatus): void {
-    // Of a node that has missed a change.
+    // The reporting node has missed a change.
     if (index < this.#membership) return;
     if (committed && index > this.#membership) {
       this.#membership = index;
@@ -42,12 +42,15 @@ export class AddressBook {
     if (members.length > 0) this.#ofMembers = new Set(members.map(({ address }) => address));
   }
 
-  /** Whether it is no member's own address, as that of a service or a balancer is not: it may lead to another node each time. */
+  /**
+   * Whether a configured address belongs to no member, like a load balancer's. It may reach a different node each
+   * time.
+   */
   isShared(address: string): boolean {
     return this.#ofMembers !== undefined && !this.#ofMembers.has(address) && this.#given.includes(address);
   }
 
-  /** The given ones first. */
+  /** Configured addresses come first. */
   get all(): string[] {
     return [...this.#given, ...this.#learned];
   }

@@ -1,30 +1,30 @@
 import type { CallerOptions } from './calls.js';
 
 export interface ChangeOptions extends CallerOptions {
-  /** Only if the configuration is still that of this index: `membership.index` of a status. */
+  /** Makes the change only if `membership.index` of the status still has this value. */
   readonly expected?: number;
   /**
-   * Waits for no learner, and takes no notice of voters that are not reached. By default false. It may leave a cluster that
-   * decides nothing until more of its voters run.
+   * Does not wait for learners, and ignores unreachable voters. This may leave the cluster unable to commit until more
+   * of its voters run. Default: false.
    */
   readonly force?: boolean;
-  /** Milliseconds to wait, with all attempts: 600,000, since who is to be a voter first gets the whole state. */
+  /** Milliseconds for all attempts. Default: 600,000, because a new voter must first receive the entire state. */
   readonly timeout?: number;
 }
 
 export interface TuneOptions extends CallerOptions {
-  /** Address of the node that is tuned; by default the leader. Settings of the group are the leader's to change. */
+  /** The address of the node to tune. Default: the leader. Only the leader can change group settings. */
   readonly node?: string;
-  /** For settings of the group: only if the configuration is still that of this index, `membership.index` of a status. */
+  /** Changes group settings only if `membership.index` of the status still has this value. */
   readonly expected?: number;
 }
 
 export interface RaiseOptions extends CallerOptions {
-  /** Only if the configuration is still that of this index: `membership.index` of a status. */
+  /** Makes the change only if `membership.index` of the status still has this value. */
   readonly expected?: number;
 }
 
-/** Begins the name of every setting of the group. */
+/** The name prefix of group settings. */
 export const GROUP_PREFIX = 'group.';
 
 /** Milliseconds. */

@@ -3,21 +3,21 @@ import type { RaftError, ResponseEnd, ServiceResponse } from '@lolraft/raft-core
 /** What an attempt needs of the link that it is sent on. */
 export interface AttemptLink {
   forget(attempt: Attempt): void;
-  /** The node has answered, whether anybody still waits or not. */
+  /** Called when the node responds, even to an abandoned attempt. */
   heard(): void;
-  /** The transport has failed a call. @returns what its caller is to be told. */
+  /** Called when the transport fails a call. @returns the error to report to the caller. */
   failure(thrown: unknown): RaftError;
 }
 
-/** Who has made an attempt. */
+/** Receives the result of an attempt. */
 export interface AttemptOwner {
-  /** Both are undefined if nobody waits for it any more. */
+  /** Both arguments are undefined if the attempt was abandoned. */
   attemptEnded(response: ServiceResponse | undefined, error: RaftError | undefined): void;
 }
 
-/** One sending of a request. It ends once: with an answer, with an error, or because nobody waits for it any more. */
+/** One transmission of a request. It ends once: with a response, with an error, or by being abandoned. */
 export class Attempt implements ResponseEnd {
-  /** Among those of its link. */
+  /** The position in the link's list of attempts. */
   place = -1;
   readonly #link: AttemptLink;
   #owner: AttemptOwner | undefined;
@@ -27,14 +27,14 @@ export class Attempt implements ResponseEnd {
     this.#owner = owner;
   }
 
-  /** For the transport. */
+  /** Called by the transport. */
   resolve(response: ServiceResponse): void {
     this.#link.forget(this);
     this.#link.heard();
     this.#finish(response, undefined);
   }
 
-  /** For the transport. */
+  /** Called by the transport. */
   reject(thrown: unknown): void {
     this.#link.forget(this);
     this.#finish(undefined, this.#link.failure(thrown));
@@ -45,7 +45,7 @@ export class Attempt implements ResponseEnd {
     this.#finish(undefined, error);
   }
 
-  /** Whatever still comes is ignored. */
+  /** Ends the attempt and ignores any later result. */
   abandon(): void {
     this.#link.forget(this);
     this.#finish(undefined, undefined);

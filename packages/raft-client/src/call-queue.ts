@@ -2,11 +2,11 @@ import type { Call } from './call.js';
 
 const TIDY_AT_LEAST = 1024;
 
-/** Calls that wait to be sent, in the order in which they were made; one that is tried again is back in its place. */
+/** Calls waiting to be sent, in the order they were made. A retried call returns to its original position. */
 export class CallQueue {
   #calls: Call[] = [];
   #first = 0;
-  /** Settled calls are dropped when it becomes this long, so that it stays in proportion to those that wait. */
+  /** The length at which settled calls are pruned, which keeps the array proportional to the waiting calls. */
   #tidyAt = TIDY_AT_LEAST;
 
   get isEmpty(): boolean {
@@ -28,14 +28,14 @@ export class CallQueue {
     this.#tidyAt = Math.max(TIDY_AT_LEAST, 2 * this.#calls.length);
   }
 
-  /** The first call that still waits. */
+  /** Removes and returns the first unsettled call. */
   shift(): Call | undefined {
     if (this.isEmpty) return undefined;
-    // Mostly it is the only one, and must not stay in memory until the next thousand have passed.
+    // Usually there is only one call. Pop it, so that it does not stay in memory until the next pruning.
     return this.#first === this.#calls.length - 1 ? this.#calls.pop() : this.#calls[this.#first++];
   }
 
-  /** All that still wait. */
+  /** Removes and returns all unsettled calls. */
   drain(): Call[] {
     this.#tidy();
     const calls = this.#calls;

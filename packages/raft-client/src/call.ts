@@ -24,10 +24,10 @@ export interface CallTerms {
   readonly tracestate?: string | undefined;
 }
 
-/** What is answered to a request. Of a write, `value` is missing if only the commit was waited for. */
+/** The response type of a request. A write's response has no `value` if it waited only for the commit. */
 export type ResponseTo<T extends ServiceRequest> = Extract<ServiceResponse, { type: T['type'] }>;
 
-/** Who hears of the end of a call, as a promise would. */
+/** Receives the result of a call, like the resolvers of a promise. */
 export interface CallEnd<A = ServiceResponse, R = ServiceRequest> {
   /** If it throws, `reject` gets the error. */
   resolve(answer: A): void;
@@ -35,28 +35,28 @@ export interface CallEnd<A = ServiceResponse, R = ServiceRequest> {
   reject(error: unknown, request: R): void;
 }
 
-/** Keeps count of calls. */
+/** Tracks pending calls. */
 export interface CallKeeper {
-  /** Called before its caller hears of the end. */
+  /** Called before the caller is notified of the result. */
   settled(call: Call): void;
 }
 
-/** Takes a call to whoever is to answer it. */
+/** Routes a call to the node that should serve it. */
 export interface Dispatcher {
   dispatch(call: Call): void;
 }
 
-/** Is told when nothing more will come of an attempt: with the error if it failed and its caller still waits, else without. */
+/** Called when an attempt ends. `error` is set only if the attempt failed and the call is not settled yet. */
 export type Ended<L = Link> = (call: Call, link: L, error: RaftError | undefined) => void;
 
-/** What a caller asked for, through all its attempts. It is settled once. */
+/** A caller's request across all its attempts. It is settled once. */
 export class Call implements AttemptOwner {
   readonly request: ServiceRequest;
-  /** Of its payload. */
+  /** The payload size. */
   readonly bytes: number;
   /** Calls are sent in the order of their numbers. */
   readonly number: number;
-  /** When it is over, by the clock of the client. */
+  /** When the call times out, on the client's clock. */
   readonly deadline: number;
   readonly signal: AbortSignal | undefined;
   readonly traceparent: string | undefined;
@@ -65,22 +65,22 @@ export class Call implements AttemptOwner {
   readonly repeatable: boolean;
   readonly #end: CallEnd;
   readonly #keeper: CallKeeper;
-  /** Among the deadlines of its keeper. */
+  /** The position in the tracker's deadline structure. */
   place = 0;
-  /** Decides whether a stand-in of the leader may get it. By default its own request. */
+  /** The request that decides whether a stand-in for the leader may receive the call. Default: `request`. */
   routedAs: LeaderRequest;
   failures = 0;
   lastError: RaftError | undefined;
-  /** If a node failed for reasons of its own. */
+  /** The address of a node that failed the call for a reason local to that node. */
   failedAt: string | undefined;
   /** Set while an attempt is under way. */
   attempt: Attempt | undefined;
-  /** Of the last attempt. */
+  /** The link of the last attempt. */
   #link: Link | undefined;
   #ended: Ended | undefined;
   #pause: { readonly timer: Timer; readonly goOn: () => void } | undefined;
   #session: Session | undefined;
-  /** Its number in the session. */
+  /** The sequence number in the session. */
   #sequence = 0;
   #mayBeApplied = false;
   #settled = false;
@@ -122,12 +122,12 @@ export class Call implements AttemptOwner {
     return this.#settled;
   }
 
-  /** The one that it has a place in. */
+  /** The session in which the call holds a sequence number. */
   get session(): Session | undefined {
     return this.#session;
   }
 
-  /** Takes a place in a session until it is settled or leaves. */
+  /** Holds a sequence number of the session until the call is settled or leaves. */
   enter(session: Session): void {
     this.#session = session;
     this.#sequence = session.begin(this);
@@ -139,7 +139,7 @@ export class Call implements AttemptOwner {
     session?.end(this.#sequence);
   }
 
-  /** Sends it once. */
+  /** Starts one attempt. */
   send(link: Link, options: CallOptions, ended: Ended): void {
     const { request } = this;
     const session = this.#session;
@@ -162,20 +162,20 @@ export class Call implements AttemptOwner {
     return this.#mayBeApplied;
   }
 
-  /** What is known of its effect if it ends without an answer. A read has none. */
+  /** The outcome to report if the call ends without a response. Always `not_applied` for a read. */
   get outcome(): Outcome {
     const mayBe = this.#mayBeApplied || this.attempt !== undefined;
     return mayHaveEffect(this.request) && mayBe ? 'unknown' : 'not_applied';
   }
 
-  /** An attempt has failed, and another may follow. */
+  /** Records a failed attempt. Another may follow. */
   failed(error: RaftError): void {
     this.failures++;
     this.lastError = error;
     if (error.outcome === 'unknown') this.#mayBeApplied = true;
   }
 
-  /** Goes on after a pause, unless it is settled meanwhile. */
+  /** Calls back after `delay`, unless the call is settled first. */
   pause(clock: Clock, delay: number, goOn: () => void): void {
     const timer = clock.setTimer(delay, () => this.hurry());
     this.#pause = { timer, goOn };
@@ -204,7 +204,8 @@ export class Call implements AttemptOwner {
   }
 
   /**
-   * Ends it because nobody can answer it. `error` speaks of the last attempt alone: an earlier one may have been applied all the same.
+   * Fails the call for good. `error` describes only the last attempt, so its outcome becomes `unknown` if an earlier
+   * attempt may have been applied.
    */
   giveUp(error: RaftError): void {
     const { code, message, retryable, outcome } = error;

@@ -1,4 +1,4 @@
-/** Whether an app keeps up: what it has not applied of what was known to be committed some time ago. */
+/** Detects an app that takes too long to apply committed entries. */
 export class ApplyLag {
   readonly #limit: number;
   #target = 0;
@@ -9,7 +9,7 @@ export class ApplyLag {
     this.#limit = limit;
   }
 
-  /** Looks now; what is wrong, if something is. The more often it is asked, the sooner it notices. */
+  /** Describes the lag if it exceeds the limit. The more often this is called, the sooner it detects a lag. */
   problem(now: number, applied: number, committed: number): string | undefined {
     if (applied >= this.#target) {
       this.#target = committed;

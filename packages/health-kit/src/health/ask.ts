@@ -20,8 +20,9 @@ export interface AskHealth {
 const MAX_REPORT = 64 * 1024;
 
 /**
- * What a server on this machine says of itself. Its certificate may be of any name: who is asked is known by the address.
- * @throws {UnavailableError} where nobody answers.
+ * Requests the health report of a server on this machine. The name in its certificate is not checked: the address
+ * identifies the server.
+ * @throws {UnavailableError} if the server does not respond.
  */
 export async function askHealth({
   url,

@@ -1,19 +1,19 @@
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
 
 /**
- * A linearizable read that the app answers whatever it holds, and cheaply: it comes back once this node has applied everything that
- * was committed when it was asked.
+ * A cheap linearizable read that succeeds in any state of the app. It resolves once this node has applied everything
+ * that was committed when the read began.
  */
 export type Barrier = (
   group: RaftGroup,
   options: { readonly signal: AbortSignal; readonly timeout: number },
 ) => Promise<unknown>;
 
-/** One read may take this long, and after a failure there is this pause. Milliseconds. */
+/** The timeout of one read, and the delay after a failed one. */
 const EACH_MS = 5_000;
 const PAUSE_MS = 100;
 
-/** Whether a node has what the cluster had committed when the node came to know its present leader. */
+/** Tracks whether a node has applied all entries that were committed when it learned of its current leader. */
 export class CatchUp {
   readonly #group: RaftGroup;
   readonly #barrier: Barrier;
@@ -32,7 +32,7 @@ export class CatchUp {
     return this.#isDone;
   }
 
-  /** To be called whenever the leader may be another one. */
+  /** Call whenever the leader may have changed. */
   look(): void {
     const { leader, term } = this.#group.status();
     const leadership = leader === undefined ? undefined : `${leader} ${term}`;

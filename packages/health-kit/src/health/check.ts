@@ -1,24 +1,24 @@
-/** One thing that was looked at. */
+/** The result of one health check. */
 export interface CheckResult {
   readonly name: string;
-  /** What is wrong, for people; undefined where nothing is. */
+  /** A readable description of the failure. Undefined if the check passed. */
   readonly problem: string | undefined;
-  /** The whole passes also where this has a problem. */
+  /** If true, a problem is only a warning and does not fail the endpoint. */
   readonly isNote?: boolean;
 }
 
-/** Whether nothing is wrong but what is only to be seen to. */
+/** Whether all checks passed, ignoring warnings. */
 export function isPassed(results: readonly CheckResult[]): boolean {
   return results.every(({ problem, isNote }) => problem === undefined || isNote === true);
 }
 
-/** Something of the app that is looked at whenever somebody asks: returns what is wrong, or undefined. Must be quick. */
+/** A check of the app, run on every health request. `problem` returns undefined if it passes, and must be quick. */
 export interface Check {
   readonly name: string;
   problem(): string | undefined;
 }
 
-/** All checks as text, a line each, as Kubernetes' own servers tell them. */
+/** Formats the results with one line per check, as Kubernetes' own servers do. */
 export function checkReport(endpoint: string, results: readonly CheckResult[]): string {
   const lines = results.map(({ name, problem, isNote }) =>
     problem === undefined

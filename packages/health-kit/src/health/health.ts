@@ -5,12 +5,12 @@ import type { Check, CheckResult } from './check.js';
 import { type CheckedGroup, type Placement, placedResults } from './placement.js';
 
 export interface HealthOptions {
-  /** Of the app, beside those of the host. A failed one of `live` says that a restart helps. */
+  /** The app's checks, in addition to the host's. A failed `live` check means that a restart helps. */
   readonly live?: readonly Check[];
   readonly ready?: readonly Check[];
-  /** Shown with those of `ready`: somebody should see to a failed one, and the server is as ready as without it. */
+  /** Warnings, listed with the `ready` checks. A failed one needs attention but does not affect readiness. */
   readonly notes?: readonly Check[];
-  /** Milliseconds that the app may need for what is committed. Default: 5,000. */
+  /** Milliseconds that the app may take to apply a committed entry. Default: 5,000. */
   readonly maxApplyLag?: number;
 }
 
@@ -25,8 +25,8 @@ const DEFAULT_MAX_APPLY_LAG = 5_000;
 const ok = (name: string): CheckResult => ({ name, problem: undefined });
 
 /**
- * Whether a server is alive, and whether it is ready for calls. Exists before the host does, so that a server which still looks for
- * its cluster can say so.
+ * The liveness and readiness of a server. It is created before the host, so that a server can report that it is still
+ * discovering its cluster.
  */
 export class Health implements Disposable {
   readonly #options: HealthOptions;
@@ -53,7 +53,7 @@ export class Health implements Disposable {
       host.events.on('state', ({ group }) => {
         this.#watched.get(group)?.catchUp.look();
       }),
-      // A group that ends because somebody wants it to is no reason to be unwell.
+      // A group that is stopped on purpose does not make the host unhealthy.
       host.events.on('groupChanged', ({ group: id, change }) => {
         this.#watched.get(id)?.catchUp.stop();
         this.#watched.delete(id);
@@ -65,24 +65,24 @@ export class Health implements Disposable {
     };
   }
 
-  /** From now on it is not ready any more: it is about to end. */
+  /** Reports the server as not ready from now on, because it is shutting down. */
   drain(): void {
     this.#isDraining = true;
   }
 
-  /** Whether the process is of use. Where it is not, a restart is what helps. */
+  /** The liveness checks. If one fails, the process needs a restart. */
   live(): CheckResult[] {
     const failures = [...this.#watched.values()].map(({ group }) => group.failure);
     const storage = failures.find((failure) => failure instanceof StorageFailedError);
     return [
-      // Who answers has a loop that turns.
+      // A response proves that the event loop runs.
       ok('event-loop'),
       { name: 'storage', problem: storage?.message },
       ...results(this.#options.live),
     ];
   }
 
-  /** Whether calls are welcome here: this node knows a leader for each of its groups, and has what that had committed. */
+  /** The readiness checks: this node knows a leader for each of its groups, and has caught up with that leader. */
   ready(): CheckResult[] {
     const checks: CheckResult[] = [
       { name: 'shutdown', problem: this.#isDraining ? 'the server is about to end' : undefined },

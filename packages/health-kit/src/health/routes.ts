@@ -3,7 +3,7 @@ import type { HttpAnswer, HttpRequest, Route } from '../http/route.js';
 import { type CheckResult, checkReport, isPassed } from './check.js';
 import type { Health } from './health.js';
 
-/** `/livez` and `/readyz`: 200 or 503; every check as text where one has failed, or where `?verbose` asks for it. */
+/** `/livez` and `/readyz`, which respond with 200 or 503. The body lists all checks on failure or with `?verbose`. */
 export function healthRoutes(health: Health): Route[] {
   return [route('livez', () => health.live()), route('readyz', () => health.ready())];
 }
@@ -13,7 +13,7 @@ function route(endpoint: string, look: () => readonly CheckResult[]): Route {
     method: 'GET',
     path: `/${endpoint}`,
     handle: async ({ query }: HttpRequest): Promise<HttpAnswer> => {
-      // Behind everything that waits for its turn: where the loop does not turn, there is no answer.
+      // Queue behind pending work, so that a stalled event loop produces no response.
       await nextTurn();
       const results = look();
       const passes = isPassed(results);

@@ -2,14 +2,14 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 
 export interface ListenAddress {
   readonly host: string;
-  /** 0: one that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
 }
 
 const LOOPBACK = '127.0.0.1';
 
 /**
- * `host:port`, `[::1]:port`, or a port alone, which is of the loopback interface: whoever wants others to connect says so.
+ * Parses `host:port`, `[::1]:port`, or a bare port. A bare port means loopback, so remote access must be explicit.
  * @throws {InvalidArgumentError}
  */
 export function listenAddress(text: string): ListenAddress {
@@ -20,7 +20,7 @@ export function listenAddress(text: string): ListenAddress {
   return { host: bracketed ?? plain ?? LOOPBACK, port };
 }
 
-/** Where this machine reaches what listens there. */
+/** The URL at which this machine reaches a server that listens on the address. */
 export function localUrl({ host, port }: ListenAddress, isTls: boolean): string {
   const reached = host === '0.0.0.0' ? LOOPBACK : host === '::' ? '::1' : host;
   return `${isTls ? 'https' : 'http'}://${reached.includes(':') ? `[${reached}]` : reached}:${port}`;

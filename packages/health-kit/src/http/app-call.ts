@@ -9,7 +9,7 @@ import {
   RaftError,
 } from '@lolraft/raft-core';
 
-/** What is used of a request; an HTTP server's own has more. */
+/** The parts of an HTTP request that `answerAppCall` uses. */
 export interface AppRequest {
   readonly path: string;
   readonly query: URLSearchParams;
@@ -23,10 +23,10 @@ export interface JsonAnswer {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** What a caller is told of a failure, as JSON. */
+/** The JSON body of an error response. */
 export interface FailureBody {
   readonly code: string;
-  /** For people. */
+  /** Human-readable. */
   readonly message: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
@@ -34,16 +34,16 @@ export interface FailureBody {
 }
 
 export interface AppCallOptions<R extends AppRequest, A = JsonAnswer> {
-  /** Where a node of the cluster takes HTTP requests, such as `https://one.example:8443`; undefined where that is not known. */
+  /** The HTTP address of a node, such as `https://one.example:8443`. Undefined if unknown. */
   readonly leaderUrl?: ((leader: LeaderHint) => string | undefined) | undefined;
   /**
-   * Asks the leader, at its HTTP address, in the name of the caller. Undefined where that cannot be: then, and without it, the caller is
-   * sent there.
+   * Forwards the request to the leader's HTTP address on behalf of the caller. If this is absent or returns undefined,
+   * the caller is redirected instead.
    */
   readonly passOn?: ((url: string, request: R) => Promise<A> | undefined) | undefined;
-  /** Lets the caller do this, or throws an `UNAUTHENTICATED` or `PERMISSION_DENIED` error. Without it everybody may do everything. */
+  /** Throws `UNAUTHENTICATED` or `PERMISSION_DENIED` unless the caller has the role. Default: allows everything. */
   readonly authorize?: ((role: AccessRole, request: R) => MaybePromise<void>) | undefined;
-  /** The app's own errors; undefined for all others. */
+  /** Maps the app's own errors to a response. Returns undefined for other errors. */
   readonly failureOf?:
     | ((error: unknown) => { readonly status: number; readonly body: FailureBody } | undefined)
     | undefined;
@@ -70,9 +70,9 @@ export function json(status: number, value: unknown, headers: Readonly<Record<st
 }
 
 /**
- * Answers one request for what an app does, if its caller may have that done. Where only the leader can do it, the leader is asked in
- * the name of the caller; who cannot be spoken for is sent there. Failures are answers too: only what is a bug is thrown.
- * @param handle is given a function that asks for another role, where what is asked for needs more than it seemed.
+ * Authorizes and handles one request to an app. A request that needs the leader is forwarded if possible, and
+ * redirected otherwise. Failures become responses: only bugs are thrown.
+ * @param handle receives a function that checks a further role, for requests that turn out to need one.
  */
 export async function answerAppCall<R extends AppRequest, A = JsonAnswer>(
   request: R,
@@ -90,12 +90,12 @@ export async function answerAppCall<R extends AppRequest, A = JsonAnswer>(
     const url = leader === undefined ? undefined : leaderUrl?.(leader);
     const passed = url === undefined ? undefined : passOn?.(url, request);
     if (passed === undefined) return failure(error, request, options);
-    // A leader that is not reached has mostly ended: to send the caller there would not help, and to wait does.
+    // An unreachable leader is usually down, so the caller should retry later instead of being redirected to it.
     return passed.catch((lost: unknown) => failure(lost, request, options));
   }
 }
 
-/** Why a caller may not do what needs this role; undefined where it may. Asked before much of its request is read. */
+/** The error response if the caller lacks the role, otherwise undefined. Call it before reading a large body. */
 export async function refuseAppCall<R extends AppRequest, A>(
   request: R,
   role: AccessRole,
@@ -114,8 +114,9 @@ async function authorize<R extends AppRequest, A>(
   role: AccessRole,
   options: AppCallOptions<R, A>,
 ): Promise<void> {
-  // A browser sends what a page asks for also to servers that the page has no business with, such as one for development on the
-  // same machine, and says so. The page cannot read the answer, but a change would be made. It has no token to show.
+  // Prevents cross-site request forgery. A page can make the browser send a request to any server, such as a local
+  // development server. The page cannot read the response, but a write would take effect. The browser marks such
+  // requests, and they carry no token.
   if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === undefined)
     throw new PermissionDeniedError('pages of other sites may change nothing here');
   await options.authorize?.(role, request);
@@ -128,8 +129,8 @@ function isCrossOrigin({ headers: { 'sec-fetch-site': site, origin, host } }: Ap
 }
 
 /**
- * An error as JSON: `code`, `message`, `outcome` and `retryable`, the app's own with `details`. A node that does not lead sends the
- * caller to the leader's HTTP address, where that is known.
+ * Converts an error to JSON: `code`, `message`, `outcome`, `retryable`, and `details` for the app's own errors.
+ * `NotLeaderError` becomes a redirect if the leader's HTTP address is known.
  */
 function failure<R extends AppRequest, A>(
   error: unknown,
@@ -157,7 +158,7 @@ function failure<R extends AppRequest, A>(
   );
 }
 
-/** Servers give the path as it was sent, or decoded: nothing in it may end a header. */
+/** Escapes the path for use in a header. Servers may supply it raw or decoded, so it can contain line breaks. */
 function encodedPath(path: string): string {
   return path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%]/gu, (one) => encodeURIComponent(one));
 }

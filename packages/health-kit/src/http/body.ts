@@ -5,7 +5,7 @@ function tooLarge(maxBytes: number): HttpError {
   return new HttpError(413, maxBytes === 0 ? 'no body is taken here' : `the body is over ${maxBytes} bytes`);
 }
 
-/** Bytes that the body of a request may have: as it says, or else as many as are taken. @throws {HttpError} 413 */
+/** The declared length of a request body, or `maxBytes` if there is none. @throws {HttpError} 413 */
 export function announcedBytes(bodyBytes: number | undefined, maxBytes: number): number {
   if (bodyBytes === undefined ? maxBytes === 0 : bodyBytes > maxBytes) throw tooLarge(maxBytes);
   return bodyBytes ?? maxBytes;
@@ -17,13 +17,13 @@ export function bodyBytesOf({ headers }: IncomingMessage): number | undefined {
 }
 
 /**
- * The whole body. One that is too large is not read to its end; the connection ends with the answer then.
+ * Reads the complete body. Reading stops if it is too large, and the connection then closes after the response.
  * @throws {HttpError} 413
  */
 export async function readBody(message: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
   if (bodyBytesOf(message) === 0) return new Uint8Array(0);
   const endedEarly = (): HttpError => new HttpError(400, 'the body ended early');
-  // Its caller left while nobody listened.
+  // The client disconnected before the listeners were attached.
   if (message.destroyed) throw endedEarly();
   const chunks: Buffer[] = [];
   let size = 0;

@@ -3,14 +3,14 @@ import type { Server as TlsServer } from 'node:https';
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 
-/** How every connection of HTTP/2 begins (RFC 9113, section 3.4), as far as that tells it from HTTP/1. */
+/** Enough of the HTTP/2 connection preface (RFC 9113, section 3.4) to distinguish it from HTTP/1. */
 const PREFACE = 'PRI';
-/** Milliseconds until a connection has to have said something. */
+/** How long a new connection may be idle before it has sent its first bytes. */
 const SILENCE_MS = 10_000;
 
 /**
- * Has the connections of a server that speak HTTP/2 go to somebody else, so that both are served on one port. With TLS, both sides have
- * agreed on it; without, the first bytes tell.
+ * Hands a server's HTTP/2 connections to `take`, so that HTTP/1 and HTTP/2 share a port. The protocol is detected by
+ * ALPN with TLS, and by the first bytes without.
  */
 export function divertHttp2(server: Server | TlsServer, take: (socket: Socket) => void): void {
   const event = 'setSecureContext' in server ? 'secureConnection' : 'connection';
@@ -26,14 +26,14 @@ export function divertHttp2(server: Server | TlsServer, take: (socket: Socket) =
   });
 }
 
-/** Calls with the first characters, which are still to be read from the socket. */
+/** Passes the socket's first characters to the callback without consuming them. */
 function peek(socket: Socket, tell: (head: string) => void): void {
   const end = (): void => void socket.destroy();
   const look = (): void => {
     const head = socket.read() as Buffer | null;
     if (head === null) return;
     socket.unshift(head);
-    // One that sends its letters one by one is asked again when the next one comes.
+    // Too few bytes to decide: wait for more.
     if (head.length < PREFACE.length && PREFACE.startsWith(head.toString('latin1'))) return;
     socket.off('readable', look);
     socket.off('end', end);

@@ -12,7 +12,7 @@ export interface RawHttpRequest {
   readonly target: string;
   readonly headers: IncomingHttpHeaders;
   readonly socket: Socket;
-  /** The length of the body; undefined if the client has not said it. */
+  /** The length of the body. Undefined if the client has not declared it. */
   readonly bodyBytes: number | undefined;
   /** Is called only if `bodyBytes` is within the route's limit. */
   readonly readBody: (maxBytes: number) => Promise<Uint8Array>;
@@ -32,11 +32,11 @@ export interface RawHttpResponse {
 }
 
 export interface ResponderOptions {
-  /** A route failed in a way that it does not tell its caller. */
+  /** Receives unexpected errors of routes, whose details are hidden from the client. */
   readonly onError?: (error: unknown) => void;
   /** While this returns true, a path without a route gets 503 instead of 404: its route may still be mounted. */
   readonly isStarting?: () => boolean;
-  /** The response to what the server refuses by itself, and to an `HttpError`. Default: the message as plain text. */
+  /** Builds the response for an `HttpError`, including the server's own. Default: the message as plain text. */
   readonly errorAnswer?: (error: HttpError) => HttpAnswer;
   /**
    * Sees each request first, and returns more headers for its response. With it, `OPTIONS` gets 200 at any path.
@@ -48,7 +48,7 @@ export interface ResponderOptions {
 const DEFAULT_ROUTE_MS = 10_000;
 /** Larger bodies are read only if their route admits them. */
 const SMALL_BODY_BYTES = 64 * 1024;
-/** Of larger bodies that are being read or answered; one is taken whatever its size. */
+/** The limit on the total size of large bodies in progress. A single body is accepted whatever its size. */
 const MAX_BODIES_BYTES = 64 * 1024 * 1024;
 const NO_BODY = new Uint8Array(0);
 const PREFLIGHT: HttpAnswer = { status: 200, body: NO_BODY };
@@ -60,7 +60,7 @@ export class Responder {
   /** The abort controllers of the requests that routes work on. */
   readonly #running = new Set<AbortController>();
   #isClosing = false;
-  /** Of large bodies, see `MAX_BODIES_BYTES`. */
+  /** The total size of large bodies in progress. See `MAX_BODIES_BYTES`. */
   #bodyBytes = 0;
 
   constructor(routes: readonly Route[], options: ResponderOptions) {
@@ -92,7 +92,9 @@ export class Responder {
     return cors === undefined ? response : { ...response, headers: { ...response.headers, ...cors } };
   }
 
-  /** The response to an error. One that is no `HttpError` is reported, and the client gets no details. */
+  /**
+   * Converts an error to a response. Anything but an `HttpError` goes to `onError`, and the client gets no details.
+   */
   failure(error: unknown, method: string): RawHttpResponse {
     const told = error instanceof HttpError ? error : new HttpError(500, 'internal error');
     if (told !== error) this.#options.onError?.(error);
@@ -141,7 +143,7 @@ export class Responder {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_resolve, reject) => {
       timer = setTimeout(() => {
-        // First, since whoever hears of the end may answer at once.
+        // Reject first: an abort listener may make the route respond at once.
         reject(new HttpError(503, 'it takes too long'));
         ended.abort();
       }, route.timeout ?? DEFAULT_ROUTE_MS);
@@ -156,7 +158,7 @@ export class Responder {
 }
 
 function targetOf(url: string): URL {
-  // Only what is relative to this server: a proxy's requests are for others.
+  // Accept only paths: an absolute URL is meant for a proxy.
   if (!url.startsWith('/') || !URL.canParse(url, 'http://localhost'))
     throw new HttpError(400, 'no path of this server');
   return new URL(`http://localhost${url}`);

@@ -5,27 +5,27 @@ import type { MaybePromise } from '@lolraft/raft-core';
 
 export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-/** What a route is given. */
+/** The request that a route receives. */
 export interface HttpRequest {
   readonly method: HttpMethod;
   readonly path: string;
-  /** What stands in the place of each `:name` of the route's path, decoded. */
+  /** The decoded value of each `:name` in the route's path. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
   readonly headers: IncomingHttpHeaders;
-  /** Whole; empty unless the route takes one. */
+  /** The complete body. Empty unless the route accepts one. */
   readonly body: Uint8Array;
-  /** Fires when the caller has gone, the server closes, or the route's time is over: nobody reads the answer any more. */
+  /** Aborts when the client disconnects, the server closes, or the route times out. */
   readonly signal: AbortSignal;
   /** The same object for all requests of one connection, for limits that each connection has. */
   readonly connection?: object;
   /** Address of the caller. */
   readonly remote: string;
-  /** That the caller has shown, and an authority of ours has signed; undefined without TLS, or where none was asked for. */
+  /** The client's certificate, if a trusted CA has signed it. Undefined without TLS, or if none was requested. */
   readonly certificate: PeerCertificate | undefined;
   /**
-   * Only if requests share a connection, as over HTTP/2: waits until that can hold a response of so many bytes.
-   * Resolves to false if the request has ended first.
+   * Present only if requests share a connection, as over HTTP/2. Waits until the connection can buffer a response of
+   * `bytes`. Resolves to false if the request ends first.
    */
   readonly reserve?: ((bytes: number) => Promise<boolean>) | undefined;
 }
@@ -36,30 +36,30 @@ export interface HttpAnswer {
   /** Default: `text/plain; charset=utf-8`. */
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Writes what follows `body`, whenever it comes, and ends it. It closes if the caller has gone, or the server does. */
+  /** Streams the rest of the response after `body`, and ends it. `to` closes if the client or the server does. */
   readonly stream?: (to: Writable) => void;
 }
 
-/** One thing that can be asked for. */
+/** The handler of one method and path. */
 export interface Route {
-  /** A GET route answers HEAD too. */
+  /** A GET route also serves HEAD. */
   readonly method: HttpMethod;
   /** `/locks/:name`: a segment that begins with a colon is a parameter. */
   readonly path: string;
   /** Largest body, in bytes. Default: 0, a request with a body is refused before it is read. */
   readonly maxBodyBytes?: number;
-  /** Milliseconds until the caller gets 503, whatever becomes of the work. Default: 10,000. */
+  /** Milliseconds until the client gets 503, even if the handler is still running. Default: 10,000. */
   readonly timeout?: number;
   /**
-   * Asked before a body of over 64 KiB is read, which is empty then: an answer refuses it, so that it costs nothing. Smaller ones
-   * `handle` has to refuse, which is given all that pass.
+   * Called before a body of over 64 KiB is read, with an empty `body`. Return a response to refuse the request without
+   * reading it. Smaller requests skip this, so `handle` must check every request itself.
    */
   admit?(request: HttpRequest): MaybePromise<HttpAnswer | undefined>;
-  /** @throws {HttpError} for an answer; anything else is a fault of the server, and the caller gets 500 without details. */
+  /** @throws {HttpError} to send an error response. Any other error results in 500 without details. */
   handle(request: HttpRequest): MaybePromise<HttpAnswer>;
 }
 
-/** A failure that a caller is told as it is. */
+/** An error whose status and message are sent to the client. */
 export class HttpError extends Error {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;

@@ -13,19 +13,19 @@ interface Compiled {
 
 const isParameter = (segment: string): boolean => segment.startsWith(':');
 
-/** Two paths that could be the same one. */
+/** The path without parameter names. Routes of the same shape match the same paths. */
 const shape = ({ segments }: Compiled): string => segments.map((s) => (isParameter(s) ? ':' : s)).join('/');
 
 /** Finds the route of a request, by the segments of its path. */
 export class Router {
   #routes: readonly Compiled[] = [];
 
-  /** @throws {InvalidArgumentError} where two routes are for the same requests. */
+  /** @throws {InvalidArgumentError} if two routes match the same requests. */
   constructor(routes: readonly Route[]) {
     this.add(routes);
   }
 
-  /** All of them, or none. @throws {InvalidArgumentError} where two routes are for the same requests. */
+  /** Adds all routes or none. @throws {InvalidArgumentError} if two routes match the same requests. */
   add(routes: readonly Route[]): void {
     const all = [...this.#routes, ...routes.map((route) => ({ route, segments: route.path.split('/') }))];
     const known = new Set<string>();
@@ -40,7 +40,7 @@ export class Router {
 
   /**
    * Literal segments win over parameters.
-   * @throws {HttpError} 404, or 503 if `isStarting` holds; 405 with the methods that there are.
+   * @throws {HttpError} 404, or 503 if `isStarting` returns true; 405 with the allowed methods.
    */
   find(method: string, path: string, isStarting?: () => boolean): Match {
     const segments = decoded(path);

@@ -25,40 +25,43 @@ export interface HttpServerOptions extends ResponderOptions {
   readonly listen: string;
   readonly routes: readonly Route[];
   readonly tls?: HttpTls;
-  /** Connections at a time; one more is closed at once. Default: 256. */
+  /** The limit on concurrent connections. Further ones are closed at once. Default: 256. */
   readonly maxConnections?: number;
-  /** Takes the connections that speak HTTP/2, of which this server knows nothing. They count among its connections. */
+  /** Receives HTTP/2 connections, which this server does not serve itself. They count towards `maxConnections`. */
   readonly onHttp2?: (socket: Socket) => void;
   /**
-   * Takes the connections that ask for WebSocket, and has to end them before this server closes.
-   * @param head What was read behind the request.
-   * @throws {HttpError} to refuse one.
+   * Receives WebSocket upgrades, and must end their connections before this server closes.
+   * @param head The bytes already read after the request.
+   * @throws {HttpError} to refuse the upgrade.
    */
   readonly onWebSocket?: (request: IncomingMessage, head: Buffer) => void;
 }
 
 const DEFAULT_MAX_CONNECTIONS = 256;
-/** How long answers that are on their way may take once the server is to close. */
+/** How long responses in flight may take once the server is closing. */
 const CLOSE_MS = 1_000;
 
-/** A caller that is slow, silent or too talkative costs no more than this. Milliseconds, bytes, and requests. */
+/** Bounds the cost of slow, idle or oversized requests. Milliseconds and bytes. */
 const LIMITS = {
   headersTimeout: 5_000,
   requestTimeout: 15_000,
-  // Longer than the 60 seconds for which load balancers keep idle connections: who closes first must not be this side.
+  // Load balancers keep idle connections for 60 seconds, and this side must not close first.
   keepAliveTimeout: 75_000,
   maxHeaderSize: 16 * 1024,
   connectionsCheckingInterval: 1_000,
 } as const satisfies ServerOptions;
-/** No permission for the port, and names that are none: waiting does not help. */
+/** Listen errors that a retry cannot fix: no permission for the port, or an invalid host. */
 const LASTING = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
-/** The memory of the pipelined requests that wait on one connection, of a request, and of a header's name or value. */
+/**
+ * The memory limit for pipelined requests waiting on one connection, and the estimated overhead of a request and of a
+ * header name or value.
+ */
 const MAX_WAITING_BYTES = 32 * 1024;
 const REQUEST_BYTES = 1024;
 const TEXT_BYTES = 32;
 
-/** A small HTTP server for routes that answer with a whole text: health, metrics, and what an app adds to them. */
+/** A small HTTP server for health, metrics, and an app's own routes. */
 export class HttpServer implements AsyncDisposable {
   readonly #server: Server | TlsServer;
   readonly #responder: Responder;
@@ -111,14 +114,14 @@ export class HttpServer implements AsyncDisposable {
     // Also for failed TLS handshakes, which get no response.
     if (errorAnswer !== undefined) this.#server.on('clientError', (error, socket) => this.#refuse(error, socket));
     this.#server.maxConnections = maxConnections ?? DEFAULT_MAX_CONNECTIONS;
-    // None is left out in silence: `maxHeaderSize` bounds them all.
+    // Never drop headers silently. `maxHeaderSize` bounds their total size.
     this.#server.maxHeadersCount = 0;
     this.#server.maxRequestsPerSocket = MAX_REQUESTS_PER_SOCKET;
   }
 
   /**
-   * @throws {InvalidArgumentError} where the options make no sense, or nobody could ever listen there.
-   * @throws {UnavailableError} where the address is taken, or is not there yet.
+   * @throws {InvalidArgumentError} if the options are invalid, or the address can never be bound.
+   * @throws {UnavailableError} if the address is in use or not available yet.
    */
   static async start(options: HttpServerOptions): Promise<HttpServer> {
     const address = listenAddress(options.listen);
@@ -137,7 +140,7 @@ export class HttpServer implements AsyncDisposable {
     return http;
   }
 
-  /** Where this machine reaches it. */
+  /** The URL at which this machine reaches the server. */
   get url(): string {
     return this.#url;
   }
@@ -150,7 +153,7 @@ export class HttpServer implements AsyncDisposable {
     return this.#isLoopback && !this.#isTls && isBrowserAtDnsName(headers);
   }
 
-  /** Answers for these too, from now on. @throws {InvalidArgumentError} where one of them is there already. */
+  /** Adds routes. @throws {InvalidArgumentError} if one of them already exists. */
   mount(routes: readonly Route[]): void {
     this.#responder.mount(routes);
   }
@@ -161,7 +164,7 @@ export class HttpServer implements AsyncDisposable {
     this.#server.setSecureContext(secureOptions(tls));
   }
 
-  /** Answers what has begun, for a moment, and ends every connection. Idempotent. */
+  /** Gives requests in flight a short grace period, then closes all connections. Idempotent. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
@@ -190,7 +193,7 @@ export class HttpServer implements AsyncDisposable {
 
   /** Responds to a request that Node's parser has refused. */
   #refuse(error: NodeJS.ErrnoException, socket: Duplex): void {
-    // More of the same request.
+    // A further error for a request that was already refused.
     if (socket.writableEnded) return;
     const hasBegun = [...(this.#responding.get(socket) ?? [])].some(({ headersSent }) => headersSent);
     const isHttp = /^(HPE_|ERR_HTTP_)/.test(error.code ?? '');
@@ -198,7 +201,10 @@ export class HttpServer implements AsyncDisposable {
     else endWith(socket, this.#responder.failure(parserFailure(error, LIMITS.maxHeaderSize), 'GET'));
   }
 
-  /** Closes a connection with too many waiting requests: Node's parser would go on reading them. None of them has run. */
+  /**
+   * Defers a pipelined request. Closes the connection if too many are waiting, because Node's parser would keep
+   * reading more. None of the waiting requests has run.
+   */
   #serveLater(message: IncomingMessage, response: ServerResponse): void {
     const { socket, url = '', rawHeaders } = message;
     const bytes = rawHeaders.reduce((sum, { length }) => sum + TEXT_BYTES + length, REQUEST_BYTES + url.length);
@@ -214,7 +220,7 @@ export class HttpServer implements AsyncDisposable {
   }
 
   async #serve(message: IncomingMessage, response: ServerResponse): Promise<void> {
-    // That a caller has gone is no failure of ours.
+    // A client that disconnects is not a server error.
     response.on('error', () => undefined);
     const { method = '', url: target = '', headers, socket } = message;
     const ended = new AbortController();
@@ -239,7 +245,7 @@ export class HttpServer implements AsyncDisposable {
 
 function write(message: IncomingMessage, response: ServerResponse, raw: RawHttpResponse): void {
   if (response.destroyed || response.headersSent) return;
-  // Behind a body that was not read, nothing can follow on this connection.
+  // The connection cannot be reused after an unread body.
   const isCut = !message.complete;
   const { status, headers, body, stream, isLast } = raw;
   response.writeHead(status, { ...headers, ...(isLast || isCut ? { connection: 'close' } : undefined) });
@@ -250,7 +256,7 @@ function write(message: IncomingMessage, response: ServerResponse, raw: RawHttpR
   else response.end(body);
 }
 
-/** A caller that is cut off while it sends may see nothing of its answer: it gets a moment to read that and stop. */
+/** Delays the close so that the client can read the response. A client that is cut off while sending may lose it. */
 function endLate(message: IncomingMessage, response: ServerResponse, body: Uint8Array): void {
   const end = (): void => {
     clearTimeout(timer);

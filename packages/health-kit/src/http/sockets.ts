@@ -3,13 +3,13 @@ import type { Duplex } from 'node:stream';
 import type { RawHttpResponse } from './responder.js';
 import { HttpError } from './route.js';
 
-/** For callers that still send what is not read (milliseconds). */
+/** How long a connection stays open after its last response, for a client that is still sending. */
 export const LINGER_MS = 500;
 
 /** Writes the last response of a connection that Node's HTTP server no longer serves. */
 export function endWith(socket: Duplex, { status, headers, body }: RawHttpResponse): void {
   const fields = Object.entries({ ...headers, connection: 'close' }).map(([name, value]) => `${name}: ${value}\r\n`);
-  // That a caller has gone is no failure of ours.
+  // A client that disconnects is not a server error.
   socket.on('error', () => undefined);
   socket.write(`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\n${fields.join('')}\r\n`);
   socket.end(body);

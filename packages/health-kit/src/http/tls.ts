@@ -7,18 +7,18 @@ export type Pem = string | Uint8Array;
 export interface HttpTls {
   readonly cert: Pem;
   readonly key: Pem;
-  /** Who signs the certificates of callers; needed where they must show one. */
+  /** The CAs that sign client certificates. Required with `requireCertificate`. */
   readonly ca?: Pem | readonly Pem[];
-  /** Whether callers must show a certificate that `ca` has signed. Default: no. */
+  /** Whether clients must present a certificate signed by `ca`. Default: false. */
   readonly requireCertificate?: boolean;
-  /** Whether callers are asked for one, and may come without. Default: no. */
+  /** Whether to request an optional client certificate. Default: false. */
   readonly requestCertificate?: boolean;
 }
 
 const isList = (ca: Pem | readonly Pem[]): ca is readonly Pem[] => Array.isArray(ca);
 const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value : Buffer.from(value));
 
-/** @throws {InvalidArgumentError} where the certificates cannot be used. */
+/** @throws {InvalidArgumentError} if the certificates cannot be used. */
 export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): SecureContextOptions {
   if (requireCertificate === true && ca === undefined)
     throw new InvalidArgumentError('callers cannot be asked for certificates without the authority that signs them');
