@@ -10,34 +10,34 @@ const BEGINNING = [
 ] as const;
 const HEADERS = headerBlock(BEGINNING);
 const SUCCESS = headerBlock([['grpc-status', String(GrpcStatus.OK)]]);
-/** Of a text about a failure, as it is sent: it fits into a frame. */
+/** Limit on the encoded `grpc-message`, so that the trailers fit into one frame. */
 const MAX_TEXT = 8_192;
 const PERCENT = 0x25;
-/** Milliseconds of the units in which callers say how long they wait. */
+/** Milliseconds for each unit of `grpc-timeout`. */
 const UNITS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
-/** The longest that a timer takes. */
+/** The longest delay that `setTimeout` accepts. */
 const MAX_TIMER_MS = 0x7fff_ffff;
 
-/** Writes the answer to one call, until its caller waits no more. */
+/** Writes the response to one call, and tracks the call's deadline. */
 export class GrpcAnswer {
   readonly #stream: Http2Stream;
   readonly #timer: NodeJS.Timeout | undefined;
   #hasBegun = false;
   #hasEnded = false;
 
-  /** @param late Is called if the answer has not ended in time. */
+  /** @param late Called if the deadline passes before the response has ended. */
   constructor(stream: Http2Stream, headers: Headers, late: () => void) {
     this.#stream = stream;
     const patience = patienceOf(headers.get('grpc-timeout'));
     if (patience !== undefined) this.#timer = setTimeout(late, patience);
   }
 
-  /** Whether all is said, even if the caller has not read it: what it still sends does not matter. */
+  /** Whether the response is complete, even if the client has not read it. Further input is then ignored. */
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
 
-  /** Tells the caller that it is served, before there is something to tell. */
+  /** Sends the response headers, unless they have been sent. */
   begin(): void {
     if (!this.#hasBegun) this.#stream.respond(HEADERS);
     this.#hasBegun = true;
@@ -88,7 +88,7 @@ export class GrpcAnswer {
   }
 }
 
-/** @returns milliseconds. */
+/** Parses `grpc-timeout` into milliseconds. Undefined if it is missing, invalid or too long for a timer. */
 function patienceOf(text: string | undefined): number | undefined {
   const [, amount = '', unit = ''] = /^(\d{1,8})([HMSmun])$/.exec(text ?? '') ?? [];
   const milliseconds = Number(amount) * (UNITS[unit] ?? 0);

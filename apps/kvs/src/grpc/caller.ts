@@ -3,7 +3,7 @@ import { type PeerCertificate, TLSSocket } from 'node:tls';
 import type { Headers } from '../http2/headers.js';
 import type { GrpcCaller } from './contract.js';
 
-/** Whoever is at the other end of a connection. */
+/** The client at the other end of a connection. */
 export class Peer {
   readonly #socket: Socket;
   #certificate: PeerCertificate | undefined;
@@ -13,7 +13,7 @@ export class Peer {
     this.#socket = socket;
   }
 
-  /** Read once, since that takes longer than many a call. */
+  /** Cached, because reading the certificate takes longer than many calls do. */
   get certificate(): PeerCertificate | undefined {
     if (!this.#isKnown) this.#certificate = certificateOf(this.#socket);
     this.#isKnown = true;
@@ -27,7 +27,7 @@ function certificateOf(socket: Socket): PeerCertificate | undefined {
   return Object.keys(certificate).length > 0 ? certificate : undefined;
 }
 
-/** Whoever makes a call on a connection. What few methods ask for is made when they do. */
+/** The caller of one call. Properties that few methods use are created lazily. */
 export class SocketCaller implements GrpcCaller {
   readonly headers: Headers;
   readonly #peer: Peer;
@@ -53,7 +53,7 @@ export class SocketCaller implements GrpcCaller {
     return this.#gone.signal;
   }
 
-  /** It waits no more. */
+  /** Marks the call as cancelled or timed out. */
   leave(): void {
     this.#hasLeft = true;
     this.#gone?.abort();

@@ -2,49 +2,49 @@ import type { PeerCertificate } from 'node:tls';
 import type { Headers } from '../http2/headers.js';
 import type { GrpcFailure } from './status.js';
 
-/** What a call shows beside its messages. */
+/** The context of a call. */
 export interface GrpcCaller {
   readonly headers: Headers;
   /** The same object for all calls of a connection. */
   readonly connection: object;
-  /** Only one that was verified; the same object for all calls of a connection. */
+  /** The verified client certificate, if any. The same object for all calls of a connection. */
   readonly certificate: PeerCertificate | undefined;
-  /** Fires if the caller waits no more. Made when it is first asked for. */
+  /** Fires if the call is cancelled or times out. Created lazily. */
   readonly gone: AbortSignal;
 }
 
-/** Who reads the answers of a stream. */
+/** Sends the responses of a streaming call to the client. */
 export interface GrpcReader {
   /** @returns false for backpressure, until `drained` is called. */
   send(message: Uint8Array): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
   pauseIfFull?(): boolean;
-  /** There is nothing more to say. */
+  /** Ends the call with status OK. */
   end(): void;
   fail(error: unknown): void;
 }
 
-/** What a server does with a stream. */
+/** The server's handler of one streaming call. */
 export interface GrpcConversation {
-  /** May throw what its caller is told. */
+  /** An error thrown here fails the call. */
   receive(message: Uint8Array): void;
-  /** The caller asks nothing more, and still listens. */
+  /** The client has half-closed: it sends no more requests, but still reads responses. */
   heardAll(): void;
   drained(): void;
-  /** The call is over, whoever has ended it. Idempotent. */
+  /** Either side has ended the call. Idempotent. */
   end(): void;
 }
 
-/** A message that is too large to build whole. */
+/** A message that is too large to build in one buffer. */
 export interface LongMessage {
-  /** Of all chunks together (bytes). */
+  /** The total length of the chunks (bytes). */
   readonly length: number;
   readonly chunks: () => AsyncIterable<Uint8Array>;
-  /** Frees what the chunks are made from. */
+  /** Releases the source of the chunks. */
   readonly close: () => void;
 }
 
-/** Asked once, and answers once. */
+/** A unary method. */
 export interface GrpcMethod {
   /** @param reserve Waits until the connection can hold so large a response. Rejects if the caller has gone. */
   readonly answer: (
@@ -52,15 +52,15 @@ export interface GrpcMethod {
     caller: GrpcCaller,
     reserve: (bytes: number) => Promise<void>,
   ) => Promise<Uint8Array | LongMessage>;
-  /** Whether a request that was answered changes nothing, so that it may run again. Default: no. */
+  /** Whether a request that has succeeded is read-only, so that it may run again. Default: no. */
   readonly isRepeatable?: (message: Uint8Array) => boolean;
 }
 
-/** For messages both ways. */
+/** A bidirectional streaming method. */
 export interface GrpcStreamMethod {
-  /** May throw what its caller is told. */
+  /** An error thrown here fails the call. */
   readonly open: (caller: GrpcCaller, reader: GrpcReader) => GrpcConversation;
 }
 
-/** What a caller is told of an error. */
+/** Maps an error to the status that the client receives. */
 export type FailureOf = (error: unknown) => GrpcFailure;

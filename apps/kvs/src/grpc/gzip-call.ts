@@ -22,11 +22,11 @@ export class SerialQueue {
 interface GzipCallDeps {
   readonly budget: MessageBudget;
   readonly failureOf: FailureOf;
-  /** Runs a decompression when it is its turn. */
+  /** Queues a decompression. */
   readonly schedule: (task: () => Promise<void>) => void;
 }
 
-/** Decompresses the messages of a call with `grpc-encoding: gzip`, off the event loop, and passes them on in order. */
+/** Decompresses the messages of a call with `grpc-encoding: gzip`, off the event loop, and forwards them in order. */
 export class GzipCall implements StreamHandler {
   readonly #stream: Http2Stream;
   readonly #call: UnaryCall | StreamCall;
@@ -34,7 +34,7 @@ export class GzipCall implements StreamHandler {
   readonly #reader: MessageReader;
   /** The message that waits for its decompression. */
   #compressed: Buffer | undefined;
-  /** What a unary call keeps until it ends. It starts at 1, so that the request timeout runs from the start. */
+  /** Bytes that a unary call retains until it ends. Starts at 1, so that the request timeout runs from the start. */
   #keptBytes: number;
 
   constructor(stream: Http2Stream, call: UnaryCall | StreamCall, deps: GzipCallDeps) {
@@ -107,7 +107,7 @@ export class GzipCall implements StreamHandler {
   }
 
   heardAll(): void {
-    if (this.#reader.isWithin) this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'a call without a whole request'));
+    if (this.#reader.isWithin) this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
     else this.#call.heardAll();
   }
 

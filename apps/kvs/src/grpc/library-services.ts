@@ -3,11 +3,11 @@ import type { MethodDefinition, ServiceDefinition, UntypedServiceImplementation 
 import type { GrpcConversation, GrpcReader, GrpcStreamMethod } from './contract.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
-/** Requests that wait until their caller reads the answers to those before. */
+/** Limit on the requests that are queued while the client has not read earlier responses. */
 const MAX_WAITING = 64;
 
 type Method = MethodDefinition<object, object>;
-/** A handler of grpc-js, of whatever kind: the second argument is for those that answer once. */
+/** A grpc-js handler of any kind. Only unary handlers use the second argument. */
 type Handler = (call: LibraryCall, answer: (error: Failure | null, value?: object) => void) => void;
 
 interface Failure {
@@ -15,16 +15,16 @@ interface Failure {
   readonly details?: string;
 }
 
-/** As much of a call of grpc-js as libraries use: it emits `data` and `end` if requests come as a stream, and `cancelled`. */
+/** The part of a grpc-js call that libraries use. Emits `cancelled`, and `data` and `end` for streamed requests. */
 interface LibraryCall extends EventEmitter {
   request: object | undefined;
   write(answer: object): boolean;
   end(): void;
 }
 
-/** Services that libraries add to a server of grpc-js, as methods of a `GrpcServer`. */
+/** Adapts services that were written for grpc-js to methods of a `GrpcServer`. */
 export class LibraryServices {
-  /** By their path. */
+  /** Keyed by path. */
   readonly methods = new Map<string, GrpcStreamMethod>();
 
   addService(service: ServiceDefinition, implementation: UntypedServiceImplementation): void {
@@ -69,7 +69,7 @@ function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcCon
     receive(message) {
       if (hasCapacity) take(message);
       else if (waiting.length < MAX_WAITING) waiting.push(Uint8Array.from(message));
-      else throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, 'too many requests: read the answers first');
+      else throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, 'too many requests: read the responses first');
     },
     heardAll() {
       hasHeardAll = true;

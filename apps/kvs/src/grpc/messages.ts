@@ -12,7 +12,7 @@ export interface MessageBudget {
 
 type TakeMessage = (message: Buffer, isCompressed: boolean) => void;
 
-/** Puts the messages of one stream together from what comes at a time. */
+/** Reassembles the messages of one stream from chunks. */
 export class MessageReader {
   readonly #budget: MessageBudget;
   readonly #takesCompressed: boolean;
@@ -79,12 +79,11 @@ export class MessageReader {
     return this.#wanted;
   }
 
-  /** Whether a message has begun, and not ended. */
   get isWithin(): boolean {
     return this.#bytes > 0;
   }
 
-  /** Gives up what has come of a message. */
+  /** Discards the partial message. */
   clear(): void {
     this.#parts = [];
     this.#bytes = 0;
@@ -92,7 +91,7 @@ export class MessageReader {
   }
 }
 
-/** A message as it is sent. */
+/** Adds gRPC's length prefix to a message. */
 export function withPrefix(message: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(PREFIX_BYTES + message.length);
   bytes[0] = 0;

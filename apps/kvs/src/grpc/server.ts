@@ -15,7 +15,7 @@ import { UnaryCall } from './unary-call.js';
 
 const NO_GRPC = headerBlock([[':status', '415']]);
 
-/** For a request that has its answer: nothing that follows matters. */
+/** The handler of a request that already has its response. */
 const ANSWERED: StreamHandler = {
   data: () => undefined,
   heardAll: () => undefined,
@@ -25,7 +25,7 @@ const ANSWERED: StreamHandler = {
 };
 
 export interface GrpcServerOptions {
-  /** By their path, such as `/package.Service/Method`. */
+  /** Keyed by path, such as `/package.Service/Method`. */
   readonly methods: ReadonlyMap<string, GrpcMethod | GrpcStreamMethod>;
   /** Larger messages are refused before they are read. */
   readonly maxRequestBytes: number;
@@ -34,13 +34,13 @@ export interface GrpcServerOptions {
   /** Milliseconds between checks of the timeouts, which are multiples of it. Default: 5,000. */
   readonly checkInterval?: number;
   readonly failureOf: FailureOf;
-  /** What those are told who have a stream when the server ends. */
+  /** Creates the error with which open streams fail when the server stops. */
   readonly stopped: () => Error;
-  /** Is told what callers are not. */
+  /** Receives internal errors, which are not sent to clients. */
   readonly onFault: (error: unknown) => void;
 }
 
-/** Serves gRPC on connections that somebody else has accepted. */
+/** Serves gRPC on sockets that a separate listener has accepted. */
 export class GrpcServer {
   readonly #options: GrpcServerOptions;
   readonly #budget: MessageBudget;
@@ -104,12 +104,12 @@ export class GrpcServer {
     const call =
       'open' in method ? new StreamCall(stream, method, caller, terms) : new UnaryCall(stream, method, caller, terms);
     if (headers.get('grpc-encoding') !== 'gzip') return call;
-    // A connection has one place in the server's queue, so connections take turns.
+    // A connection has one slot in the server's queue, so connections take turns.
     const schedule = (task: () => Promise<void>): void => void decompressions.run(() => this.#decompressions.run(task));
     return new GzipCall(stream, call, { ...terms, schedule });
   }
 
-  /** Takes no more calls. Those that are under way have this many milliseconds. */
+  /** Stops accepting calls. Calls in progress have `timeout` milliseconds to finish. */
   close(timeout: number): void {
     for (const connection of this.#connections) connection.close();
     this.#timer ??= setTimeout(() => this.destroy(), timeout);

@@ -1,4 +1,4 @@
-/** How a call of gRPC ends. */
+/** The gRPC status codes. */
 export const GrpcStatus = {
   OK: 0,
   CANCELLED: 1,
@@ -21,13 +21,13 @@ export const GrpcStatus = {
 
 export type GrpcStatus = (typeof GrpcStatus)[keyof typeof GrpcStatus];
 
-/** A call that failed, as its caller is told. */
+/** The status and message that the client of a failed call receives. */
 export interface GrpcFailure {
   readonly code: GrpcStatus;
   readonly message: string;
 }
 
-/** A fault of the call itself, whatever it asks for. */
+/** An error of the gRPC layer, independent of the method. */
 export class GrpcError extends Error implements GrpcFailure {
   readonly code: GrpcStatus;
 

@@ -7,11 +7,11 @@ import { GrpcError, GrpcStatus } from './status.js';
 interface StreamTerms {
   readonly budget: MessageBudget;
   readonly failureOf: FailureOf;
-  /** What callers are told when the server ends. */
+  /** Creates the error with which the call fails when the server stops. */
   readonly stopped: () => Error;
 }
 
-/** A call for messages both ways. */
+/** A bidirectional streaming call. */
 export class StreamCall implements StreamHandler, GrpcReader {
   readonly #stream: Http2Stream;
   readonly #terms: StreamTerms;

@@ -6,10 +6,10 @@ import type { FailureOf, GrpcMethod, LongMessage } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
-/** The largest message that gRPC's clients take. */
+/** The largest message that gRPC clients accept. */
 const MAX_MESSAGE_BYTES = 0x7fff_ffff;
 
-/** A call that is asked once, and answered once. */
+/** A call with one request and one response. */
 export class UnaryCall implements StreamHandler {
   readonly #stream: Http2Stream;
   readonly #method: GrpcMethod;
@@ -66,7 +66,7 @@ export class UnaryCall implements StreamHandler {
   heardAll(): void {
     const request = this.#request;
     if (request === undefined || this.#reader.isWithin) {
-      this.#refuse(new GrpcError(GrpcStatus.INTERNAL, 'a call without a whole request'));
+      this.#refuse(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
       return;
     }
     this.#run(request);
@@ -138,7 +138,7 @@ export class UnaryCall implements StreamHandler {
   closed(): void {
     this.#caller.leave();
     this.#resume?.();
-    // What has begun goes on, and counts among the calls of its connection until it is done.
+    // A running method continues, and counts towards the connection's stream limit until it finishes.
     if (!this.#isRunning) this.#refuse(new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone'));
   }
 

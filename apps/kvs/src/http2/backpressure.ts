@@ -4,12 +4,12 @@ import { MemoryAccount, type MemoryBudget } from '../api/memory-budget.js';
 
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;
-/** To start a request costs one more delivery for so many bytes of it. */
+/** Starting a request counts as one more delivery for each multiple of this size. */
 const DELIVERY_BYTES = 4 * 1024;
-/** Data of one stream that goes before that of the next one, if all have to wait (bytes). */
+/** Bytes that one stream may send in each round if several streams are waiting. */
 const SLICE_BYTES = 64 * 1024;
 
-/** The part of an `Http2Stream` that sends what waits. */
+/** The part of an `Http2Stream` that sends queued output. */
 export interface StreamOutput {
   readonly id: number;
   readonly isWaiting: boolean;
@@ -21,7 +21,7 @@ interface BackpressureDeps {
   /** Closes the connection, which holds memory that others need. */
   readonly evict: () => void;
   readonly writer: Pick<FrameWriter, 'capacity'>;
-  /** All output of this stream is on its way. */
+  /** The stream has no more queued output. */
   readonly drained: (stream: StreamOutput) => void;
   /** The connection may take the input that it has held back. */
   readonly resumeInput: () => void;
@@ -32,7 +32,9 @@ export class Backpressure {
   readonly #deps: BackpressureDeps;
   readonly #waiting = new Set<StreamOutput>();
   readonly #awaitingCapacity = new CapacityQueue();
-  /** Responses that have begun. They wait for no reservation, whose call may wait for the view that they hold. */
+  /**
+   * Responses that have begun. They do not queue behind reservations, whose calls may need the view that they hold.
+   */
   readonly #paused = new Map<number, () => void>();
   readonly #responseMemory: MemoryAccount;
   /** With more bytes of responses waiting, the connection takes no input. */
@@ -48,7 +50,7 @@ export class Backpressure {
     this.#backpressureBytes = deps.memory.share / 2;
   }
 
-  /** Has `resume` of the stream called when there may be capacity again. */
+  /** Registers a stream, whose `resume` is called when there may be capacity again. */
   waits(stream: StreamOutput): void {
     this.#waiting.add(stream);
   }
@@ -78,7 +80,7 @@ export class Backpressure {
     else this.#awaitingCapacity.add(stream.id, { bytes, wake });
   }
 
-  /** Counts bytes of responses that wait; negative if they wait no more. */
+  /** Adjusts the count of queued response bytes. `bytes` is negative for output that leaves a queue. */
   queued(bytes: number): void {
     this.#responseMemory.add(bytes);
     if (bytes < 0 && (this.#hasHeldBack || this.#paused.size > 0 || !this.#awaitingCapacity.isEmpty))
@@ -98,7 +100,7 @@ export class Backpressure {
     if (!this.#awaitingCapacity.isEmpty) this.#scheduleTurn();
   }
 
-  /** Sends what has waited, in turn, so that a long answer holds up no short one. */
+  /** Sends queued output round-robin, so that a long response does not block a short one. */
   resume(): void {
     for (const stream of this.#waiting) {
       if (this.#deps.writer.capacity <= 0) return;
@@ -109,7 +111,7 @@ export class Backpressure {
     }
   }
 
-  /** One long response alone holds up no other call. */
+  /** Whether backpressure applies. A single long response does not block other calls. */
   get isActive(): boolean {
     return this.#waiting.size > 1 && this.#responseMemory.bytes > this.#backpressureBytes;
   }
@@ -122,7 +124,9 @@ export class Backpressure {
     return false;
   }
 
-  /** @param bytes Of the request that this delivery starts. Long requests that are sent in turn all end together. */
+  /**
+   * @param bytes The size of the request that this delivery starts. Interleaved long requests all complete at once.
+   */
   countDelivery(bytes: number): void {
     this.#deliveries += 1 + Math.floor(bytes / DELIVERY_BYTES);
   }

@@ -21,7 +21,7 @@ import { MemoryAccount, MemoryBudget } from '../api/memory-budget.js';
 import { Http2Stream, type StreamCarrier, type StreamHandler } from './stream.js';
 import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
-/** Requests at a time; those count too whose answers nobody wants any more. */
+/** Limit on concurrent requests, including cancelled ones that are still running. */
 const MAX_STREAMS = 65_536;
 /** Bytes that a client may send on all streams before it gets credit for them. */
 const CONNECTION_WINDOW = 8 * STREAM_WINDOW;
@@ -34,7 +34,7 @@ export interface Http2Handler {
   /** A request begins. Must not throw. */
   open(stream: Http2Stream, headers: Headers): StreamHandler;
   closed(connection: Http2Connection): void;
-  /** Something failed that is the fault of neither side of the protocol. */
+  /** Receives internal errors, as opposed to protocol errors. */
   onFault(error: unknown): void;
 }
 
@@ -45,8 +45,8 @@ interface Open {
 }
 
 /**
- * The server's side of one HTTP/2 connection (RFC 9113), for many short requests: what one turn of the event loop has to say is one
- * write. node:http2 takes several times the processor time for each request.
+ * The server side of one HTTP/2 connection (RFC 9113), optimized for many short requests: all output of one event loop
+ * turn is one write. node:http2 needs several times as much CPU time per request.
  */
 export class Http2Connection implements StreamCarrier {
   readonly writer: FrameWriter;
@@ -105,7 +105,7 @@ export class Http2Connection implements StreamCarrier {
       this.backpressure.resume();
     });
     socket.on('end', () => this.destroy());
-    // It closes then.
+    // A `close` event follows.
     socket.on('error', () => undefined);
     socket.on('close', () => this.#closed());
     const settings = [
@@ -163,7 +163,7 @@ export class Http2Connection implements StreamCarrier {
     if (!open.stream.isWaiting && !open.stream.isOver) open.handler.drained();
   }
 
-  /** Gives a handler the input that waits, unless its client has yet to read earlier responses. */
+  /** Delivers queued input to a handler, unless the client has yet to read earlier responses. */
   #deliver(open: Open): void {
     const { stream, handler, input } = open;
     try {
@@ -214,7 +214,7 @@ export class Http2Connection implements StreamCarrier {
     this.#returnCredit();
   }
 
-  /** Data that waits for one stream gets the connection's credit, so that it holds up no other stream. */
+  /** Returns connection credit also for data that is still queued, so that one stream cannot block the others. */
   #returnCredit(): void {
     if (this.#unreported <= CONNECTION_WINDOW / 2 || !this.backpressure.takesInput()) return;
     this.writer.send(FrameType.WindowUpdate, 0, 0, numberPayload(this.#unreported));
@@ -231,7 +231,7 @@ export class Http2Connection implements StreamCarrier {
     return open.filter(({ input }) => input.waitsForClient || input.waitsForWindow);
   }
 
-  /** Others need the memory. */
+  /** Resets the unfinished requests, because other connections need the memory. */
   #dropUnfinished(): void {
     for (const { stream } of this.#unfinished()) this.reset(stream, ErrorCode.EnhanceYourCalm);
   }
@@ -261,7 +261,7 @@ export class Http2Connection implements StreamCarrier {
     if (!(error instanceof Http2Error)) this.#handler.onFault(error);
     if (this.#hasFailed) return;
     this.#hasFailed = true;
-    // Nobody knows where the next frame begins.
+    // The next frame boundary is unknown.
     this.#decoder.stop();
     this.#socket.off('data', this.#receive);
     for (const { input } of this.#streams.values()) input.discard();
@@ -275,7 +275,7 @@ export class Http2Connection implements StreamCarrier {
       if (isLast) this.#heardAll(id);
       return;
     }
-    // The other side knows from the goodbye that this was not heard.
+    // GOAWAY has told the client that this stream is not processed.
     if (this.#isClosing) return;
     this.#lastStream = id;
     const streamBytes = STREAM_BYTES + blockBytes + headers.size * FIELD_BYTES;
@@ -344,14 +344,14 @@ export class Http2Connection implements StreamCarrier {
     this.writer.send(FrameType.GoAway, 0, 0, Buffer.concat([numberPayload(this.#lastStream), numberPayload(code)]));
   }
 
-  /** Takes no more requests, and ends when all that it has are answered. Idempotent. */
+  /** Stops accepting requests, and closes once the open ones have finished. Idempotent. */
   close(): void {
     if (this.#isClosing) return;
     this.#sayGoodbye(ErrorCode.None);
     for (const { handler } of [...this.#streams.values()]) handler.stopping();
   }
 
-  /** Ends now. */
+  /** Closes immediately. */
   destroy(): void {
     this.#socket.destroy();
   }

@@ -10,10 +10,10 @@ import {
 } from './frames.js';
 import { HeaderDecoder, type Headers } from './headers.js';
 
-/** Of one request, as they are sent. */
+/** Limit on the encoded headers of one request. */
 export const MAX_HEADER_BYTES = 64 * 1024;
 
-/** What a client has sent. Each method may throw an `Http2Error`. */
+/** Receives the client's frames. Each method may throw an `Http2Error`. */
 export interface FrameListener {
   /** @param blockBytes The size of the headers as they were sent. */
   headers(stream: number, headers: Headers, blockBytes: number, isLast: boolean): void;
@@ -29,7 +29,7 @@ export class FrameDecoder {
   readonly #listener: FrameListener;
   readonly #reader = new FrameReader();
   readonly #headers = new HeaderDecoder();
-  /** Headers that go on in the next frame. */
+  /** A header block that continues in the next frame. */
   #unfinished: { readonly frame: Frame; readonly parts: Buffer[]; bytes: number } | undefined;
   #isStopped = false;
 
@@ -73,13 +73,13 @@ export class FrameDecoder {
         if ((flags & Flag.Ack) === 0) this.#listener.ping(payload);
         return;
       case FrameType.WindowUpdate:
-        if (payload.length !== 4) throw new Http2Error(ErrorCode.FrameSize, 'an update of a window is no number');
+        if (payload.length !== 4) throw new Http2Error(ErrorCode.FrameSize, 'a WINDOW_UPDATE frame must have 4 bytes');
         this.#listener.windowUpdate(stream, payload.readUInt32BE() & MAX_WINDOW);
         return;
       case FrameType.PushPromise:
-        throw new Http2Error(ErrorCode.Protocol, 'a client has promised something');
+        throw new Http2Error(ErrorCode.Protocol, 'a client must not send PUSH_PROMISE');
     }
-    // Others, known or not, ask for nothing.
+    // Other frame types, known or unknown, are ignored.
   };
 
   #onHeaders(frame: Frame): void {
@@ -92,9 +92,9 @@ export class FrameDecoder {
 
   #onMoreHeaders({ flags, payload }: Frame): void {
     const unfinished = this.#unfinished;
-    if (unfinished === undefined) throw new Http2Error(ErrorCode.Protocol, 'there are no headers to go on with');
+    if (unfinished === undefined) throw new Http2Error(ErrorCode.Protocol, 'a CONTINUATION frame has no preceding HEADERS');
     unfinished.parts.push(payload);
-    // Each counts, however little it brings.
+    // Empty frames count too, which bounds their number.
     unfinished.bytes += payload.length + 1;
     if (unfinished.bytes > MAX_HEADER_BYTES) throw new Http2Error(ErrorCode.EnhanceYourCalm, 'headers are too long');
     if ((flags & Flag.EndHeaders) === 0) return;
@@ -103,7 +103,7 @@ export class FrameDecoder {
   }
 
   #finishHeaders({ stream, flags }: Frame, block: Buffer): void {
-    // Also if the stream is ignored: later headers refer to these.
+    // Decode even if the stream is ignored: the block updates the dynamic table.
     this.#listener.headers(stream, this.#headers.decode(block), block.length, (flags & Flag.EndStream) !== 0);
   }
 }

@@ -15,11 +15,11 @@ import { FrameOutput } from './output.js';
 const MAX_UNSENT = 256 * 1024;
 /** Headers and control frames have no flow control. If they fill the socket beyond this, it is not read (bytes). */
 const MAX_SOCKET_BYTES = 4 * MAX_UNSENT;
-/** Answers to what the other side asks of the connection itself, while it does not read them. */
+/** Limit on the acknowledgements of PING and SETTINGS that the client has not read. */
 const MAX_UNREAD_REPLIES = 10_000;
 /**
- * For how long the answer to a ping may wait for something else to be sent (milliseconds). gRPC's clients for Go
- * send a ping for nearly every answer, and each write costs both sides as much as a small answer does.
+ * How long a ping acknowledgement may wait to share a write with other frames. Go's gRPC client pings after nearly
+ * every response, and each write costs both sides as much as a small response.
  */
 const PING_ANSWER_MS = 10;
 
@@ -37,10 +37,10 @@ export class FrameWriter {
   readonly #output = new FrameOutput();
   /** Since the last check. */
   #hasSentData = false;
-  /** The bytes that the socket had passed on at the last check, and for how many checks that has not changed. */
+  /** The bytes that the socket had flushed at the last check, and for how many checks that has not changed. */
   #flushedBytes = 0;
   #stalledChecks = 0;
-  /** What the other side takes. */
+  /** The client's flow control window for the connection. */
   #window = DEFAULT_WINDOW;
   #streamWindow = DEFAULT_WINDOW;
   #maxFrameBytes = DEFAULT_FRAME_BYTES;
@@ -56,7 +56,7 @@ export class FrameWriter {
     this.#onFlush = onFlush;
   }
 
-  /** What each stream may send before it gets more credit (bytes). */
+  /** The initial window of each stream (bytes). */
   get streamWindow(): number {
     return this.#streamWindow;
   }
@@ -65,12 +65,12 @@ export class FrameWriter {
     return this.#maxFrameBytes;
   }
 
-  /** How much data it takes now (bytes). */
+  /** Bytes of data that can be sent now. */
   get capacity(): number {
     return Math.min(this.#window, MAX_UNSENT - this.#output.length - this.#socket.writableLength);
   }
 
-  /** @param payload May not change any more. */
+  /** @param payload Must not be modified afterwards. */
   send(type: number, flags: number, stream: number, payload: Uint8Array): void {
     if (this.#isStopped) return;
     if (type === FrameType.Headers && !this.#hasSentHeaders) {
@@ -128,7 +128,7 @@ export class FrameWriter {
     }, PING_ANSWER_MS);
   }
 
-  /** The client takes so many bytes more. @throws {Http2Error} */
+  /** Applies a WINDOW_UPDATE for the connection. @throws {Http2Error} */
   widen(bytes: number): void {
     this.#window += bytes;
     if (this.#window > MAX_WINDOW) throw new Http2Error(ErrorCode.FlowControl, 'a window is too large');
@@ -137,10 +137,10 @@ export class FrameWriter {
   /** @throws {Http2Error} */
   #countReply(): void {
     if (++this.#unreadReplies > MAX_UNREAD_REPLIES)
-      throw new Http2Error(ErrorCode.EnhanceYourCalm, 'a client asks, and does not read the answers');
+      throw new Http2Error(ErrorCode.EnhanceYourCalm, 'a client does not read its acknowledgements');
   }
 
-  /** Counts a periodic check. `stalledChecks` are those in a row for which the socket has passed nothing on. */
+  /** Counts a periodic check. `stalledChecks` counts consecutive checks at which the socket had flushed nothing. */
   check(): { readonly stalledChecks: number; readonly hasSentData: boolean } {
     const socket = this.#socket;
     const flushedBytes = socket.bytesWritten - socket.writableLength;

@@ -36,17 +36,17 @@ export const ErrorCode = {
 export type ErrorCode = (typeof ErrorCode)[keyof typeof ErrorCode];
 
 export const FRAME_HEADER_BYTES = 9;
-/** Of a connection and of each stream, until something else is said. */
+/** The window of a connection and of each stream, until the peer changes it. */
 export const DEFAULT_WINDOW = 65_535;
 /** No window may become larger. */
 export const MAX_WINDOW = 0x7fff_ffff;
 /** The largest frame that one side sends before the other allows more. */
 export const DEFAULT_FRAME_BYTES = 16_384;
 
-/** How every client begins. */
+/** The first bytes that every client sends. */
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', 'latin1');
 
-/** The other side breaks the protocol, or asks too much: the connection has to end. */
+/** A connection error: the peer has violated the protocol or exceeded a limit. */
 export class Http2Error extends Error {
   readonly code: ErrorCode;
 
@@ -61,23 +61,23 @@ export interface Frame {
   readonly type: number;
   readonly flags: number;
   readonly stream: number;
-  /** A view of what was received. */
+  /** A view of the received bytes, not a copy. */
   readonly payload: Buffer;
 }
 
-/** Cuts what a socket delivers into frames, behind the preface. */
+/** Checks the preface, and splits the bytes after it into frames. */
 export class FrameReader {
   #rest: Buffer | undefined;
   #hasBegun = false;
 
-  /** @throws {Http2Error} on a frame that is larger than we allow, and on what is no HTTP/2. */
+  /** @throws {Http2Error} if a frame is too large or the preface is wrong. */
   push(chunk: Buffer, take: (frame: Frame) => void): void {
     const bytes = this.#rest === undefined ? chunk : Buffer.concat([this.#rest, chunk]);
     let at = 0;
     if (!this.#hasBegun) {
       const head = bytes.subarray(0, PREFACE.length);
       if (!head.equals(PREFACE.subarray(0, head.length)))
-        throw new Http2Error(ErrorCode.Protocol, 'a connection does not begin as one of HTTP/2');
+        throw new Http2Error(ErrorCode.Protocol, 'a connection does not begin with the HTTP/2 preface');
       this.#hasBegun = head.length === PREFACE.length;
       if (this.#hasBegun) at = PREFACE.length;
     }
@@ -95,14 +95,14 @@ export class FrameReader {
   }
 }
 
-/** What a frame has that says one number of 32 bits. */
+/** A payload of one 32-bit integer. */
 export function numberPayload(value: number): Buffer {
   const payload = Buffer.alloc(4);
   payload.writeUInt32BE(value);
   return payload;
 }
 
-/** What a DATA or HEADERS frame has without its padding. @throws {Http2Error} */
+/** The payload of a DATA or HEADERS frame without its padding. @throws {Http2Error} */
 export function withoutPadding({ flags, payload }: Frame): Buffer {
   if ((flags & Flag.Padded) === 0) return payload;
   const padding = payload[0] ?? payload.length;

@@ -1,6 +1,6 @@
 type HeaderField = readonly [name: string, value: string];
 
-/** Those that every connection knows (RFC 7541, appendix A), from index 1 on. */
+/** The static table (RFC 7541, appendix A), starting at index 1. */
 export const STATIC_FIELDS: readonly HeaderField[] = [
   [':authority', ''],
   [':method', 'GET'],
@@ -65,10 +65,10 @@ export const STATIC_FIELDS: readonly HeaderField[] = [
   ['www-authenticate', ''],
 ];
 
-/** What an entry takes beside its text. */
+/** The overhead of an entry, in addition to its name and value. */
 const ENTRY_BYTES = 32;
 
-/** The fields that headers may name by a number: the static ones, then those of this connection, the newest first. */
+/** The HPACK index space: the static table, then the connection's dynamic table, newest first. */
 export class HeaderTable {
   /** The oldest first. */
   readonly #own: HeaderField[] = [];

@@ -2,15 +2,15 @@ import { ErrorCode, Http2Error } from './frames.js';
 import { HeaderTable, STATIC_FIELDS } from './header-table.js';
 import { decodeHuffman } from './huffman.js';
 
-/** Of a request. A field that comes more than once has its first value. */
+/** Request headers. A repeated field keeps its first value. */
 export type Headers = ReadonlyMap<string, string>;
 
-/** Of the table that both sides keep, unless a setting says otherwise. */
+/** The default size of the dynamic table. */
 const TABLE_BYTES = 4_096;
-/** A number that takes more bytes than this means no good. */
+/** An integer with more continuation bytes than this is rejected. */
 const MAX_NUMBER_BYTES = 5;
 
-/** Reads the header blocks of one connection (RFC 7541), which has to see all of them, in order. */
+/** Decodes the header blocks of one connection (RFC 7541). It must receive all of them, in order. */
 export class HeaderDecoder {
   readonly #table = new HeaderTable(TABLE_BYTES);
   #block: Buffer = Buffer.alloc(0);
@@ -41,7 +41,7 @@ export class HeaderDecoder {
     return field;
   }
 
-  /** With a name that may be in the table, and a value that may have to go there. */
+  /** Reads a literal field, whose name may be indexed, and adds it to the table if `first` says so. */
   #literal(first: number): readonly [string, string] {
     const isKept = first >= 0x40;
     const index = this.#number(isKept ? 0x3f : 0x0f);
@@ -51,7 +51,7 @@ export class HeaderDecoder {
     return field;
   }
 
-  /** @param most The bits of the first byte that belong to it. */
+  /** @param most The bits of the first byte that belong to the integer. */
   #number(most: number): number {
     let value = this.#byte() & most;
     if (value < most) return value;
@@ -77,11 +77,13 @@ export class HeaderDecoder {
     const begin = this.#at;
     this.#at = end;
     if (!isHuffman) return this.#block.toString('latin1', begin, end);
-    return decodeHuffman(this.#block.subarray(begin, end)) ?? refuse('a text is not in the code for texts');
+    return decodeHuffman(this.#block.subarray(begin, end)) ?? refuse('a string has invalid Huffman coding');
   }
 }
 
-/** Without numbers of its own connection, so that it can be sent on any, and again. Names are in lower case. */
+/**
+ * Encodes headers without the dynamic table, so the block can be reused on any connection. Names must be lower case.
+ */
 export function headerBlock(fields: readonly (readonly [name: string, value: string])[]): Uint8Array {
   const bytes: number[] = [];
   for (const [name, value] of fields) {

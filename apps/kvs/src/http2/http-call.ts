@@ -120,8 +120,8 @@ export class HttpCall implements StreamHandler {
 }
 
 /**
- * What the client has not read waits in the stream, which counts it. A chunk waits here only while other streams fill
- * the connection, and its writer gets backpressure.
+ * A streamed response body. Unread data is queued and counted in the stream. A chunk waits here, with backpressure on
+ * its writer, only while other streams fill the connection.
  */
 export class ResponseBody extends Writable {
   readonly #stream: Http2Stream;
