@@ -45,31 +45,34 @@ import {
 import { openEnvelope } from './users/envelope.js';
 
 export interface KvsAppOptions {
-  /** Largest value that this node lets into the log, in bytes; at most 32 MiB. What is in the log is always applied. */
+  /**
+   * The largest value that this node accepts into the log, in bytes; at most 32 MiB. Commands that are already in the
+   * log are always applied.
+   */
   readonly maxValueBytes?: number;
   /**
-   * Memory that the state may take before this node, where it leads, lets no more puts into the log, in bytes; by
-   * default less than half of what the machine or container has. Deletes, reads and compaction go on. What is in the
-   * log is always applied.
+   * The memory that the state may use before this node, as leader, rejects puts, in bytes. Default: less than half of
+   * the memory of the machine or container. Deletes, reads and compaction continue. Commands that are already in the
+   * log are always applied.
    */
   readonly quotaBytes?: number;
-  /** Memory that other stores on this node take of the same quota, in bytes. Default: none. */
+  /** The bytes of the same quota that other stores on this node use. Default: 0. */
   readonly othersBytes?: () => number;
-  /** Told when four fifths of the quota are used, and when the store is full. Default: `process.emitWarning`. */
+  /** Called when four fifths of the quota are used, and when the store is full. Default: `process.emitWarning`. */
   readonly onWarning?: (text: string) => void;
-  /** Told when `store` has come to another state: after each batch of commands, and after a snapshot. Must not throw. */
+  /** Called when `store` has changed: after each batch of commands, and after a snapshot install. Must not throw. */
   readonly onChange?: () => void;
-  /** Told before a command that gives up some of the past of `store`. Must not throw. */
+  /** Called before a command that discards history of `store`. Must not throw. */
   readonly onCompaction?: () => void;
   /** @internal A promise while local reads of keys have to wait: see `Readiness`. */
   readonly whenReady?: () => Promise<void> | undefined;
 }
 
-/** Told of what the state machine of a node does to leases, right after it. */
+/** Notified right after the state machine of a node grants or ends a lease. */
 export interface LeaseListener {
   granted(id: number): void;
   ended(id: number): void;
-  /** Another state has taken the place of the former one. */
+  /** A snapshot has replaced the state. */
   replaced(): void;
   /** Records the time that leases have left, before the leadership is handed over. */
   checkpoint?(): Promise<void>;
@@ -78,7 +81,7 @@ export interface LeaseListener {
 /** What the node does for its app. */
 export interface KvsAppNode {
   readonly leases: LeaseListener;
-  /** Why a command has to wait, which needs a higher cluster version than there is. */
+  /** The error for a command that has to wait for this higher cluster version. */
   refusal(version: number): RaftError;
   /** Compacts history for a put that lacks so many bytes of the quota. Returns whether that frees enough. */
   makeRoom?(missing: number): boolean;
@@ -127,7 +130,7 @@ export class KvsApp implements RaftApp {
     if (needed !== undefined) warn(needed);
   }
 
-  /** Without a node, leases never end by themselves, and nobody raises the cluster version. */
+  /** Without an attached node, leases never expire, and the app does not raise the cluster version. */
   attach(node: KvsAppNode): void {
     this.#node = node;
   }
@@ -159,7 +162,7 @@ export class KvsApp implements RaftApp {
     return payload;
   }
 
-  /** Whether the very array is from `ownCommand`. A client can send the same bytes, but not the same array. */
+  /** Whether this array came from `ownCommand`. A client can send the same bytes, but not the same array. */
   protected isOwn(payload: Uint8Array): boolean {
     return this.#own.has(payload);
   }
@@ -169,7 +172,7 @@ export class KvsApp implements RaftApp {
     return newRevisionsCommand(Date.now());
   }
 
-  /** @throws {UnknownEntryError} on a command that this build cannot read: to skip it would make members differ. */
+  /** @throws {UnknownEntryError} if this build cannot decode a command: skipping it would make replicas diverge. */
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return complete(this.applyInSteps(commands));
   }
@@ -222,8 +225,9 @@ export class KvsApp implements RaftApp {
   }
 
   /**
-   * @throws {ProtocolError | UnknownEntryError} on what is no query.
-   * @throws {PermissionDeniedError} if keys are for etcd's users, and nobody vouches for one. All else is an answer.
+   * Failures other than these are encoded in the response.
+   * @throws {ProtocolError | UnknownEntryError} if the bytes are not a query.
+   * @throws {PermissionDeniedError} if etcd's users are enabled, and a query for keys names no user.
    */
   query(request: Uint8Array): Uint8Array {
     const asked = readQuery(request);
@@ -243,13 +247,13 @@ export class KvsApp implements RaftApp {
     for (;;) {
       const step = work.next();
       if (step.done === true) return step.value;
-      // What is applied from here on changes a copy: the answer goes on with the state that it began with.
+      // Later commands change a clone, so the query continues on the state that it began with.
       if (this.#store === store) this.#store = store.clone();
       yield;
     }
   }
 
-  /** The present state, at a cost that does not grow with it; `apply` goes on beside the reading. */
+  /** Captures the current state at a cost that is independent of its size. `apply` continues while it is read. */
   snapshot(): SnapshotSource {
     let view: Store | undefined = this.#store.clone();
     return {
@@ -264,8 +268,8 @@ export class KvsApp implements RaftApp {
   }
 
   /**
-   * The new state is built beside the old one, in slices, and takes its place when it is whole.
-   * @throws {CorruptionError | UnknownEntryError} on bytes that are no state of this build; the old state stays.
+   * Builds the new state in slices, and replaces the old one when the new one is complete.
+   * @throws {CorruptionError | UnknownEntryError} if this build cannot decode the snapshot; the old state stays.
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read());
@@ -274,8 +278,8 @@ export class KvsApp implements RaftApp {
   }
 
   /**
-   * @throws {RaftError} on a command that could not be read, here or by a member with an older build, or would only be
-   * answered with a refusal.
+   * @throws {RaftError} if this node or a member with an older build cannot decode the command, or if the state
+   * machine would reject it anyway.
    */
   validate(payload: Uint8Array, terms: CommandTerms): void {
     const clusterVersion = Math.max(terms.clusterVersion, versionOfState(this.#store));
@@ -301,7 +305,7 @@ export class KvsApp implements RaftApp {
     this.#quota.letIn(command, this.#usedBytes);
   }
 
-  /** Who manages users before they are enabled, has to be an administrator. From then on, the users' own rights count. */
+  /** Until users are enabled, only an administrator may manage them. After that, the users' own permissions apply. */
   roleOfCommand(payload: Uint8Array): AccessRole {
     return openEnvelope(payload)?.envelope.change === undefined ? 'write' : 'admin';
   }

@@ -1,4 +1,4 @@
-/** Keeps the warnings of a starting node until it gives its app the log. */
+/** Buffers the warnings of a starting node until its logger is available. */
 export class EarlyWarnings {
   readonly #waiting: string[] = [];
   #log: ((text: string) => void) | undefined;

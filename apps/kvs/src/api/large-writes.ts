@@ -2,9 +2,9 @@ import type { ApplyOptions, WriteResult } from '@lolraft/raft-core';
 import { CapacityQueue } from './capacity-queue.js';
 import type { KvsGroup } from './store-calls.js';
 
-/** Shorter writes never wait: a group takes 16,384 writes and 64 MiB, so it is their number that counts. */
+/** Smaller writes never wait: a group queues 16,384 writes and 64 MiB, so they reach the count limit first. */
 const SMALL_BYTES = 2 * 1024;
-/** What one node has in flight. The leader takes this from five nodes. */
+/** The bytes that one node may have in flight. The leader has capacity for five such windows. */
 const WINDOW_BYTES = 12 * 1024 * 1024;
 
 const wrapped = new WeakMap<KvsGroup, KvsGroup>();

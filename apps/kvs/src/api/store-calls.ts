@@ -29,7 +29,7 @@ import {
 } from '@lolraft/raft-core';
 import { Turns } from './turns.js';
 
-/** What is used of a group. */
+/** The part of a group that the store uses. */
 export interface KvsGroup extends Pick<RaftGroup, 'read'> {
   write(payload: Uint8Array, options?: ApplyOptions): Promise<WriteResult>;
 }
@@ -40,29 +40,29 @@ export interface SessionHome {
   readonly group: KvsGroup;
 }
 
-/** Asks this node's service that knows how long leases live; see `LESSOR_SERVICE`. */
+/** Calls this node's lessor, the service that tracks the remaining time of leases; see `LESSOR_SERVICE`. */
 export type Lessor = (
   method: keyof typeof LESSOR_METHODS,
   request: Uint8Array,
   signal: AbortSignal,
 ) => Promise<Uint8Array>;
 
-/** Milliseconds for one call of the cluster; then what became of a change is not known. */
+/** The timeout of one call to the cluster (milliseconds). After it, the outcome of a write is unknown. */
 export const CALL_MS = 10_000;
 
-/** What a change may be told beside what it changes. */
+/** The options of a write. */
 export interface ChangeTerms {
   readonly guard: Guard | undefined;
-  /** As the caller names it. */
+  /** The client session, as the caller names it. */
   readonly session: string | undefined;
-  /** In that session, see `WriteOptions`. */
+  /** The sequence number in that session; see `WriteOptions`. */
   readonly sequence: number | undefined;
 }
 
 const NEVER = new AbortController().signal;
-/** Between two attempts of what waits for a higher cluster version. */
+/** The retry delay of a write that waits for a higher cluster version. */
 const PAUSE_MS = 50;
-/** The longest range of `randomInt`. */
+/** The largest range that `randomInt` accepts. */
 const MAX_RANDOM = 2 ** 48 - 1;
 
 type Answered<T extends Result['type']> = Promise<{
@@ -77,7 +77,7 @@ function readResult<T extends Result['type']>(type: T, bytes: Uint8Array): Answe
   return bytes.length <= MAX_WHOLE_BYTES ? resultOf(type, bytes) : new Turns().complete(resultInSteps(type, bytes));
 }
 
-/** The first command of a new kind has the cluster version raised, and waits for that. */
+/** The first command of a new kind makes the leader raise the cluster version. This retries it until that is done. */
 export async function untilRaised<T>(write: () => Promise<T>): Promise<T> {
   const end = performance.now() + CALL_MS;
   for (;;) {
@@ -105,9 +105,9 @@ export class StoreCalls {
   readonly #terms: CallerOptions;
 
   /**
-   * @param name of the group.
-   * @param signal ends the calls. One that many callers share would cost each of them time, for the list of all others.
-   * @param credential the caller's token, for a leader that is asked in its name.
+   * @param name The name of the group.
+   * @param signal Aborts the calls. Do not share one among many callers: its long listener list slows each of them.
+   * @param credential The caller's token, for requests that are forwarded to the leader.
    */
   constructor(name: string, group: KvsGroup, lessor: Lessor, signal?: AbortSignal, credential?: string) {
     this.#name = name;
@@ -129,7 +129,7 @@ export class StoreCalls {
     return readResult<T>(change.type, await this.#append(command, { ...place, session: number }, group));
   }
 
-  /** Where the changes of a session go. @throws {InvalidArgumentError} */
+  /** The group that receives the writes of a session. @throws {InvalidArgumentError} */
   protected homeOf(session: string): SessionHome {
     return { number: numberOf(session), group: this.#group };
   }
@@ -144,8 +144,8 @@ export class StoreCalls {
     place: Pick<WriteOptions, 'session' | 'sequence'> = {},
     group = this.#group,
   ): Promise<Uint8Array> {
-    // In memory that Node shares out: an array of its own takes longer than the encoding. A long command has
-    // memory of its own, and the group copies it in another turn.
+    // A short command uses Node's buffer pool, since allocating an array takes longer than the encoding. A long
+    // command has its own memory, and the group copies it in a later turn.
     const payload = lendCommand(command, (bytes) => (bytes.length > MAX_WHOLE_BYTES ? bytes : Buffer.from(bytes)));
     if (payload.length > MAX_WHOLE_BYTES) await new Turns().next();
     return (await untilRaised(() => group.write(payload, { ...this.#terms, ...place }))).value;
@@ -160,7 +160,7 @@ export class StoreCalls {
     return { id, revision };
   }
 
-  /** @returns the milliseconds that it lives from now on; 0: there is none. */
+  /** @returns the remaining time of the lease in milliseconds; 0 if it does not exist. */
   async renewLease(id: number): Promise<number> {
     const [ttl = 0] = await this.renewLeases([id]);
     return ttl;
@@ -184,7 +184,7 @@ export class StoreCalls {
     query: Query & { readonly type: T },
     level: ReadLevel['type'] = 'linearizable',
   ): Answered<T> {
-    // One by one: to spread them takes longer, at each read.
+    // Spreading the options would slow every read.
     const { signal, credential, timeout } = this.#terms;
     const { value } = await this.#group.read(encodeQuery(query), { signal, credential, timeout, level });
     return readResult<T>(query.type, value);

@@ -5,7 +5,7 @@ import type { Call } from './call.js';
 import { Turns } from './turns.js';
 import type { Store } from '../state/store.js';
 
-/** Heap that a request takes for each key that it holds: a `Version`, and its place in two arrays. */
+/** Heap bytes for each key that a request holds: a `Version`, and its slots in two arrays. */
 const HELD_KEY_BYTES = 160;
 /** The part of all views that one connection may have. */
 const CONNECTION_SHARE = 1 / 4;

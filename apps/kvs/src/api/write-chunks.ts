@@ -6,7 +6,7 @@ export type Chunks = Iterable<string | Uint8Array> | AsyncIterable<string | Uint
 
 /**
  * Writes the body of an HTTP response in slices and with backpressure. After a failure it closes the connection, so
- * that the caller does not take a part for the whole.
+ * that the caller does not mistake a partial body for a complete one.
  */
 export async function writeChunks(
   chunks: Chunks,

@@ -12,8 +12,9 @@ import type { ChangeList } from './change-list.js';
 import { numberBytes, RevisionName } from './revision-name.js';
 
 /**
- * A store as etcd has it in its database. It names no members and says nothing of a log: whoever restores it founds another cluster.
- * @param store must not change as long as the buckets are read.
+ * A store as the buckets of an etcd database. It has no members and no log position: a restore bootstraps a new
+ * cluster.
+ * @param store Must not change while the buckets are read.
  */
 export function bucketsOf(store: Store, changes: ChangeList): readonly BoltBucket[] {
   const { users } = store;
@@ -40,7 +41,7 @@ function entry(key: Uint8Array, value: Uint8Array): BoltEntry {
   return { key, valueLength: value.length, writeValue: (target, at) => target.set(value, at) };
 }
 
-/** Users do not count there until somebody enables them: etcd cannot check the passwords that are kept here, so nobody could log in. */
+/** Authentication is stored as disabled: etcd cannot verify the password hashes of kvs, so no user could log in. */
 function authEntries({ revision }: Users): readonly BoltEntry[] {
   return [
     entry(Buffer.from('authEnabled'), Uint8Array.of(0)),
@@ -65,7 +66,7 @@ function userEntries({ users }: Users): readonly BoltEntry[] {
   );
 }
 
-/** In the order of bytes, which is not always that of texts. */
+/** Sorts by the UTF-8 bytes of the names, which can differ from string order. */
 function named<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T) => Uint8Array): readonly BoltEntry[] {
   return tree
     .toArray()

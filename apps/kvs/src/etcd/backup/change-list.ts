@@ -9,24 +9,24 @@ import { orderOf } from './order.js';
 import { RevisionName } from './revision-name.js';
 import { VersionPlaces } from './version-places.js';
 
-/** What it takes to look at a version, by the bytes that are copied in the same time. */
+/** The cost of visiting a version, as the bytes that can be copied in the same time. */
 const VERSION_BYTES = 512;
 const ALL = { from: '', to: undefined };
 
 /**
- * The changes that led to what a store has, in the order in which they were made, as etcd has them in its bucket `key`. The first ones have made what
- * was there at the revision up to which the store is compacted; behind them come all that were made since.
+ * The changes of a store in revision order, as in etcd's bucket `key`: first the versions that were live at the
+ * compacted revision, then all later changes.
  *
- * The store has versions in the order of keys, or with the change that replaced them. So they are looked through once, for where they lie. That
- * takes some 30 bytes for each, and nothing of keys and values.
+ * The store keeps versions in key order, or with the change that replaced them. So one scan records their locations.
+ * That takes about 30 bytes for each version, and copies no keys or values.
  */
 export class ChangeList {
   readonly #store: Store;
   /** Number of the first change after the compacted revision. */
   readonly #first: number;
-  /** What each change since then has made, and behind that, in the order of keys, what was there before. */
+  /** The version that each later change created, followed by the older versions in key order. */
   readonly #places: VersionPlaces;
-  /** Revisions of what was there before, and in which order they come. */
+  /** The revisions of the older versions. `#order` sorts them. */
   readonly #revisions: Float64Array;
   readonly #order: Uint32Array;
 
@@ -84,12 +84,12 @@ export class ChangeList {
   }
 }
 
-/** One object for all changes: there are millions. */
+/** One object is reused for all changes, since there can be millions. */
 class ChangeEntry implements BoltEntry {
   readonly #places: VersionPlaces;
   readonly #name = new RevisionName();
   #revision = 0;
-  /** Among the changes of its revision. */
+  /** The position of the change within its revision. */
   #ordinal = 0;
   #place = 0;
   #deleted: Version | undefined;

@@ -4,7 +4,7 @@ import type { LeaseAliases } from '../../state/lease-aliases.js';
 import type { Version } from '../../state/version.js';
 import { proto } from '../wire.js';
 
-/** Tags of the message KeyValue: the number of a field, and whether it is a number or bytes. */
+/** The tags of the message KeyValue: field number and wire type. */
 const KEY = 0x0a;
 const CREATE_REVISION = 0x10;
 const MOD_REVISION = 0x18;
@@ -12,7 +12,7 @@ const VERSION = 0x20;
 const VALUE = 0x2a;
 const LEASE = 0x30;
 
-/** Of the message that `writeKeyValue` writes. */
+/** The length of the message that `writeKeyValue` writes. */
 export function keyValueLength(from: Version, aliases: LeaseAliases, isDeleted = false): number {
   const { keyLength, valueLength } = from;
   const key = bytesLength(keyLength);
@@ -26,8 +26,8 @@ export function keyValueLength(from: Version, aliases: LeaseAliases, isDeleted =
 }
 
 /**
- * A key with its value as the message KeyValue; of one that is deleted only its name. Straight from the memory of the state, as there are
- * millions of them.
+ * Encodes a version as the message KeyValue; for a deletion, only the key. It copies directly from the memory of the
+ * state, since there can be millions.
  */
 export function writeKeyValue(
   target: Buffer,
@@ -54,7 +54,7 @@ function aliasField(from: Version, aliases: LeaseAliases): Uint8Array | undefine
   return lease === undefined ? undefined : encodeMessage(proto.KeyValue, { lease });
 }
 
-/** What is zero or empty is left out. */
+/** A field that is zero or empty is omitted. */
 function numberLength(value: number): number {
   return value === 0 ? 0 : 1 + varintLength(value);
 }

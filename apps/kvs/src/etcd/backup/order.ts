@@ -1,13 +1,13 @@
 import { Effort, type Stepwise } from '@lolraft/app-kit';
 
-/** What is sorted by at a time: two bytes. */
+/** Each pass sorts by two bytes. */
 const DIGITS = 2 ** 16;
-/** What it takes to put a number in its place, by the bytes that are copied in the same time. */
+/** The cost of moving one number, as the bytes that can be copied in the same time. */
 const NUMBER_BYTES = 512;
 
 /**
- * The places of numbers in the order of the numbers; of equal ones, the first comes first. Takes time in proportion to how many there are.
- * @param numbers are safe integers from 0 to `largest`.
+ * Returns the indexes of the numbers, sorted by value. It is a stable radix sort, and takes linear time.
+ * @param numbers Safe integers from 0 to `largest`.
  */
 export function* orderOf(numbers: Float64Array, largest: number): Stepwise<Uint32Array> {
   const effort = new Effort();
@@ -16,7 +16,7 @@ export function* orderOf(numbers: Float64Array, largest: number): Stepwise<Uint3
   let next = new Uint32Array(numbers.length);
   for (let unit = 1; unit <= largest; unit *= DIGITS) {
     const digitOf = (place: number): number => Math.floor((numbers[place] as number) / unit) % DIGITS;
-    // Where the first number with each digit goes, once the loop behind has summed them up.
+    // After the prefix sum below, the output position of the first number with each digit.
     const starts = new Uint32Array(DIGITS + 1);
     for (const place of order) {
       const digit = digitOf(place);

@@ -4,14 +4,13 @@ const BETWEEN = '_'.charCodeAt(0);
 const DELETED = 't'.charCodeAt(0);
 
 /**
- * The names by which etcd has changes in its database: the revision and the place of the change in it, so that the order of names is that in
- * which the changes were made.
+ * The key of a change in etcd's database: its revision and sub-revision, so that key order is the order of changes.
  */
 export class RevisionName {
   readonly #bytes = Buffer.alloc(REVISION_BYTES + 1, DELETED);
   readonly #ofPut = this.#bytes.subarray(0, REVISION_BYTES);
 
-  /** Valid until the next call. */
+  /** The result is valid until the next call. */
   of(revision: number, place = 0, isDeletion = false): Uint8Array {
     const at = writeNumber(this.#bytes, 0, revision);
     this.#bytes[at] = BETWEEN;
@@ -20,7 +19,7 @@ export class RevisionName {
   }
 }
 
-/** With the highest byte first. @param value is a safe integer that is not negative. @returns where it ends. */
+/** Writes a non-negative safe integer as 64 bits, big-endian. @returns the end offset. */
 export function writeNumber(target: Buffer, at: number, value: number): number {
   target.writeUInt32BE(Math.floor(value / 2 ** 32), at);
   return target.writeUInt32BE(value % 2 ** 32, at + 4);

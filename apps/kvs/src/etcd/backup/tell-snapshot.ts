@@ -8,9 +8,9 @@ import { bucketsOf } from './buckets.js';
 import { ChangeList } from './change-list.js';
 
 /**
- * Tells what a node has as a database of etcd, and behind it the SHA-256 of all that, as etcd does.
- * @param state of this node, now. What changes meanwhile is not in the snapshot.
- * @param version of etcd that reads it.
+ * Streams this node's state as an etcd database, followed by its SHA-256, as etcd does.
+ * @param state Returns the current state. Later changes are not in the snapshot.
+ * @param version The version of etcd that can read the database.
  */
 export async function tellSnapshot(state: () => Store, version: string, listener: Listener): Promise<void> {
   const store = await cloneOf(state);
@@ -26,7 +26,7 @@ export async function tellSnapshot(state: () => Store, version: string, listener
   await listener.tell({ remaining_bytes, blob: hash.digest(), version });
 }
 
-/** The state between two changes: one that takes long pauses in between. */
+/** Clones the state between two transactions. A large one is applied over several turns. */
 async function cloneOf(state: () => Store): Promise<Store> {
   for (;;) {
     const store = state();

@@ -2,12 +2,12 @@ import type { LeaseAliases } from '../../state/lease-aliases.js';
 import { Version } from '../../state/version.js';
 import { keyValueLength } from './key-value-message.js';
 
-/** Of each version: the buffer in which it lies, from where to where, and how long its message is. */
+/** For each version: the index of its buffer, its start, its end, and the length of its message. */
 const NUMBERS = 4;
 
 /**
- * Where versions lie in the memory of a state that does not change, as its clones do not. So they can be found again in any order, and their
- * lengths without looking at them.
+ * The locations of versions in the memory of an unchanging state, such as a clone. It gives random access to the
+ * versions, and their encoded lengths without decoding them.
  */
 export class VersionPlaces {
   readonly aliases: LeaseAliases;
@@ -21,7 +21,7 @@ export class VersionPlaces {
 
   set(index: number, version: Version): void {
     const { bytes, start, end } = version;
-    // Those of one page come one behind the other.
+    // The versions of one page are added consecutively.
     if (this.#buffers.at(-1) !== bytes) this.#buffers.push(bytes);
     const at = NUMBERS * index;
     this.#numbers[at] = this.#buffers.length - 1;
@@ -30,7 +30,7 @@ export class VersionPlaces {
     this.#numbers[at + 3] = keyValueLength(version, this.aliases);
   }
 
-  /** Of the message KeyValue; 0: nothing was set. */
+  /** The length of the message KeyValue; 0 if the index was not set. */
   lengthAt(index: number): number {
     return this.#numbers[NUMBERS * index + 3] as number;
   }
