@@ -19,23 +19,26 @@ import { bridgeLimits, bridgeTimings, type BridgeLimits, type BridgeTimings } fr
 export interface AppBridgeOptions {
   /** A Unix domain socket in a temporary folder by default; on Windows, TCP on loopback. */
   readonly listen?: ListenOption;
-  /** The app's program, started for each `attach`, and ended with it. Without one, somebody else starts the app. */
+  /** The app's program, which each `attach` starts anew. Without a command, the app must be started externally. */
   readonly command?: AppCommand;
-  /** What an app has to know to be let in. Drawn, and told to the program, where there is a `command`; otherwise required with TCP. */
+  /**
+   * The secret that an app must present. With a `command`, it is random by default and passed to the program. Without
+   * one, TCP requires it.
+   */
   readonly token?: string;
-  /** Told to the app: which group it is for, say. */
+  /** Sent to the app in the handshake, for example to name its group. */
   readonly name?: string;
   readonly limits?: Partial<BridgeLimits>;
   readonly timings?: Partial<BridgeTimings>;
 }
 
-/** What a bridge tells those who watch it. */
+/** The events of an `AppBridge`. */
 export interface BridgeEvents {
-  /** An app has said hello. `pid` is that of the program that the bridge has started. */
+  /** An app has completed the handshake. `pid` is set if the bridge started the program. */
   connected: { readonly pid: number | undefined };
   /** An app that was connected is gone. */
   lost: { readonly error: AppLostError };
-  /** A connection was not let in. */
+  /** A connection was rejected. */
   refused: { readonly reason: string };
 }
 
@@ -46,7 +49,9 @@ const BYTES: AppCodec<Uint8Array, Uint8Array> = {
   answer: bytesCodec,
 };
 
-/** Where the app process of one group connects. Lives longer than the app: each `attach` gives a fresh one. */
+/**
+ * The endpoint to which the app process of one group connects. It outlives the app: each `attach` returns a new one.
+ */
 export class AppBridge {
   readonly events = new Events<BridgeEvents>();
   readonly token: string;
@@ -57,9 +62,9 @@ export class AppBridge {
   #endpoint: Endpoint | undefined;
   #process: AppProcess | undefined;
   #connection: AppConnection | undefined;
-  /** Whether an `attach` has given the connection away. */
+  /** Whether `attach` has returned an app for the current connection. */
   #isGiven = false;
-  /** Told when a connection comes, or the bridge closes. */
+  /** Callbacks that wake a pending `attach`. */
   #changed: (() => void)[] = [];
   #attaching = false;
   #closing: Promise<void> | undefined;
@@ -92,7 +97,7 @@ export class AppBridge {
     });
   }
 
-  /** Listens. The app is started by `attach`. @throws {RaftError} that says what to do. */
+  /** Starts listening. `attach` starts the app. @throws {RaftError} with a message that says what to do. */
   static async open(options: AppBridgeOptions = {}): Promise<AppBridge> {
     const listen = options.listen ?? { type: process.platform === 'win32' ? 'tcp' : 'unix' };
     const bridge = new AppBridge(options, listen);
@@ -121,11 +126,11 @@ export class AppBridge {
   }
 
   /**
-   * A fresh app: one that was given before is let go, its program ended, and a new one started where there is a `command`. Resolves
-   * once an app has said hello. One at a time.
-   * @throws {AppLostError} where the program ends before that.
-   * @throws {UnavailableError} where none comes within `connectTimeout`.
-   * @throws {AbortedError} where the signal fires first.
+   * Detaches the previous app, starts a new one if there is a `command`, and resolves once an app has completed the
+   * handshake. Calls must not overlap.
+   * @throws {AppLostError} if the program exits first.
+   * @throws {UnavailableError} if no app connects within `connectTimeout`.
+   * @throws {AbortedError} if the signal fires first.
    */
   attach(): Promise<BridgedApp>;
   attach<C, R, Q, A>(codec: AppCodec<C, R, Q, A>, signal?: AbortSignal): Promise<BridgedApp<C, R, Q, A>>;
@@ -190,13 +195,13 @@ export class AppBridge {
     }
   }
 
-  /** Lets go of the app that was given, if there is one, and ends its program. */
+  /** Disconnects the attached app, if any, and stops its program. */
   async detach(): Promise<void> {
-    if (this.#isGiven) this.#connection?.lose('closed', 'the node has let go of the app');
+    if (this.#isGiven) this.#connection?.lose('closed', 'the node has detached the app');
     await this.#endProcess();
   }
 
-  /** A program whose connection is gone has no use any more, also where it hangs; and one that has ended has none. */
+  /** Kills the process, which may hang, if its connection is lost. Ends the connection if the process exits. */
   #watch(process: AppProcess, connection: AppConnection): void {
     void connection.ended.then(({ reason }) => {
       if (reason !== 'closed') process.kill();
@@ -216,7 +221,7 @@ export class AppBridge {
     if (this.#closing !== undefined) throw new ClosedError('the bridge');
   }
 
-  /** Lets go of the app, ends its program, and stops listening. Close the node first. Idempotent. */
+  /** Disconnects the app, stops its program, and stops listening. Close the node first. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

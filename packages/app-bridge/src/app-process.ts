@@ -5,14 +5,14 @@ export interface AppCommand {
   readonly file: string;
   readonly args?: readonly string[];
   readonly cwd?: string;
-  /** Beside the environment of this process; `LOL_APP_ADDRESS` and `LOL_APP_TOKEN` are set in any case. */
+  /** Added to the environment of this process. `LOL_APP_ADDRESS` and `LOL_APP_TOKEN` are always set. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** One run of the program. Its output goes where that of this process goes; it gets no input. */
+/** One run of the program. It inherits stdout and stderr, and has no stdin. */
 export class AppProcess {
   readonly pid: number | undefined;
-  /** Resolves when it has ended, with how; also where it could not be started. */
+  /** Resolves with a description of how the process exited, or why it could not be started. */
   readonly ended: Promise<string>;
   readonly #child: ChildProcess;
 
@@ -25,7 +25,7 @@ export class AppProcess {
     this.pid = this.#child.pid;
     this.ended = new Promise((resolve) => {
       this.#child.once('error', (error) => {
-        // Also where a signal could not be sent; then there is a process.
+        // The event also fires if a signal could not be sent, but then there is a pid.
         if (this.#child.pid === undefined) resolve(`could not be started: ${error.message}`);
       });
       this.#child.once('exit', (code, signal) => {
@@ -34,7 +34,7 @@ export class AppProcess {
     });
   }
 
-  /** Tells it to end, kills it where it has not after so many milliseconds, and waits until it is gone. */
+  /** Sends SIGTERM, then SIGKILL after `patience` milliseconds, and waits for the exit. */
   async end(patience: number): Promise<void> {
     const timer = setTimeout(() => {
       this.kill();

@@ -17,15 +17,15 @@ import { Capability, FrameType } from './frame.js';
 import { maxCommandBytes } from './messages.js';
 
 /**
- * The app behind one connection. Once that is lost, so is the app's state: every call fails with `AppLostError`, and a group that
- * applies stops. It never comes back; another start of the node takes another one.
+ * The app behind one connection. If the connection is lost, so is the app's state: every call fails with
+ * `AppLostError`, and the group stops when it next applies. The loss is permanent; a restarted node needs a new app.
  */
 export interface BridgedApp<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends CodedApp<C, R, Q, A> {
   /** Resolves, with the reason, once the app is lost. */
   readonly ended: Promise<AppLostError>;
-  /** Why it is lost; undefined while it is there. */
+  /** Why the app was lost; undefined while it is connected. */
   readonly lost: AppLostError | undefined;
-  /** Equal on members that have applied the same commands. Only where the app says that it can. */
+  /** Equal on members that have applied the same commands. Present only if the app declares the capability. */
   digest?(): Promise<Uint8Array>;
 }
 
@@ -38,7 +38,7 @@ function asRaftError(error: unknown): RaftError {
 
 const givenUp = (): RaftError => new ClosedError('the snapshot');
 
-/** What the app has not, its bridge must not have either: the node looks. */
+/** Includes only the optional methods that the app supports, because the node checks for their presence. */
 function optionalParts(connection: AppConnection): Pick<BridgedApp, 'snapshot' | 'fold' | 'digest'> {
   const can = (capability: number): boolean => (connection.capabilities & capability) !== 0;
   const parts: Pick<BridgedApp, 'snapshot' | 'fold' | 'digest'> = {};

@@ -9,16 +9,16 @@ import type { BridgeLimits, BridgeTimings } from './options.js';
 
 /** One request to the app, until it is settled. */
 export interface Exchange {
-  /** @throws {ProtocolError} where the app may not send that here. */
+  /** @throws {ProtocolError} if the frame is not allowed at this point. */
   received(frame: Frame): void;
   /** The app is lost. */
   lost(error: AppLostError): void;
   /**
-   * Called now and then: whether the app has to do something for it now. Where it has to for longer than `responseTimeout`,
-   * `expired` is called. Undefined for requests that pings watch over.
+   * `isWaiting` is polled, and says whether the exchange is waiting for the app. If that lasts longer than
+   * `responseTimeout`, `expired` is called. Undefined for requests whose timeout pings enforce.
    */
   readonly watch?: { isWaiting(): boolean; expired(): void };
-  /** The app has everything it needs for its answer, and has to give it before it answers what comes later. */
+  /** Whether the app has the complete request, and must respond to it before any later request. */
   isDue?(): boolean;
 }
 
@@ -30,13 +30,13 @@ interface Open {
 /** Ticks for each `responseTimeout`. */
 const TICKS = 8;
 
-/** An app process that has said hello: frames to and from it, and whether it is alive. */
+/** The connection to an app process after the handshake. Exchanges frames and checks liveness. */
 export class AppConnection {
   readonly capabilities: number;
   readonly limits: BridgeLimits;
   /** Resolves, with the reason, once the app is lost. */
   readonly ended: Promise<AppLostError>;
-  /** A snapshot is on its way into the app, which has no state meanwhile. */
+  /** Whether a snapshot is being installed. The app has no state during that time. */
   isInstalling = false;
   readonly #socket: Socket;
   readonly #timings: BridgeTimings;
@@ -74,12 +74,12 @@ export class AppConnection {
     });
   }
 
-  /** Why the app is gone; undefined while it is there. */
+  /** Why the app was lost; undefined while it is connected. */
   get lost(): AppLostError | undefined {
     return this.#lost;
   }
 
-  /** Whether the app has asked for a snapshot since this was last looked at. */
+  /** Whether the app has requested a snapshot since the last call. */
   takeWish(): boolean {
     const wish = this.#wantsSnapshot;
     this.#wantsSnapshot = false;
@@ -93,7 +93,7 @@ export class AppConnection {
 
   // ---- to the app ----
 
-  /** Begins an exchange: its id. Nothing is sent by that. @throws {AppLostError} */
+  /** Registers an exchange and returns its id. Sends nothing. @throws {AppLostError} */
   begin(exchange: Exchange): number {
     this.check();
     const id = this.#nextId++;
@@ -105,7 +105,7 @@ export class AppConnection {
     return id;
   }
 
-  /** The exchange is settled: what still comes for it is ignored. */
+  /** Removes an exchange. Later frames for it are ignored. */
   settle(id: number): void {
     this.#open.delete(id);
   }
@@ -127,7 +127,7 @@ export class AppConnection {
     this.send(FrameType.cancel, id, new Uint8Array(0));
   }
 
-  /** @throws {OverloadedError} where no query may be added to what waits. */
+  /** @throws {OverloadedError} if too many queries or bytes are pending. */
   admitQuery(bytes: number): void {
     if (this.#queries >= this.limits.maxQueries)
       throw new OverloadedError(`the app has ${this.#queries} queries to answer`);
@@ -173,16 +173,16 @@ export class AppConnection {
   #received(frame: Frame): void {
     const { type, id, body } = frame;
     if (type === FrameType.wantSnapshot) {
-      if (body.length > 0) throw new ProtocolError('a wish for a snapshot has no body');
+      if (body.length > 0) throw new ProtocolError('a snapshot request must have no body');
       this.#wantsSnapshot = true;
       return;
     }
     if (id === 0 || id >= this.#nextId)
-      throw new ProtocolError(`a frame of type ${type} for request ${id}, which there is not`);
+      throw new ProtocolError(`a frame of type ${type} for request ${id}, which does not exist`);
     this.#open.get(id)?.exchange.received(frame);
   }
 
-  // ---- whether it lives ----
+  // ---- liveness ----
 
   #tick(): void {
     const { now } = this.#clock;
@@ -207,18 +207,18 @@ export class AppConnection {
     this.#ping = { since, due };
     const id = this.begin({
       received: ({ type }) => {
-        if (type !== FrameType.done) throw new ProtocolError(`a frame of type ${type} is no answer to a ping`);
+        if (type !== FrameType.done) throw new ProtocolError(`a frame of type ${type} is not a response to a ping`);
         this.#ping = undefined;
         this.settle(id);
         if (due.some((exchange) => exchange.isDue?.() === true))
-          throw new ProtocolError('a ping was answered before what had been asked for earlier');
+          throw new ProtocolError('a ping was answered before an earlier request');
       },
       lost: () => undefined,
     });
     this.send(FrameType.ping, id, new Uint8Array(0));
   }
 
-  /** Ends the connection, and fails everything that is open. The first reason counts. */
+  /** Ends the connection, and fails all open exchanges. Only the first call has an effect. */
   lose(reason: LossReason, message: string): void {
     if (this.#lost !== undefined) return;
     const error = new AppLostError(reason, message);

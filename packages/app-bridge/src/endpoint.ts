@@ -6,20 +6,20 @@ import path from 'node:path';
 import { InvalidArgumentError, StorageLockedError, UnavailableError } from '@lolraft/raft-core';
 
 /**
- * Where apps connect: a Unix domain socket, or TCP on loopback where there are none. The folder of `path` has to belong to this user
- * alone; it is made where it is not there. Without a path, the socket is in a new temporary folder.
+ * Where apps connect: a Unix domain socket, or TCP on loopback for systems without those. The folder of `path` must be
+ * private to this user, and is created if it is missing. Without a path, the socket is in a new temporary folder.
  */
 export type ListenOption =
   | { readonly type: 'unix'; readonly path?: string }
   | { readonly type: 'tcp'; readonly port?: number };
 
 export interface Endpoint {
-  /** As apps are told it: `unix:/path` or `tcp:127.0.0.1:port`. */
+  /** The address that is passed to apps: `unix:/path` or `tcp:127.0.0.1:port`. */
   readonly address: string;
   close(): Promise<void>;
 }
 
-/** What `sockaddr_un` holds on the systems that hold least, with the zero at its end. */
+/** The longest path that fits `sockaddr_un` on all systems, leaving one byte for the terminating zero. */
 const MAX_PATH_BYTES = 103;
 
 function codeOf(error: unknown): string | undefined {
@@ -44,7 +44,7 @@ function closed(server: net.Server): Promise<void> {
   });
 }
 
-/** Whether somebody listens there. */
+/** Whether a process listens on the socket. */
 function answers(socketPath: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = net.connect(socketPath);
@@ -58,7 +58,7 @@ function answers(socketPath: string): Promise<boolean> {
   });
 }
 
-/** @throws {InvalidArgumentError} where others than this user may look into the folder. */
+/** @throws {InvalidArgumentError} if other users have access to the folder. */
 async function ownFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const { mode, uid } = await lstat(folder);
@@ -71,7 +71,7 @@ async function ownFolder(folder: string): Promise<void> {
     );
 }
 
-/** Removes what a node that was killed has left. @throws {StorageLockedError} where another one listens. */
+/** Removes the socket file of a killed node. @throws {StorageLockedError} if another node listens on it. */
 async function makeWay(socketPath: string): Promise<void> {
   try {
     if (!(await lstat(socketPath)).isSocket())
@@ -104,7 +104,7 @@ async function listenAt(server: net.Server, wanted: string): Promise<Endpoint> {
   await ownFolder(path.dirname(socketPath));
   await makeWay(socketPath);
   await listening(server, { path: socketPath });
-  // The folder keeps others out before that.
+  // Until this call, the folder's mode protects the socket.
   await chmod(socketPath, 0o600);
   return {
     address: `unix:${socketPath}`,
@@ -125,11 +125,11 @@ export async function openEndpoint(server: net.Server, option: ListenOption): Pr
   } catch (error) {
     const code = codeOf(error);
     if (code === undefined || !/^E[A-Z]+$/.test(code)) throw error;
-    throw new UnavailableError(`apps cannot be listened for: ${(error as Error).message}`, 'not_applied', error);
+    throw new UnavailableError(`cannot listen for apps: ${(error as Error).message}`, 'not_applied', error);
   }
 }
 
-/** What only those know who were given it: 128 bits as hexadecimal digits. */
+/** 128 random bits as hexadecimal digits. */
 export function drawToken(): string {
   return randomBytes(16).toString('hex');
 }

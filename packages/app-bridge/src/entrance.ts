@@ -8,9 +8,9 @@ import { decodeHello, encodeWelcome, RefusalCode, type Hello } from './messages.
 import { refuse } from './refuse.js';
 import type { BridgeLimits, BridgeTimings } from './options.js';
 
-/** A stranger sends no more than this. */
+/** The frame size limit before authentication. */
 const MAX_HELLO_BYTES = 1024;
-/** Connections that have not said hello yet; one more is cut off. */
+/** Limit on connections that have not completed the handshake. Further ones are dropped. */
 const MAX_STRANGERS = 16;
 
 export interface EntranceSite {
@@ -18,7 +18,7 @@ export interface EntranceSite {
   readonly token: string;
   readonly limits: BridgeLimits;
   readonly timings: BridgeTimings;
-  /** Whether an app is there already. */
+  /** Whether an app is already connected. */
   isBusy(): boolean;
   admitted(connection: AppConnection): void;
   refused(reason: string): void;
@@ -36,7 +36,7 @@ function digest(bytes: Uint8Array): Buffer {
   return createHash('sha256').update(bytes).digest();
 }
 
-/** Lets apps in: those that speak a version of the protocol and know the token, one at a time. */
+/** Accepts one app at a time, if it has a supported protocol version and the right token. */
 export class Entrance {
   readonly #site: EntranceSite;
   readonly #strangers = new Set<Socket>();

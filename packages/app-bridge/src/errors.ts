@@ -1,15 +1,17 @@
 import { RaftError, type Outcome } from '@lolraft/raft-core';
 
 /**
- * Why an app process is gone for its node:
- * - `ended`: its connection or its process ended
- * - `silent`: it did not answer in time; it may still run
- * - `protocol`: it sent what the protocol does not allow
- * - `closed`: the node let go of it
+ * Why a node has lost its app process:
+ * - `ended`: the connection or the process ended
+ * - `silent`: the app did not respond in time; it may still be running
+ * - `protocol`: the app violated the protocol
+ * - `closed`: the node detached the app
  */
 export type LossReason = 'ended' | 'silent' | 'protocol' | 'closed';
 
-/** The app process, and its state with it, is lost. A new one has to install and replay before it may be asked. */
+/**
+ * The app process and its state are lost. A new process must install a snapshot and replay the log before it serves.
+ */
 export class AppLostError extends RaftError {
   readonly reason: LossReason;
 
@@ -19,7 +21,7 @@ export class AppLostError extends RaftError {
   }
 }
 
-/** The app process says itself that it could not do what it was asked for. */
+/** The app process reported that a request failed. */
 export class AppReportedError extends RaftError {
   constructor(message: string) {
     super('APP_FAILED', message);

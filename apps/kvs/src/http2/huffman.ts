@@ -1,4 +1,4 @@
-/** Bits of the code of each byte (RFC 7541, appendix B). Codes of one length count up in the order of their bytes. */
+/** The code length of each byte, in bits (RFC 7541, appendix B). Codes of equal length ascend in byte order. */
 // biome-ignore format: a table
 const LENGTHS = [
   13, 23, 28, 28, 28, 28, 28, 28, 28, 24, 30, 28, 28, 30, 28, 28, 28, 28, 28, 28, 28, 28, 30, 28, 28, 28, 28, 28, 28, 28, 28, 28,
@@ -14,7 +14,7 @@ const LENGTHS = [
 const LONGEST = 30;
 /** Bytes in the order of their codes. */
 const BYTES = Uint8Array.from(LENGTHS.map((_, byte) => byte).sort((a, b) => bitsOf(a) - bitsOf(b) || a - b));
-/** Of each length: how many codes it has, the first of them, and where its byte is in `BYTES`. */
+/** For each code length: the number of codes, the first code, and the offset of its byte in `BYTES`. */
 const COUNTS = new Uint32Array(LONGEST + 1);
 const FIRST = new Uint32Array(LONGEST + 1);
 const PLACES = new Uint32Array(LONGEST + 1);
@@ -32,7 +32,7 @@ function countOf(length: number): number {
   return COUNTS[length] ?? 0;
 }
 
-/** @returns undefined if it is no text in this code. */
+/** @returns undefined if the input is not valid Huffman coding. */
 export function decodeHuffman(bytes: Uint8Array): string | undefined {
   let text = '';
   let code = 0;
@@ -47,6 +47,6 @@ export function decodeHuffman(bytes: Uint8Array): string | undefined {
       code = length = 0;
     }
   }
-  // The last byte is filled up with ones.
+  // The last byte is padded with ones.
   return length < 8 && code === 2 ** length - 1 ? text : undefined;
 }

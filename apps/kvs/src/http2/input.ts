@@ -121,7 +121,7 @@ export class StreamInput {
     return true;
   }
 
-  /** What the stream held at the last `charge`. */
+  /** The memory that the stream held at the last `charge`. */
   get chargedBytes(): number {
     return this.#chargedBytes;
   }
@@ -130,7 +130,7 @@ export class StreamInput {
     return this.#end === 'open' && this.#handler.bufferedBytes !== 0;
   }
 
-  /** Whether the rest of a message is due. While data waits here, or the client waits for its window, it is not. */
+  /** Whether the client owes the rest of a message. False while data is queued here or the client lacks window. */
   get waitsForClient(): boolean {
     return this.#isUnfinished && !this.isPending && this.#handler.isBusy !== true && this.#size !== 'awaited';
   }
@@ -147,7 +147,7 @@ export class StreamInput {
     return this.#lateChecks;
   }
 
-  /** Drops what waits. */
+  /** Drops the queued input. */
   discard(): void {
     this.#queue = [];
     this.#head = this.#queuedBytes = 0;

@@ -1,10 +1,10 @@
 import { FRAME_HEADER_BYTES } from './frames.js';
 
 const BLOCK_BYTES = 16 * 1024;
-/** Longer payloads are sent from where they are; copies of shorter ones cost less than a buffer of their own. */
+/** Payloads up to this size are copied, which is cheaper than a separate buffer. Longer ones are sent by reference. */
 const COPIED_BYTES = 2 * 1024;
 
-/** Collects frames, so that all those of one turn of the event loop are one write. */
+/** Collects frames, so that all frames of one event loop turn go out in one write. */
 export class FrameOutput {
   #block = Buffer.allocUnsafeSlow(BLOCK_BYTES);
   /** The part of the block that is written and not yet taken. */
@@ -13,12 +13,12 @@ export class FrameOutput {
   #parts: Uint8Array[] = [];
   #length = 0;
 
-  /** Bytes that nobody has taken. */
+  /** Bytes collected since the last `take`. */
   get length(): number {
     return this.#length;
   }
 
-  /** @param payload may not change until it is sent. */
+  /** @param payload Must not be modified until it is sent. */
   frame(type: number, flags: number, stream: number, payload: Uint8Array): void {
     const { length } = payload;
     const isCopied = length <= COPIED_BYTES;
@@ -52,7 +52,7 @@ export class FrameOutput {
     this.#from = this.#to;
   }
 
-  /** Everything since it was last asked, in order. */
+  /** Removes and returns the collected output, in order. */
   take(): readonly Uint8Array[] {
     this.#cut();
     const parts = this.#parts;

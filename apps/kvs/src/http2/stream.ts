@@ -10,7 +10,7 @@ const SMALL_OUTPUT_BYTES = 16 * 1024;
 /** Ends a response that has its headers already, and no trailers. */
 export const NO_TRAILERS = new Uint8Array(0);
 
-/** What a server does with one request, and with the answer that it is giving. */
+/** The server's handler of one request and its response. */
 export interface StreamHandler {
   /** For a handler that needs the complete request. The bytes count as kept until the stream ends. */
   data?(bytes: Buffer): void;
@@ -23,15 +23,15 @@ export interface StreamHandler {
   readonly requestBytes?: number | undefined;
   /** With `read`: the memory that the handler keeps. The request timeout runs while this is not 0. */
   readonly bufferedBytes?: number;
-  /** With `read`: it works on a message, and gets no input until it calls `resumeInput` of its stream. */
+  /** With `read`: the handler is processing a message, and gets no input until it calls the stream's `resumeInput`. */
   readonly isBusy?: boolean;
-  /** The other side has said everything. */
+  /** The client has sent END_STREAM. */
   heardAll(): void;
-  /** All that was written is on its way. */
+  /** The stream has no more queued output. */
   drained(): void;
-  /** The other side is gone, or wants no answer any more. The handler still ends its stream. */
+  /** The stream was reset or the connection has closed. The handler must still end its stream. */
   closed(): void;
-  /** The server is about to end: what would go on forever has to end now. */
+  /** The server is stopping: a handler that would run indefinitely must end now. */
   stopping(): void;
 }
 
@@ -39,7 +39,7 @@ export interface StreamHandler {
 export interface StreamCarrier {
   readonly writer: FrameWriter;
   readonly backpressure: Backpressure;
-  /** Ends the stream at once. Its handler is told later. */
+  /** Ends the stream at once. Its handler is notified asynchronously. */
   reset(stream: Http2Stream, code: ErrorCode): void;
   /** Delivers the input that waits for this stream. */
   resumeInput(stream: Http2Stream): void;
@@ -47,16 +47,16 @@ export interface StreamCarrier {
   ended(stream: Http2Stream): void;
 }
 
-/** One request and its answer. What is beyond the client's window waits here. */
+/** One request and its response. Output that exceeds the client's window is queued here. */
 export class Http2Stream {
   readonly id: number;
   readonly #carrier: StreamCarrier;
-  /** What the other side takes beside the window that each stream has, less what it got (bytes). */
+  /** Bytes granted by WINDOW_UPDATE frames minus bytes sent. Excludes the initial window. */
   #credit = 0;
   #queue: Uint8Array[] = [];
-  /** Of the first one in the queue, so much is sent. */
+  /** Bytes of the first queued buffer that have been sent. */
   #sent = 0;
-  /** The memory of the queue, as the carrier has counted it. */
+  /** The memory of the queue, as the connection has counted it. */
   #queuedBytes = 0;
   /** Checks in a row that found the client not reading. */
   #stalledChecks = 0;
@@ -74,14 +74,14 @@ export class Http2Stream {
     this.#carrier = carrier;
   }
 
-  /** How the answer begins. */
+  /** Sends the response headers. */
   respond(headers: Uint8Array): void {
     if (!this.#isGone) this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders, this.id, headers);
   }
 
   /**
-   * @param bytes At least one; they may not change any more.
-   * @returns whether all is on its way. Otherwise the handler hears when it is, or that the stream has closed.
+   * @param bytes Must not be empty, or be modified afterwards.
+   * @returns false for backpressure. The handler's `drained` or `closed` is then called later.
    */
   write(bytes: Uint8Array): boolean {
     if (this.#isGone) return true;
@@ -159,13 +159,13 @@ export class Http2Stream {
    * @returns whether the client has read nothing of the output that waits for too long.
    */
   checkStall(hasConnectionSent: boolean): boolean {
-    // With a window of its own on a connection that moves, the stream only waits for its turn.
+    // If the stream has window left and the connection is sending, the stream only waits for its turn.
     if (this.isWaiting && (this.window <= 0 || !hasConnectionSent)) this.#stalledChecks++;
     else if (this.#isDeferred && this.#maxStalledChecks !== undefined && !hasConnectionSent) this.#stalledChecks++;
     return this.#stalledChecks > (this.#maxStalledChecks ?? RESPONSE_TIMEOUT_CHECKS);
   }
 
-  /** Behind everything that was written. These are the headers too if there have been none. */
+  /** Sends the trailers after all queued output. If no headers were sent, the trailers serve as headers too. */
   end(trailers: Uint8Array): void {
     this.#trailers = trailers;
     if (this.#isGone) this.#carrier.ended(this);
@@ -201,24 +201,24 @@ export class Http2Stream {
   #finish(trailers: Uint8Array): void {
     if (trailers === NO_TRAILERS) this.#carrier.writer.send(FrameType.Data, Flag.EndStream, this.id, trailers);
     else this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
-    // It need not send the rest of a request that has its answer.
+    // The response is complete, so the client need not send the rest of the request.
     if (!this.#hasHeardAll) this.#carrier.writer.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
     this.#isGone = true;
     this.#settleReservation?.(false);
     this.#carrier.ended(this);
   }
 
-  /** Bytes that the other side takes; may be below 0. */
+  /** The client's flow control window for this stream (bytes). May be negative. */
   get window(): number {
     return this.#carrier.writer.streamWindow + this.#credit;
   }
 
-  /** Whether something that was written is not on its way. */
+  /** Whether output is queued. */
   get isWaiting(): boolean {
     return this.#queue.length > 0;
   }
 
-  /** Whether nobody listens any more, or all is said. */
+  /** Whether the stream has finished, was reset, or has lost its connection. */
   get isOver(): boolean {
     return this.#isGone;
   }
@@ -227,17 +227,17 @@ export class Http2Stream {
     return this.#hasHeardAll;
   }
 
-  /** The other side has said everything. */
+  /** Records the client's END_STREAM. */
   heardAll(): void {
     this.#hasHeardAll = true;
   }
 
-  /** The other side takes so many bytes more. */
+  /** Applies a WINDOW_UPDATE. */
   widen(bytes: number): void {
     this.#credit += bytes;
   }
 
-  /** The other side listens no more. */
+  /** Drops the queued output, because the client will not read it. */
   gone(): void {
     this.#isGone = true;
     this.#settleReservation?.(false);

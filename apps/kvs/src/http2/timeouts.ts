@@ -3,5 +3,5 @@ export const CHECK_INTERVAL_MS = 5_000;
 export const REQUEST_TIMEOUT_CHECKS = 60_000 / CHECK_INTERVAL_MS;
 /** Long, since a slow reader shows its progress only after it has read a good part of its window. */
 export const RESPONSE_TIMEOUT_CHECKS = 300_000 / CHECK_INTERVAL_MS;
-/** After this silence, TCP checks whether the other side is still there (milliseconds). */
+/** Idle time before TCP sends keep-alive probes. */
 export const KEEP_ALIVE_MS = 60_000;

@@ -2,31 +2,31 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { check } from './steps.js';
 
-/** Clients that count up, each in a key of its own, until they are told to stop. */
+/** Writers that each increment their own key until `check` stops them. */
 export class Counters {
   readonly #client: KvsClient;
   readonly #pause: number;
   readonly #counts = new Map<string, number>();
-  /** Resolves once all have stopped, and fails with the first write that does. */
+  /** Resolves once all writers have stopped. Rejects if a write fails. */
   readonly ended: Promise<void>;
   #isOver = false;
 
-  /** @param pause milliseconds between two writes of a key: what goes on meanwhile needs the processor too. */
+  /** @param pause Milliseconds between two writes of a key, which leaves CPU time for the rest of the demo. */
   constructor(client: KvsClient, keys: readonly string[], pause = 250) {
     this.#client = client;
     this.#pause = pause;
     for (const key of keys) this.#counts.set(key, 0);
     this.ended = Promise.all(keys.map((key) => this.#count(key))).then(() => undefined);
-    // `check` throws it: until then somebody may wait for something else.
+    // Avoids an unhandled rejection. `check` throws the error later.
     this.ended.catch(() => undefined);
   }
 
-  /** How far each key has come: the last write that was acknowledged. */
+  /** The last acknowledged value of each key. */
   get counts(): ReadonlyMap<string, number> {
     return this.#counts;
   }
 
-  /** Writes that were acknowledged, of all keys. */
+  /** The total number of acknowledged writes. */
   get acknowledged(): number {
     return [...this.#counts.values()].reduce((sum, count) => sum + count, 0);
   }
@@ -40,8 +40,8 @@ export class Counters {
   }
 
   /**
-   * Ends the counting. Then each key has had every write once.
-   * @throws {LocalFailure} if that is not so.
+   * Stops the writers, and checks that every write was applied exactly once.
+   * @throws {LocalFailure} if the check fails.
    * @throws {RaftError} if a write has failed.
    */
   async check(): Promise<void> {

@@ -10,7 +10,7 @@ const PARALLEL = 64;
 /** Acknowledged writes, one after the other, before and after the leader is killed. */
 const STREAM = 100;
 
-/** A leader is killed, and then all nodes; every acknowledged write is looked for. Resolves with the exit code. */
+/** Kills the leader, then all nodes, and verifies every acknowledged write. Resolves with the exit code. */
 export function runDemo(options: DemoOptions): Promise<number> {
   return stage(LOCAL_KVS, options, async (cluster, atEnd) => {
     const client = new RaftClient({ transport: cluster.transport, endpoints: cluster.endpoints, timeout: 30_000 });
@@ -87,7 +87,7 @@ class Demo {
       await stream;
     }
     await cluster.whenLed();
-    check(this.#leader().id !== victim.id, 'the dead node is said to lead');
+    check(this.#leader().id !== victim.id, 'the killed node is still reported as leader');
     console.log(`    ${this.#leader().id} leads now, in term ${String(this.#leader().status?.term)}`);
     await this.#steps.take(`${victim.id} starts again and catches up`, async () => {
       await cluster.startNode(victim.id);
@@ -103,7 +103,7 @@ class Demo {
     return leader;
   }
 
-  /** Waits until the stream of writes has had `count` more acknowledged. */
+  /** Waits until `count` more writes have been acknowledged. */
   async #more(count: number): Promise<void> {
     const goal = this.#writes.acknowledged + count;
     await until(() => this.#writes.acknowledged >= goal, 'more writes are acknowledged', 1);

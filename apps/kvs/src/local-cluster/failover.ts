@@ -1,5 +1,5 @@
-// npm run failover -w apps/kvs -- --times 20: kills the leader again and again under a stream of writes, and measures how
-// long no write is acknowledged.
+// npm run failover -w apps/kvs -- --times 20
+// Repeatedly kills the leader, and measures the time until the next acknowledged write.
 import { LOCAL_KVS } from './local-kvs.js';
 import { LocalCluster, LocalFailure, seconds } from '@lolraft/node-kit/local';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { type LocalApp, localCommand, type LocalOptions, whole } from '@lolraft/node-kit/local';
 
-/** The key-value server, to be tried on one machine. */
+/** Describes the key-value server for a local trial cluster. */
 export const LOCAL_KVS: LocalApp = {
   program: fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url)),
   what: 'a replicated key-value cluster',
@@ -17,12 +17,12 @@ export const LOCAL_KVS: LocalApp = {
 export interface DemoOptions extends LocalOptions {
   readonly demo: boolean;
   readonly shards: boolean;
-  /** Numbered keys that the demo writes before it kills anybody. */
+  /** The number of keys that the demo writes before it kills a node. */
   readonly writes: number;
   readonly keep: boolean;
 }
 
-/** Ends the process, with help or a message, where the arguments ask for it. */
+/** Exits the process on `--help` or invalid arguments. */
 export function parseOptions(args: readonly string[]): DemoOptions {
   return localCommand(LOCAL_KVS)
     .option('--lock', 'run the lock service instead; add --help for its options')

@@ -1,4 +1,4 @@
-// What `npm start` runs: a cluster on this machine, for a person who tries it, or the demo.
+// The entry point of `npm start`: runs an interactive local cluster, or a demo.
 import { runInteractive, runLocal } from '@lolraft/node-kit/local';
 import { runDemo } from './demo.js';
 import { LOCAL_KVS, parseOptions } from './local-kvs.js';

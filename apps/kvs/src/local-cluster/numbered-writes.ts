@@ -5,7 +5,7 @@ import type { WsClientTransport } from '@lolraft/transport-ws';
 import { put, readNode } from './store-calls.js';
 
 const PREFIX = 'number/';
-/** All that begin so: "0" follows "/". */
+/** The range of all keys with the prefix: "0" follows "/". */
 const NUMBERED = { from: PREFIX, to: 'number0' };
 const PAUSE = 2;
 
@@ -14,8 +14,8 @@ function keyOf(n: number): string {
 }
 
 /**
- * A stream of numbered writes, each once: number n is written to a key of its own. What was acknowledged must be on every
- * node, once, in order; what ended as unknown may be.
+ * A stream of numbered writes, each to its own key. An acknowledged write must be on every node, exactly once and in
+ * order. A write with an unknown outcome may be present.
  */
 export class NumberedWrites {
   readonly #client: RaftClient;
@@ -83,8 +83,10 @@ export class NumberedWrites {
   }
 
   /**
-   * What is wrong with the numbers that one node has, once it has all that was acknowledged; undefined where every acknowledged write is there, once, in order, and nothing
-   * that was refused. Numbers that were written at the same time may have come in any order: `inOrder` says not to look.
+   * Waits until a node has applied all acknowledged writes, and checks that each is present exactly once, in order,
+   * and that no rejected write is present.
+   * @param inOrder False skips the order check, since concurrent writes may be applied in any order.
+   * @returns the first violation, or undefined.
    */
   async problemOn(transport: WsClientTransport, address: string, inOrder = true): Promise<string | undefined> {
     const keys = await readNode(transport, address, this.lastIndex, NUMBERED);

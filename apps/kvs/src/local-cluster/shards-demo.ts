@@ -12,11 +12,13 @@ import { check, Steps, until } from './steps.js';
 const SHARDS = 6;
 const FLAGS = ['--shards', String(SHARDS)];
 const SHARDED_KVS: LocalApp = { ...LOCAL_KVS, flags: () => FLAGS };
-/** They lie in all shards. */
+/** The keys cover all shards. */
 const KEYS = Array.from('0369cfiloruxz', (first) => `${first}/visits`);
 const STOP_GRACE = 5_000;
 
-/** Keys are split over many groups, and a new node takes its share of them while clients write. Resolves with the exit code. */
+/**
+ * Splits the keys into shards and rebalances them onto a new node while clients write. Resolves with the exit code.
+ */
 export function runShardsDemo(options: DemoOptions): Promise<number> {
   return stage(SHARDED_KVS, options, async (cluster, atEnd) => {
     const { transport, endpoints } = cluster;

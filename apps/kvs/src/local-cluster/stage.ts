@@ -5,9 +5,9 @@ import path from 'node:path';
 import type { DemoOptions } from './local-kvs.js';
 
 /**
- * Has a story told about a cluster of its own, which ends with it.
- * @param tell throws at the first thing that does not hold. What it hands to `atEnd` is called at the end, also if somebody interrupts it.
- * @returns the exit code: 0 only if everything held.
+ * Runs a scenario on its own cluster, and then stops the cluster.
+ * @param tell Throws at the first failed check. Cleanups that it passes to `atEnd` run even after an interrupt.
+ * @returns the exit code: 0 only if all checks passed.
  */
 export async function stage(
   app: LocalApp,

@@ -1,16 +1,16 @@
 import { LocalFailure, seconds } from '@lolraft/node-kit/local';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Milliseconds until what a demo waits for has to be there, also on a busy machine. */
+/** The timeout of `until`, long enough for a busy machine. */
 const PATIENCE = 120_000;
 
-/** Tells a story step by step, with the time that each has taken. */
+/** Runs the steps of a demo, and prints each with its duration. */
 export class Steps {
   #begun: number | undefined;
 
   /**
-   * @param act does the step; what it returns is told beside it.
-   * @throws {LocalFailure} that says which step has failed.
+   * @param act Performs the step. Its result is printed with the step.
+   * @throws {LocalFailure} that names the failed step.
    */
   async take(what: string, act: () => Promise<string | undefined>): Promise<void> {
     const begun = performance.now();
@@ -33,9 +33,9 @@ export function check(held: boolean, otherwise: string): void {
 }
 
 /**
- * Waits until this holds.
- * @param pause milliseconds between two looks.
- * @throws {LocalFailure} if it does not for two minutes.
+ * Polls until the condition is true.
+ * @param pause Milliseconds between polls.
+ * @throws {LocalFailure} after two minutes.
  */
 export async function until(holds: () => boolean | Promise<boolean>, what: string, pause = 50): Promise<void> {
   const end = performance.now() + PATIENCE;

@@ -24,7 +24,7 @@ export async function put(client: RaftClient, key: string, value: string, option
   return answer.index;
 }
 
-/** Reads a key of the present. */
+/** Reads the current value of a key. */
 export async function get(client: RaftClient, key: string): Promise<string | undefined> {
   const { value } = await client.read(rangeQuery(encoder.encode(key), NOTHING, 1));
   const result = resultOf(value);
@@ -49,13 +49,13 @@ function held({ key, value, modRevision, version }: KeyValue): HeldKey {
   return { key: decoder.decode(key), value: decoder.decode(value), modRevision, version };
 }
 
-/** What is read: keys from `from` on, and before `to`. */
+/** A key range: `from` is inclusive, `to` exclusive. */
 export interface Keys {
   readonly from: string;
   readonly to: string;
 }
 
-/** Every key that this one node has applied, or those of `among`, once it has applied `minIndex`. */
+/** Reads the keys in `among` (default: all) from one node, once that node has applied `minIndex`. */
 export async function readNode(
   transport: WsClientTransport,
   address: string,
@@ -86,7 +86,7 @@ export async function readNode(
   }
 }
 
-/** What a node says of itself, once it answers. @throws {LocalFailure} after `bound` milliseconds. */
+/** Requests a node's status, with retries. @throws {LocalFailure} after `bound` milliseconds. */
 export async function statusOf(transport: WsClientTransport, address: string, bound: number): Promise<NodeStatus> {
   const end = performance.now() + bound;
   for (;;) {
