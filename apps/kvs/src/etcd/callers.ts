@@ -28,7 +28,7 @@ import { EtcdError, isAboutCaller, refusal } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { STATS_QUERY } from '../state/stats-query.js';
 
-/** How often a call is tried whose rights have changed while it was under way. */
+/** The maximum number of attempts of a call, if users or roles change while it is in flight. */
 const MAX_TRIES = 5;
 const CHANGE_MS = 10_000;
 
@@ -41,20 +41,20 @@ export interface CallersSite {
 }
 
 /**
- * Who calls etcd's API, and what it may do. Until etcd's users are enabled, the node's access file says so; from then on
- * users do, and of the access file only those count that are administrators.
+ * Authenticates and authorizes the callers of etcd's API. Until etcd's users are enabled, the node's access file
+ * decides. After that the users decide, and only the administrators of the access file still count.
  *
- * This node's state may be a moment behind. What it lets in, the state machine judges again; what it would refuse, it
- * decides once it has looked what the leader has (`lookUp`).
+ * This node's state may lag. The state machine checks again the calls that the node accepts. Before the node rejects a
+ * call, it catches up with the leader.
  */
 export class Callers {
   readonly #site: CallersSite;
   readonly #group: KvsGroup;
   readonly #tokens: Tokens;
-  /** Of connections that are open. */
+  /** A cache for the certificates of open connections. */
   readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
   readonly passwords = new Passwords();
-  /** For those who show nothing: one for all, since to make it takes as long as a short call. */
+  /** Shared by all callers without credentials, since creating it takes as long as a short call. */
   readonly #open: StoreCalls;
 
   constructor(site: CallersSite) {
@@ -68,7 +68,7 @@ export class Callers {
     return this.#site.state().users;
   }
 
-  /** Whether callers have to show who they are. */
+  /** Whether callers have to authenticate. */
   get haveNames(): boolean {
     return this.users.areEnabled || this.#site.security.hasPolicy();
   }
@@ -97,8 +97,8 @@ export class Callers {
   }
 
   /**
-   * Whom a certificate names. As with etcd, that counts only where nobody gets in without one: then whoever signs them knows what their
-   * names mean.
+   * The user that a certificate names. As in etcd, this counts only if all clients need a certificate: then the CA
+   * knows that the names it signs identify users.
    */
   userIn({ certificate }: Pick<HttpCaller, 'certificate'>): CertifiedUser | undefined {
     if (this.#site.security.tls?.require !== 'everybody' || certificate === undefined) return undefined;
@@ -110,7 +110,7 @@ export class Callers {
     return user;
   }
 
-  /** @throws {EtcdError | RaftError} @returns the name of the caller in the access file, if that counts. */
+  /** @throws {EtcdError | RaftError} @returns the caller's name in the access file, unless users are enabled. */
   authorize(role: AccessRole, caller: HttpCaller, credential: Credential | undefined): string | undefined {
     const { security } = this.#site;
     if (!this.users.areEnabled) return security.authorize(role, caller);
@@ -119,7 +119,7 @@ export class Callers {
     return undefined;
   }
 
-  /** Who that is, while users are enabled. @throws {EtcdError} */
+  /** The name of the caller, while users are enabled. @throws {EtcdError} */
   userOf(credential: Credential | undefined): string {
     if (credential === undefined) throw refusal('userEmpty');
     if (typeof credential !== 'string') return this.#userNamed(credential);
@@ -135,7 +135,7 @@ export class Callers {
     return name;
   }
 
-  /** The name that the access file has for a token, if it is that of an administrator. */
+  /** The name of a token in the access file, if it belongs to an administrator. */
   #administratorOf(token: string): string | undefined {
     const { security } = this.#site;
     if (!security.hasPolicy()) return undefined;
@@ -155,7 +155,7 @@ export class Callers {
     const user = this.users.users.get(name);
     if (user?.password === null) throw refusal('noPasswordUser');
     const isRight = await this.passwords.isRight(password, user?.password ?? '');
-    // It may have got another one meanwhile.
+    // The password may have changed during the check.
     if (isRight && this.users.users.get(name)?.since === user?.since) return this.#tokens.issue(name);
     if (this.#administratorOf(password) === `token ${name}`) return password;
     throw refusal('authenticationFailed');
@@ -166,13 +166,13 @@ export class Callers {
     return this.users.revision > FIRST_REVISION || this.#site.group.status().clusterVersion >= USERS_SINCE;
   }
 
-  /** Waits until this node has what the leader has. @throws {RaftError} @returns the store's revision then. */
+  /** Waits until this node has caught up with the leader. @throws {RaftError} @returns the store's revision then. */
   async lookUp(): Promise<number> {
     await this.#site.group.read(STATS_QUERY);
     return this.#site.state().revision;
   }
 
-  /** Whether a refusal may be due to what this node does not know yet. */
+  /** Whether a rejection may be caused by stale state on this node. */
   mayBeOld(error: unknown): boolean {
     return isAboutCaller(asEtcdError(error)) && this.#mayHaveUsers;
   }
@@ -181,7 +181,7 @@ export class Callers {
   store(credential?: Credential): StoreCalls {
     const { lessor } = this.#site;
     const group = withBackpressure(this.#group);
-    // For nobody, there is still what anybody may ask.
+    // A caller without credentials can still make the requests that need no login.
     if (credential === undefined) return this.#open;
     const token = tokenOf(credential);
     if (!this.users.areEnabled) return new StoreCalls(DEFAULT_GROUP, group, lessor(token), undefined, token);
@@ -212,7 +212,7 @@ export class Callers {
     return revision;
   }
 
-  /** Sends something in the name of a user; anew if users or roles have changed on its way. */
+  /** Sends a request on behalf of a user. Retries if users or roles changed while it was in flight. */
   async #vouch<T extends { readonly value: Uint8Array }>(
     credential: Credential | undefined,
     send: (voucher: Voucher) => Promise<T>,
@@ -226,7 +226,7 @@ export class Callers {
     }
   }
 
-  /** Leases are renewed by those who may change their keys. */
+  /** Only a user who may write the keys of a lease may renew it. */
   #lessorFor(credential: Credential | undefined): Lessor {
     return async (method, request, signal) => {
       const user = this.userOf(credential);
@@ -241,7 +241,7 @@ export class Callers {
   }
 }
 
-/** A leader that refuses what this node has vouched for means the node: the user can do nothing about it. */
+/** An UNAUTHENTICATED from the leader refers to this node, not to the user, so it gets another status and text. */
 function explain(error: unknown): never {
   if (!(error instanceof RaftError) || error.code !== 'UNAUTHENTICATED') throw error;
   const text = 'the leader does not know who this node is: with an access file, nodes need certificates';
@@ -252,7 +252,7 @@ function missing(): never {
   throw new InternalError('a change of users was answered with something else');
 }
 
-/** What stands behind `Bearer`, if somebody has shown anything. */
+/** The token of an authorization header, without the prefix `Bearer`. */
 export function tokenIn(authorization: string | readonly string[] | undefined): string | undefined {
   return typeof authorization === 'string' ? authorization.replace(/^bearer +/i, '') : undefined;
 }

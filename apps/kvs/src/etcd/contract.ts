@@ -4,33 +4,33 @@ import type { PeerCertificate } from 'node:tls';
 import type { Call } from '../api/call.js';
 import type { Credential } from './credential.js';
 
-/** An answer before its header, which has the revision. */
+/** A response without its header, and the revision for that header. */
 export interface Answered<T> {
   readonly revision: number;
   readonly answer: T;
 }
 
-/** What a call shows of who makes it; looked at only if that matters. */
+/** The credentials of a call. They are read only if needed. */
 export interface Caller extends Call {
-  /** As the HTTP header of that name. */
+  /** The value of the HTTP header `authorization`. */
   readonly authorization: string | undefined;
   readonly certificate: PeerCertificate | undefined;
-  /** Whether the certificate may name a user: as with etcd, not that of callers of the gateway. */
+  /** Whether the certificate may name a user. As in etcd, this is false for callers of the gateway. */
   readonly isCertified: boolean;
   readonly needsLeader: boolean;
 }
 
-/** One call, whatever it came by. */
+/** One call, over any transport. */
 export interface EtcdCall extends Call {
-  /** Undefined if it says nothing of who makes it. */
+  /** Undefined if the call does not identify its caller. */
   readonly credential: Credential | undefined;
-  /** The token for another node, that is asked in the caller's name; undefined if it says nothing there. */
+  /** The token for requests that are forwarded to another node; undefined if it would mean nothing there. */
   readonly passedOn: string | undefined;
-  /** Whether it is to end if this node knows no leader. */
+  /** Whether the call fails if this node knows no leader. */
   readonly needsLeader: boolean;
-  /** Has the caller refused unless it has this role. @throws {RaftError} */
+  /** @throws {RaftError} unless the caller has this role. */
   needs(role: AccessRole): void;
-  /** @returns the token that the caller is to show from now on. @throws {EtcdError | RaftError} */
+  /** @returns the token for the caller's later calls. @throws {EtcdError | RaftError} */
   logIn(name: string, password: string): Promise<string>;
 }
 
@@ -39,45 +39,45 @@ export type Handle<Q, A> = (request: Q, call: EtcdCall) => Promise<Answered<A>>;
 export interface MethodDescription {
   readonly service: string;
   readonly name: string;
-  /** Where the gateway has it, if it does. */
+  /** The path in the JSON gateway, if the method has one. */
   readonly path: string | undefined;
   readonly request: MessageType<object, object>;
   readonly response: MessageType<object, object>;
-  /** Of the messages, without their package. */
+  /** The message names, without their package. */
   readonly requestName: string;
   readonly responseName: string;
 }
 
-/** Who reads a stream. */
+/** Sends the responses of a stream to the client. */
 export interface EtcdReader {
-  /** @returns false if there is no room for more, until `drained` is called. */
+  /** @returns false for backpressure, until `drained` is called. */
   send(response: object): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
   pauseIfFull?(): boolean;
-  /** There is nothing more to say. */
+  /** Ends the stream without an error. */
   end(): void;
   fail(error: Error): void;
 }
 
-/** What a server does with a stream. */
+/** The server's handler of one stream. */
 export interface EtcdConversation {
   receive(request: object): void;
-  /** The caller asks nothing more, and still listens. */
+  /** The client has half-closed the stream: it sends no more requests, but still reads. */
   heardAll?(): void;
   drained(): void;
   /** The caller has gone. */
   end(): void;
 }
 
-/** A method for messages both ways. */
+/** A streaming method. */
 export interface EtcdStream extends MethodDescription {
   readonly open: (call: EtcdCall, reader: EtcdReader) => EtcdConversation;
 }
 
-/** A method that is asked once, and answers once. */
+/** A unary method. */
 export interface EtcdMethod extends MethodDescription {
-  /** That its callers need; undefined: anybody may ask. */
+  /** The role that callers need; undefined if the method is open to all. */
   readonly role: AccessRole | undefined;
-  /** @returns the answer without its header. */
+  /** @returns the response without its header. */
   readonly handle: Handle<object, object>;
 }

@@ -3,14 +3,14 @@ import { namesOf } from '@lolraft/transport-kit';
 
 const COMMON_NAME = 'CN:';
 
-/** By what a caller is known: the token that it shows, or its certificate, which names one of etcd's users. */
+/** Identifies a caller: a token, or a certificate that names one of etcd's users. */
 export type Credential = string | CertifiedUser;
 
 /** The user whose name is the common name in a certificate. */
 export class CertifiedUser {
-  /** Empty if there is none. */
+  /** Empty if the certificate has no common name. */
   readonly name: string;
-  /** A connection may outlive its certificate (milliseconds since 1970). */
+  /** When the certificate expires (milliseconds since 1970). A connection may outlive it. */
   readonly until: number;
 
   constructor(certificate: PeerCertificate) {

@@ -4,10 +4,10 @@ import { proto } from './wire.js';
 
 const { DowngradeAction } = proto.DowngradeRequest;
 
-/** As etcd takes it: `3.4` or a whole version. */
+/** The formats that etcd accepts: `3.4`, or a full version. */
 const VERSION = /^\d+\.\d+(\.\d+([-+].+)?)?$/;
 
-/** Answers as an etcd that can go back to no release, and has none on its way. @throws {EtcdError} always. */
+/** Responds like an etcd with no valid downgrade target and no downgrade in progress. @throws {EtcdError} always. */
 export function downgrade(request: proto.DowngradeRequest.$Properties): never {
   const { action, version } = scalars(request);
   switch (action) {

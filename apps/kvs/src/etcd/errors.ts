@@ -1,8 +1,7 @@
 import { GrpcStatus } from '../grpc/status.js';
 
 /**
- * A refusal as etcd words it: its clients compare the texts. The codes are etcd's too, also where those of gRPC would suggest another
- * one.
+ * etcd's error texts, which its clients compare. The codes are etcd's too, even if gRPC conventions suggest others.
  */
 const REFUSALS = {
   emptyKey: [GrpcStatus.INVALID_ARGUMENT, 'key is not provided'],
@@ -58,11 +57,11 @@ const REFUSALS = {
 
 export type RefusalName = keyof typeof REFUSALS;
 
-/** What a client of etcd's API is told of a failure. */
+/** An error as a client of etcd's API receives it. */
 export class EtcdError extends Error {
   readonly code: GrpcStatus;
 
-  /** @param speaker The part of etcd that says so; empty: nobody. */
+  /** @param speaker The etcd component that prefixes the message; empty for no prefix. */
   constructor(code: GrpcStatus, text: string, options?: ErrorOptions, speaker = 'etcdserver') {
     super(speaker === '' ? text : `${speaker}: ${text}`, options);
     this.name = 'EtcdError';
@@ -70,12 +69,12 @@ export class EtcdError extends Error {
   }
 }
 
-/** Whether a call was refused for who makes it. */
+/** Whether this is an authentication or authorization error. */
 export function isAboutCaller({ message }: EtcdError): boolean {
   return ABOUT_CALLERS.has(message);
 }
 
-/** Why there is no watch. If that is due to the caller, it is told as Go's gRPC writes a failure: etcd's clients compare that. */
+/** The reason for a canceled watch. Auth errors have the format of Go's gRPC, because etcd's clients compare it. */
 export function cancelReason(error: EtcdError): string {
   const { code, message } = error;
   if (!isAboutCaller(error)) return message;
@@ -90,7 +89,7 @@ export function refusal(name: RefusalName, cause?: unknown): EtcdError {
   return new EtcdError(code, text, { cause }, speaker);
 }
 
-/** What etcd can do and this server cannot; the text says what to use in its place. */
+/** The error for a feature of etcd that this server lacks. The text names an alternative. */
 export function unsupported(text: string): EtcdError {
   return new EtcdError(GrpcStatus.UNIMPLEMENTED, text);
 }

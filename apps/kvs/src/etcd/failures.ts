@@ -12,7 +12,7 @@ const OF_STORE: Partial<Readonly<Record<KvsErrorCode, RefusalName>>> = {
   KEY_NOT_FOUND: 'keyNotFound',
 };
 
-/** As with etcd, a call that timed out may have had an effect, though it is "unavailable": its clients do not repeat writes for that. */
+/** As in etcd, a call that timed out is "unavailable" but may have taken effect. Clients do not retry such writes. */
 const OF_CLUSTER: Partial<Readonly<Record<ErrorCode, RefusalName>>> = {
   ENTRY_TOO_LARGE: 'requestTooLarge',
   OVERLOADED: 'tooManyRequests',
@@ -20,7 +20,7 @@ const OF_CLUSTER: Partial<Readonly<Record<ErrorCode, RefusalName>>> = {
   DEADLINE_EXCEEDED: 'timedOut',
   UNAVAILABLE: 'timedOut',
   CLOSED: 'stopped',
-  // These stop one node. Its log says why, and etcd's clients go on at another node only if this one is "unavailable".
+  // These stop one node, which logs the reason. etcd's clients try another node only after "unavailable".
   STORAGE_FAILED: 'stopped',
   STORE_REFUSED: 'stopped',
   CORRUPTION: 'stopped',
@@ -33,7 +33,7 @@ const OF_CLUSTER: Partial<Readonly<Record<ErrorCode, RefusalName>>> = {
   PERMISSION_DENIED: 'permissionDenied',
 };
 
-/** Any failure of a call as etcd would tell it. What is a fault of this server is not described to the caller. */
+/** Converts any failure to the error that etcd would return. Internal errors are not described to the caller. */
 export function asEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   const known = asKvsError(error);

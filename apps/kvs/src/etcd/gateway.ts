@@ -19,7 +19,7 @@ import type { EtcdService } from './service.js';
 import { countedWriter } from './unread-lines.js';
 
 const CALL_MS = 30_000;
-/** These wait for their turn as long as it takes. This is the longest time that a timer takes, about 25 days. */
+/** These methods block without a limit. Their timeout is the maximum of a timer, about 25 days. */
 const WAITING: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
 const WAITING_MS = 0x7fff_ffff;
 /** The requests of a stream in one body, or in one message of a WebSocket (bytes). */
@@ -43,7 +43,7 @@ export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Ro
   return [...routes, ...streams];
 }
 
-/** Clients of older releases ask elsewhere: below `/v3beta`, and for some methods of leases below `kv`. */
+/** Clients of older etcd releases use other paths: `/v3beta`, and `kv` for some lease methods. */
 export function pathsOf({ path }: MethodDescription): readonly string[] {
   if (path === undefined) return [];
   const former = path.replace(/^\/v3\/(lease\/(?:revoke|timetolive|leases))$/, '/v3/kv/$1');
@@ -73,7 +73,7 @@ async function converse(service: EtcdService, stream: EtcdStream, request: HttpR
     const call = new JsonStream(service, stream, caller);
     call.receive(() => requests);
     call.heardAll();
-    // The status tells `curl -f` that a refusal is no backup. Other streams may be silent for long, so they begin now.
+    // The status lets `curl -f` detect a failed backup. Other streams may be idle for long, so they begin now.
     const refused = stream.name === 'Snapshot' ? await call.firstError : undefined;
     if (refused !== undefined) return failure(refused);
     return {
@@ -107,7 +107,7 @@ function callerOf({ headers, certificate, signal, connection }: HttpRequest): Ca
   return { authorization, certificate, isCertified: false, needsLeader: false, gone: signal, connection };
 }
 
-/** @throws {RaftError} on what is no such message. */
+/** @throws {RaftError} if the body is not a request of this method. */
 function* readRequest(method: EtcdMethod, body: Uint8Array): Stepwise<object> {
   const [json = {}, ...others] = yield* parseJsonValuesInSteps(quoteLargeNumbers(body));
   if (others.length > 0) throw new InvalidArgumentError(`${method.name} takes one request, and the body has more`);
@@ -115,27 +115,27 @@ function* readRequest(method: EtcdMethod, body: Uint8Array): Stepwise<object> {
   return yield* messageOf(method, json);
 }
 
-/** @throws {RaftError} on what are no such messages. */
+/** @throws {RaftError} if the bytes are not requests of this stream. */
 export function streamRequests(stream: EtcdStream, bytes: Uint8Array): object[] {
   return parseJsonValues(quoteLargeNumbers(bytes)).map((json) => complete(messageOf(stream, json)));
 }
 
-/** @throws {RaftError} on what is no such message. */
+/** @throws {RaftError} if the JSON is not a request of this method. */
 function* messageOf({ request, requestName }: MethodDescription, json: unknown): Stepwise<object> {
   const given = yield* fromJsonInSteps(requestName, json);
   yield;
-  // Written and read, it has the defaults of all fields that were left out.
+  // Encoding and decoding fills in the defaults of omitted fields.
   const message = decodeMessage(requestName, request, encodeMessage(request, given));
   yield;
   return message;
 }
 
-/** The gateway takes a token as it is. */
+/** The gateway also accepts a token without the prefix `Bearer`. */
 export function bearer(authorization: string | undefined): string | undefined {
   return authorization === undefined || /\s/.test(authorization) ? authorization : `Bearer ${authorization}`;
 }
 
-/** What the HTTP server refuses by itself has the form of all other errors. */
+/** Gives the HTTP server's own errors the same form as all others. */
 export function httpFailure({ status, message }: HttpError): HttpAnswer {
   return jsonAnswer({ error: message, code: grpcStatusOf(status), message }, status);
 }

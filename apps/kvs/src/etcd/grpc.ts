@@ -13,8 +13,8 @@ import { standardServices } from './standard-services.js';
 import { EventsResponse } from './watch-events.js';
 
 /**
- * etcd's API over gRPC, on connections that somebody else has accepted.
- * @param maxRequestBytes Larger messages are refused before they are read.
+ * etcd's API over gRPC, on connections that are already accepted.
+ * @param maxRequestBytes Larger messages are rejected before they are read.
  */
 export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault: (error: unknown) => void): GrpcServer {
   const methods = new Map<string, GrpcMethod | GrpcStreamMethod>(standardServices());
@@ -76,7 +76,7 @@ function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
   };
 }
 
-/** Whoever calls over gRPC. What few methods ask for is looked at when they do. */
+/** A gRPC caller. The properties that few methods need are read on demand. */
 class ServedCaller implements Caller {
   readonly isCertified = true;
   readonly needsLeader: boolean;
@@ -87,7 +87,7 @@ class ServedCaller implements Caller {
     const { headers } = caller;
     const token = headers.get('token');
     this.needsLeader = headers.get('hasleader') === 'true';
-    // etcd's clients send the token by itself; others as a bearer token.
+    // etcd's clients send the header `token`; others send a bearer token.
     this.authorization = token === undefined ? headers.get('authorization') : `Bearer ${token}`;
     this.#caller = caller;
   }

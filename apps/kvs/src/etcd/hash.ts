@@ -9,8 +9,8 @@ const FIRST_KEY = new Uint8Array(1);
 const ALL = new Uint8Array(1);
 
 /**
- * A number that differs if members differ in what they have at a revision. It is not the one that etcd has for the same keys: its members
- * count how they store them.
+ * A hash of the keys at a revision, to compare members. It differs from etcd's hash of the same keys, which depends on
+ * etcd's storage format.
  * @throws {KvsError | RaftError}
  */
 export async function hashKv(

@@ -19,7 +19,7 @@ export function httpStatusOf(code: GrpcStatus): number {
   return HTTP_STATUS[code] ?? 500;
 }
 
-/** For what the HTTP server refuses by itself. */
+/** For the HTTP server's own errors. */
 const GRPC_STATUS: Readonly<Record<number, GrpcStatus>> = {
   400: GrpcStatus.INVALID_ARGUMENT,
   403: GrpcStatus.PERMISSION_DENIED,

@@ -46,7 +46,7 @@ export class BoltFile {
     this.hasChecksum = source.size % SIZE_UNIT === TRAILER_BYTES;
   }
 
-  /** @returns undefined if the file is no database of bbolt. */
+  /** @returns undefined if the file is not a bbolt database. */
   static async open(source: ByteSource): Promise<BoltFile | undefined> {
     const head = await source.read(0, META_PAGE_BYTES);
     const first = readMeta(head);

@@ -8,19 +8,19 @@ import { BoltTree } from './tree.js';
 
 export interface BoltBucket {
   readonly name: string;
-  /** In the order of keys, and the same each time. */
+  /** Returns the same entries on each call, in key order. */
   readonly entries: () => Iterable<BoltEntry>;
 }
 
-/** What it takes to find and add an entry, by the bytes that are copied in the same time. */
+/** The cost of finding and adding an entry, as the bytes that can be copied in the same time. */
 const ENTRY_BYTES = 1024;
 const FREE_LIST = 2;
-/** Before the trees. */
+/** The pages before the trees: two meta pages and the free list. */
 const FIRST_PAGES = 3;
 
 /**
- * A database of bbolt, written from its beginning to its end, without a file and whatever its size. Its first pages say where
- * the trees are that follow: so all entries are visited twice, the first time only for their lengths.
+ * Streams a bbolt database of any size, without a file. Its first pages point to the trees that follow, so all entries
+ * are visited twice: the first pass only measures them.
  */
 export class BoltDatabase {
   readonly #buckets: readonly BoltBucket[];
@@ -33,7 +33,7 @@ export class BoltDatabase {
     this.#pages = pages;
   }
 
-  /** @param buckets at least one, in the order of their names. Leaves the event loop to others now and then. */
+  /** Yields to the event loop regularly. @param buckets At least one, sorted by name. */
   static async of(buckets: readonly BoltBucket[]): Promise<BoltDatabase> {
     const row = new PageRow(FIRST_PAGES, true);
     const root = await leisurely(writeTrees(buckets, row));
@@ -44,14 +44,14 @@ export class BoltDatabase {
     return this.#pages * PAGE_BYTES;
   }
 
-  /** Leaves the event loop to others now and then. */
+  /** Yields to the event loop regularly. */
   async *pieces(): AsyncGenerator<Buffer, void, undefined> {
     yield this.#firstPages();
     const row = new PageRow(FIRST_PAGES, false);
     for (const work = writeTrees(this.#buckets, row); work.next().done !== true; ) {
       const pieces = row.take();
       yield* pieces;
-      // A piece takes about as long as everybody else may wait.
+      // One chunk takes about as long as the event loop may be blocked.
       if (pieces.length > 0) await setImmediate();
     }
     yield* row.end();

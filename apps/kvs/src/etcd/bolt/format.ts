@@ -1,20 +1,20 @@
 /**
- * Databases of bbolt, the library by which etcd stores, as far as they are written and read here.
+ * The file format of bbolt, etcd's storage library, as far as kvs writes and reads it.
  *
- * A file is a row of pages, numbered from 0. A page begins with its number, 64 bits; its kind and how many elements it has,
- * 16 bits each; and how many of the pages behind it belong to it, 32 bits, since it may need more than one.
+ * A file is a sequence of pages, numbered from 0. A page header has the page number (64 bits), the kind and the
+ * element count (16 bits each), and the number of overflow pages that follow (32 bits).
  *
- * | page | holds behind its head |
+ * | page | content after the header |
  * |---|---|
- * | meta: 0 and 1 | what `writeMeta` says. Two of them, so that a change of the database is whole or not there |
- * | free list: 2 | numbers of pages that nobody uses: none |
- * | leaf | an element for each entry: flags, place, length of the key, length of the value; then the keys and values |
- * | branch | an element for each child: place, length of the key, and number of the page, 64 bits; then the keys |
+ * | meta: 0 and 1 | see `writeMeta`. There are two, so that a transaction is atomic |
+ * | free list: 2 | the numbers of unused pages; kvs writes none |
+ * | leaf | an element for each entry: flags, offset, length of the key, length of the value; then the keys and values |
+ * | branch | an element for each child: offset, length of the key, and number of the page, 64 bits; then the keys |
  *
- * Numbers are little endian, of 32 bits where nothing else is said. A place is counted from the beginning of its element.
+ * Numbers are little-endian, and have 32 bits unless stated otherwise. An offset is relative to its element.
  * The key of a child is the first one in it.
  *
- * Every bucket is a tree of such pages. The tree of the buckets themselves has an entry for each, with a flag and the head of
+ * Every bucket is a tree of such pages. The root tree has an entry for each bucket, with a flag and the header of
  * the bucket: its root page and a counter, 64 bits each. A bucket without a root page has one page within the entry.
  */
 export const PAGE_BYTES = 4096;
@@ -23,7 +23,7 @@ export const ELEMENT_BYTES = 16;
 
 export const PageKind = { Branch: 0x01, Leaf: 0x02, Meta: 0x04, FreeList: 0x10 } as const;
 
-/** Of an entry that is a bucket. */
+/** The flag of an entry that is a bucket. */
 export const IS_BUCKET = 0x01;
 
 const MAGIC = 0xed0c_daed;
@@ -34,11 +34,11 @@ export interface PageHead {
   readonly page: number;
   readonly kind: (typeof PageKind)[keyof typeof PageKind];
   readonly count: number;
-  /** Pages behind this one that belong to it. */
+  /** The number of overflow pages after this one. */
   readonly more: number;
 }
 
-/** @param value is a safe integer that is not negative. @returns where it ends. */
+/** Writes a non-negative safe integer as 64 bits. @returns the end offset. */
 export function writeNumber(target: Buffer, at: number, value: number): number {
   target.writeUInt32LE(value % 2 ** 32, at);
   return target.writeUInt32LE(Math.floor(value / 2 ** 32), at + 4);
@@ -51,16 +51,16 @@ export function writeHead(target: Buffer, at: number, { page, kind, count, more 
   target.writeUInt32LE(more, at + 12);
 }
 
-/** What a tree of pages is found by. */
+/** The content of a meta page. */
 export interface Meta {
-  /** Of the tree of buckets. */
+  /** The root page of the tree of buckets. */
   readonly root: number;
   readonly freeList: number;
   /** Pages in the file. */
   readonly pages: number;
 }
 
-/** @param page 0 or 1: the one with the higher change counts. */
+/** @param page 0 or 1. It is also the transaction id, and readers use the page with the higher one. */
 export function writeMeta(target: Buffer, at: number, page: number, { root, freeList, pages }: Meta): void {
   writeHead(target, at, { page, kind: PageKind.Meta, count: 0, more: 0 });
   const start = at + HEAD_BYTES;

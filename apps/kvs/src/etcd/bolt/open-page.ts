@@ -1,17 +1,19 @@
 import { copyInto, copyOf } from '../../state/bytes.js';
 import { ELEMENT_BYTES, HEAD_BYTES, PAGE_BYTES, PageKind, writeHead, writeNumber } from './format.js';
 
-/** Something in a bucket. Valid until the next one is asked for. */
+/** An entry of a bucket. It is valid until the iterator advances. */
 export interface BoltEntry {
   readonly key: Uint8Array;
   readonly valueLength: number;
-  /** Writes as many bytes as that. */
+  /** Writes `valueLength` bytes. */
   writeValue(target: Buffer, at: number): void;
 }
 
 type TreePage = typeof PageKind.Branch | typeof PageKind.Leaf;
 
-/** Elements of a page, however long they are. With one child for each branch, there would be levels without end. */
+/**
+ * The minimum number of elements in a page, whatever their size. With one child per branch, levels would never end.
+ */
 const LEAST = { [PageKind.Leaf]: 1, [PageKind.Branch]: 2 } as const;
 
 const NO_KEY: Uint8Array = new Uint8Array(0);
@@ -19,7 +21,7 @@ const NO_KEY: Uint8Array = new Uint8Array(0);
 /** A page of a tree to which elements are added in the order of their keys. */
 export class OpenPage {
   readonly #kind: TreePage;
-  /** Whether only the size of the page matters: then it keeps nothing of what it is given. */
+  /** Whether the page only computes its size, and stores no content. */
   readonly #isMeasured: boolean;
   readonly #elements: Buffer;
   /** Keys and values, in the order of elements. */
@@ -43,12 +45,12 @@ export class OpenPage {
     return this.#firstKey;
   }
 
-  /** Pages of the file that it needs. */
+  /** The number of file pages, including overflow pages. */
   get pages(): number {
     return Math.ceil(this.#bytesWith(0, 0) / PAGE_BYTES);
   }
 
-  /** Whether an element with so much of key and value fits. Until there is the least number of elements, everything does. */
+  /** Whether an element with so many bytes of key and value fits. Below the minimum count, every element does. */
   hasRoom(bytes: number): boolean {
     return this.#count < LEAST[this.#kind] || this.#bytesWith(1, bytes) <= PAGE_BYTES;
   }
@@ -94,12 +96,12 @@ export class OpenPage {
     copyInto(this.#content, start, key, 0, key.length);
   }
 
-  /** Fills the pages of the file from this number on. */
+  /** Writes the page and its overflow pages. @param page Its page number. */
   write(target: Buffer, at: number, page: number): void {
     const [count, pages] = [this.#count, this.pages];
     writeHead(target, at, { page, kind: this.#kind, count, more: pages - 1 });
     const placeAt = this.#kind === PageKind.Leaf ? 4 : 0;
-    // Until now, places were counted from the beginning of the content.
+    // Converts the offsets from content-relative to element-relative.
     for (let i = 0; i < count; i++) {
       const place = i * ELEMENT_BYTES + placeAt;
       this.#elements.writeUInt32LE(this.#elements.readUInt32LE(place) + (count - i) * ELEMENT_BYTES, place);

@@ -1,12 +1,12 @@
 import { PAGE_BYTES } from './format.js';
 import type { OpenPage } from './open-page.js';
 
-/** So much is given away at once (bytes). */
+/** The size of an output chunk. */
 const PIECE_BYTES = 16 * PAGE_BYTES;
 
-/** Pages of a file, one behind the other. */
+/** Writes consecutive pages of a file into chunks. */
 export class PageRow {
-  /** Whether they are only counted. */
+  /** Whether pages are only counted. */
   readonly isMeasured: boolean;
   /** Number of the page that comes next. */
   #next: number;
@@ -24,7 +24,7 @@ export class PageRow {
     return this.#next;
   }
 
-  /** @returns its number. */
+  /** @returns the page number. */
   add(page: OpenPage): number {
     const number = this.#next;
     this.#next += page.pages;
@@ -43,12 +43,12 @@ export class PageRow {
     this.#used = 0;
   }
 
-  /** What is ready since the last call, for its caller to keep. */
+  /** Returns the chunks that were completed since the last call. The caller owns them. */
   take(): Buffer[] {
     return this.#full.splice(0);
   }
 
-  /** The same with the last pages. */
+  /** Flushes the last pages, and returns the remaining chunks. */
   end(): Buffer[] {
     this.#turn(0);
     return this.take();

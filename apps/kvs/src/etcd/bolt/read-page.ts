@@ -12,7 +12,7 @@ export function isBranch(page: Buffer): boolean {
   return page.readUInt16LE(8) === PageKind.Branch;
 }
 
-/** The number of pages behind this one that belong to it. */
+/** The number of overflow pages after this one. */
 export function overflowOf(page: Buffer): number {
   return page.readUInt32LE(12);
 }
@@ -24,7 +24,7 @@ export function childrenOf(page: Buffer): number[] {
   return children;
 }
 
-/** @throws {CorruptionError} if the page is no valid leaf. */
+/** @throws {CorruptionError} if the page is not a valid leaf. */
 export function* entriesOf(page: Buffer): Generator<LeafEntry, void, undefined> {
   if (page.length < HEAD_BYTES || page.readUInt16LE(8) !== PageKind.Leaf)
     throw damaged('a page of a bucket is neither a branch nor a leaf');

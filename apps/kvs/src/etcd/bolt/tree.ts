@@ -3,12 +3,12 @@ import { type BoltEntry, OpenPage } from './open-page.js';
 import type { PageRow } from './page-row.js';
 
 /**
- * Writes a B+ tree from its first entry to its last one: a page is done when the next entry does not fit into it. So there
- * is one open page for each level, however large the tree is, and a branch comes behind its children.
+ * Writes a B+ tree in key order. A page is written when the next entry does not fit. So each level has one open page,
+ * however large the tree is, and a branch follows its children.
  */
 export class BoltTree {
   readonly #row: PageRow;
-  /** The first one has the entries. */
+  /** The open page of each level, the leaf first. */
   readonly #levels: OpenPage[];
 
   constructor(row: PageRow) {
@@ -21,7 +21,7 @@ export class BoltTree {
     leaf.addEntry(entry, flags);
   }
 
-  /** @returns the page of this level that takes so many bytes more. */
+  /** @returns the open page of this level, with free space for so many bytes. */
   #roomAt(level: number, bytes: number): OpenPage {
     const page = (this.#levels[level] ??= new OpenPage(PageKind.Branch, this.#row.isMeasured));
     if (!page.hasRoom(bytes)) this.#close(page, level);
@@ -35,7 +35,7 @@ export class BoltTree {
     this.#roomAt(level + 1, firstKey.length).addChild(firstKey, number);
   }
 
-  /** To be called once. @returns the number of its root page; 0: there are no entries, and no page. */
+  /** Call it once. @returns the number of the root page; 0 if the tree is empty and has no page. */
   end(): number {
     for (let level = 0; ; level++) {
       const page = this.#levels[level] as OpenPage;

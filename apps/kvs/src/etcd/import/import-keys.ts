@@ -11,7 +11,7 @@ import { cannotImport, listed, quoted } from './messages.js';
 import { leadingCount, StoredMessage } from './stored-message.js';
 
 const Field = { Key: 1, CreateRevision: 2, ModRevision: 3, Version: 4, Value: 5, Lease: 6 } as const;
-/** Of the name of a change, see `RevisionName`. */
+/** The lengths of the database key of a change; see `RevisionName`. */
 const PUT_NAME_BYTES = 17;
 const DELETION_NAME_BYTES = 18;
 
@@ -21,14 +21,14 @@ type Problem = 'tooLarge' | 'invalidNumbers' | 'missingLease' | 'largeValue';
 /** Replays the changes of etcd's bucket `key`, and keeps the last version of each key. */
 export class KeyImport {
   readonly live = new VersionTree();
-  /** Of the keys and their values. */
+  /** The size of the keys and their values. */
   bytes = 0;
-  /** Of the last change. */
+  /** The revision of the last change. */
   revision = 0;
   readonly #leases: Leases;
   readonly #problems = new Map<string, readonly Problem[]>();
 
-  /** @param leases get the keys attached. */
+  /** @param leases The imported keys are attached to these. */
   constructor(leases: Leases) {
     this.#leases = leases;
   }
