@@ -7,7 +7,7 @@ import { toJson } from './json.js';
 import type { EtcdService } from './service.js';
 import { EventsResponse } from './watch-events.js';
 
-/** Events are turned into JSON in slices of this size, as Protocol Buffers. The smallest ones take about 10 ms then. */
+/** Events become JSON in slices of so many protobuf bytes. A slice of the smallest events takes about 10 ms. */
 const SLICE_BYTES = 16 * 1024;
 
 /** Where the messages of a stream go: the body of a response, or a WebSocket. */
@@ -33,7 +33,7 @@ export class JsonStream implements EtcdReader {
   /** The responses that wait begin at `#head`. */
   #queue: (string | Slices | undefined)[] = [];
   #head = 0;
-  /** By backpressure, by a missing output, or until its next slice. */
+  /** True during backpressure, before an output is attached, and between two slices. */
   #isBlocked = true;
   #isScheduled = false;
   #state: 'open' | 'ending' | 'ended' = 'open';
@@ -62,7 +62,7 @@ export class JsonStream implements EtcdReader {
     this.drained();
   }
 
-  /** @param read Returns the requests. What it throws ends the stream. */
+  /** @param read Returns the requests. If it throws, the stream fails. */
   receive(read: () => readonly object[]): void {
     try {
       for (const request of read()) if (this.#state === 'open') this.#conversation?.receive(request);
@@ -101,7 +101,7 @@ export class JsonStream implements EtcdReader {
     this.end();
   }
 
-  /** The output ends behind the responses that wait. */
+  /** Ends the output after the queued responses. */
   end(): void {
     this.#begin();
     if (this.#state === 'open') {

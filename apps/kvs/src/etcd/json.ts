@@ -12,7 +12,7 @@ const NUMBERS = new Set(['int64', 'uint64']);
 /** A number of up to 64 bits as JSON writes it: `10`, `10.0` and `1e1` are the same. */
 const NUMBER = /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:[eE]\+?(\d{1,2}))?$/;
 
-/** Letters of base64 that one step decodes; a multiple of four. */
+/** The base64 characters that one step decodes; a multiple of four. */
 const BASE64_STEP = 256 * 1024;
 
 /** A message or an enum, named in a field of `scope`, or of the package. */
@@ -21,8 +21,8 @@ function shapeOf(name: string, scope: Shape = {}): Shape | undefined {
 }
 
 /**
- * A message as JSON, as the gateway of etcd has it: fields are named as in the .proto file, 64-bit numbers are texts, bytes are base64,
- * and what has its default is left out.
+ * Converts a message to the JSON of etcd's gateway: fields are named as in the .proto file, 64-bit integers are
+ * strings, bytes are base64, and default values are omitted.
  */
 export function toJson(name: string, message: object): Record<string, unknown> {
   return messageToJson(shapeOf(name) ?? {}, message as Fields);
@@ -54,7 +54,10 @@ function valueToJson({ type }: Field, value: unknown, scope: Shape): unknown {
   return shape === undefined ? value : messageToJson(shape, value as Fields);
 }
 
-/** The other way. Like etcd, it takes names in camel case too, and skips unknown fields. @throws {InvalidArgumentError} that names the field. */
+/**
+ * Converts JSON to a message. Like etcd, it also accepts names in camel case, and skips unknown fields.
+ * @throws {InvalidArgumentError} that names the field.
+ */
 export function fromJson(name: string, json: unknown): object {
   return complete(fromJsonInSteps(name, json));
 }
@@ -134,12 +137,12 @@ function parseInteger(text: string): bigint | undefined {
   return scaled % divisor === 0n ? scaled / divisor : undefined;
 }
 
-/** The usual letters, or those for URLs; padded or not; with line breaks or not. */
+/** Decodes standard or URL-safe base64. Padding and line breaks are optional. */
 function* bytesOf(text: string, where: string): Stepwise<Uint8Array> {
   const joined = text.includes('\n') || text.includes('\r') ? text.replaceAll(/[\r\n]+/g, '') : text;
   const padding = joined.endsWith('==') ? 2 : Number(joined.endsWith('='));
   const letters = joined.slice(0, joined.length - padding);
-  // `Buffer.from` would drop a letter that is left over.
+  // `Buffer.from` would drop a leftover character.
   const hasValidLength = letters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
   if (!hasValidLength) return wrong(where, 'a text of base64');
   const bytes = Buffer.allocUnsafe(Math.floor((letters.length * 3) / 4));

@@ -17,14 +17,13 @@ import { type TxnBody, TxnResponse } from './long/txn-response.js';
 import type { View, Views } from '../api/views.js';
 import { proto } from './wire.js';
 
-/** Of a change that is told nothing beside. */
+/** The options of a write without a guard or a session. */
 export const NO_TERMS: ChangeTerms = { guard: undefined, session: undefined, sequence: undefined };
-/** How often a long answer is begun anew because the history that it needs was compacted meanwhile. */
+/** The maximum number of attempts of a long read, if the history that it needs is compacted meanwhile. */
 const MAX_TRIES = 5;
 /** The first page of a sorted or filtered range. It is short, since it is of no use if the range has more keys. */
 const PROBE_KEYS = 256;
 
-/** What a read works on. */
 export interface ReadSite {
   readonly store: StoreCalls;
   readonly views: Views;
@@ -97,7 +96,7 @@ export async function deleteRange(
   const deletion = deletionOf(request);
   const { revision, result } = await store.change(deletion, NO_TERMS).catch((error: unknown) => {
     if (!(error instanceof KvsError) || error.code !== 'TOO_MANY_KEYS') throw error;
-    // Not from the beginning: older members know nothing of it, and most deletions are small.
+    // The first attempt lacks `unbounded`: older members do not know it, and most deletions are small.
     return store.change({ ...deletion, unbounded: true }, NO_TERMS);
   });
   return { revision, answer: { deleted: result.deleted, prev_kvs: result.prevKvs.map(keyValueOf) } };
@@ -144,7 +143,7 @@ async function completed(response: TxnResponse, view: View): Promise<TxnBody & M
   return { ...response.body, [VIEW]: view };
 }
 
-/** Frees the memory at once, whether that is asked for or not. */
+/** Frees the memory at once, whether or not the request sets `physical`. */
 export async function compact(
   store: StoreCalls,
   { revision = 0 }: proto.CompactionRequest.$Properties,

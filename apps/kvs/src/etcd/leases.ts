@@ -10,7 +10,7 @@ import { type MaybePaged, Pages, VIEW } from './long/pages.js';
 import { STATS } from './requests.js';
 import type { Int64, proto } from './wire.js';
 
-/** etcd lets no lease live shorter than it takes to find a new leader (seconds). */
+/** etcd's minimum TTL, which is long enough to elect a new leader (seconds). */
 const MIN_TTL = 2;
 const MAX_TTL = 9_000_000_000;
 const SECOND = 1_000;
@@ -53,7 +53,7 @@ function leaseOf(id: Int64 | null | undefined): number {
   return nativeId(id);
 }
 
-/** What a list that is longer than a page needs. It is read from a view while it is sent. */
+/** A list that is longer than a page is read from a view while it is sent. */
 export interface LeaseListSite {
   readonly store: StoreCalls;
   readonly pin: () => Promise<View>;

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Stepwise } from '@lolraft/app-kit';
 
-/** Some tenth of a millisecond each. */
+/** A step takes about a tenth of a millisecond. */
 const STEPS = 8;
 
 /**
- * Does all steps of work for which nobody waits, such as a backup, and lets everybody else come first after a few of them. `Slices` are ten times as
- * long: a call that takes several turns of the event loop would wait for one of them in each.
+ * Runs background work, such as a backup, and yields to the event loop every few steps. Normal time slices are ten
+ * times as long, and a call that takes several turns of the event loop would wait for one in each turn.
  */
 export async function leisurely<T>(work: Stepwise<T>): Promise<T> {
   for (let steps = 1; ; steps++) {

@@ -1,23 +1,23 @@
 import type { EtcdConversation, EtcdReader } from './contract.js';
 
-/** Who hears the answer to one request. */
+/** Sends the responses to one request. */
 export interface Listener {
-  /** Fires when there is nobody any more. */
+  /** Aborts when the client has gone. */
   readonly gone: AbortSignal;
-  /** Resolves when there is room for more; rejects if there is nobody any more. */
+  /** Resolves when the client has capacity for more. Rejects if the client has gone. */
   tell(response: object): Promise<void>;
 }
 
-/** Answers the first request of a stream with many messages, at the speed of its reader: none of them wait here. */
+/** Responds to the first request of a stream with many messages. It follows backpressure, and buffers none of them. */
 export class LongAnswer<Q extends object> implements EtcdConversation, Listener {
   readonly #reader: EtcdReader;
   readonly #answer: (request: Q, listener: Listener) => Promise<void>;
   readonly #ended = new AbortController();
   #hasBegun = false;
-  /** Called when there is room again, or nobody to tell. */
+  /** Called when the backpressure ends, or the client has gone. */
   #go: (() => void) | undefined;
 
-  /** @param answer Says all that there is to say, and then resolves. */
+  /** @param answer Sends all responses, and then resolves. */
   constructor(reader: EtcdReader, answer: (request: Q, listener: Listener) => Promise<void>) {
     this.#reader = reader;
     this.#answer = answer;
@@ -29,7 +29,7 @@ export class LongAnswer<Q extends object> implements EtcdConversation, Listener 
     void this.#tellAll(request as Q);
   }
 
-  /** Who asks with nothing wants what an empty request says: callers of the gateway may do so. */
+  /** A stream without a request, which the gateway allows, counts as having an empty one. */
   heardAll(): void {
     this.receive({});
   }

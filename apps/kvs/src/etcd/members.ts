@@ -4,13 +4,13 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { unsupported } from './errors.js';
 import type { proto } from './wire.js';
 
-/** Between 1 and 2^48: etcd has numbers where we have names. */
+/** A numeric id from 1 to 2^48 for a name: etcd identifies members and clusters by numbers. */
 export function numberOf(name: string): number {
   return createHash('sha256').update(name).digest().readUIntBE(0, 6) || 1;
 }
 
 /**
- * The address that a member is to have, from what etcd's clients send: they know only http and https.
+ * Converts peer URLs to a member's address, with the cluster's scheme: etcd's clients know only http and https.
  * @throws {EtcdError}
  */
 export function addressFrom(urls: readonly string[] | null | undefined, { membership }: NodeStatus): string {
@@ -21,8 +21,8 @@ export function addressFrom(urls: readonly string[] | null | undefined, { member
 }
 
 /**
- * Where clients of etcd's API reach the members. What was not said is guessed from the own address: if every member has a machine of its
- * own, they have the same port.
+ * The URLs at which clients of etcd's API reach the members. A URL that is not configured is guessed: if each member
+ * has its own machine, all are assumed to use this node's port.
  */
 export class ClientUrls {
   readonly #own: () => URL;

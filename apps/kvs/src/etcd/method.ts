@@ -2,13 +2,13 @@ import type { AccessRole } from '@lolraft/raft-core';
 import type { EtcdMethod, Handle, MethodDescription } from './contract.js';
 import { proto } from './wire.js';
 
-/** Of services that have one of their own. */
+/** The protobuf packages of the services outside `etcdserverpb`. */
 const PACKAGES: Readonly<Record<string, string>> = { Lock: 'v3lockpb', Election: 'v3electionpb' };
 
-/** Names are those of the package's messages. */
+/** The names of the request and response messages. */
 export type MessageName = Extract<keyof typeof proto, `${string}Request` | `${string}Response`>;
 
-/** The messages are what `names` says: this is the one place where that is believed. */
+/** Defines a unary method. The cast trusts that the handler's types match the message names. */
 export function method<Q extends object, A extends object>(
   [service, name]: readonly [string, string],
   path: string | undefined,

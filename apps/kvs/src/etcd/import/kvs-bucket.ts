@@ -38,7 +38,7 @@ type Entry = readonly [key: Buffer, value: Buffer];
 
 /** In the order of keys. */
 export function kvsEntries({ users, guards, retention }: Store): Entry[] {
-  // A restore needs something that no client can guess, also if no user has a password. It need not be the secret itself.
+  // A restore needs a seed that no client can guess, even if no user has a password. It need not be the secret.
   const seed = users.secret === undefined ? [] : [createHmac('sha256', users.secret).update('seed').digest()];
   const entries: Entry[] = [
     [Buffer.from(RETENTION), Buffer.concat([numberBytes(retention.revisions), numberBytes(retention.bytes)])],
@@ -50,7 +50,7 @@ export function kvsEntries({ users, guards, retention }: Store): Entry[] {
   return entries.sort(([a], [b]) => a.compare(b));
 }
 
-/** Has nothing if the file lacks the bucket. @throws {CorruptionError} */
+/** The result is empty if the file lacks the bucket. @throws {CorruptionError} */
 export async function readKvsBucket(file: BoltFile): Promise<KvsBucket> {
   const bucket: KvsBucket = { guards: newTree(compareKeys), passwords: new Map() };
   await file.forEach(KVS_BUCKET, (key, value) => {

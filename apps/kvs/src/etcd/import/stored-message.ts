@@ -2,7 +2,7 @@ import { damaged } from '../bolt/damage.js';
 
 const WireType = { Varint: 0, Fixed64: 1, Bytes: 2, Fixed32: 5 } as const;
 const NO_BYTES = Buffer.alloc(0);
-/** No message of etcd's database has a field that is read here with a higher number. */
+/** The import reads no field with a higher number. */
 const MAX_FIELD = 15;
 
 /**

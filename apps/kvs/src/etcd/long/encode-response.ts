@@ -13,7 +13,7 @@ import { jsonChunks, pagedMessage } from './paged-encoding.js';
 import { viewOf } from './pages.js';
 import type { EtcdService } from '../service.js';
 
-/** Protocol Buffers encode so much within a slice, and a paged message is encoded twice (bytes). */
+/** A response up to this size is encoded at once: it fits a time slice, and a paged message is encoded twice. */
 const MAX_WHOLE_BYTES = 4 * 1024 * 1024;
 
 /** Encodes a response for gRPC, in pages if it is large. @throws {EtcdError} if there is no memory for it. */

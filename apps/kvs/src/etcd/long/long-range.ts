@@ -23,7 +23,7 @@ interface Selection {
   readonly kept: readonly Version[] | undefined;
 }
 
-/** A range that its first page does not answer. It is evaluated on a view of the store. */
+/** A range whose response needs more than the first page. It is evaluated on a view of the store. */
 export class LongRange {
   readonly #view: View;
   readonly #wanted: EtcdRange;

@@ -45,7 +45,7 @@ function encodeField(type: string, name: string, value: unknown): Uint8Array {
 /** Encodes a message in chunks. Encoded fields can be concatenated, so each chunk is a message with a part of it. */
 class ChunkEncoder {
   readonly #reservation: Reservation;
-  /** Of the messages that are measured. Without it, each level of nesting would double the work. */
+  /** Caches the lengths of measured messages. Without it, each level of nesting would double the work. */
   readonly #lengths = new WeakMap<object, number>();
 
   constructor(reservation: Reservation) {

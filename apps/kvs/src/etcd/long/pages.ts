@@ -1,6 +1,6 @@
 import type { View } from '../../api/views.js';
 
-/** A repeated field that is too large to build whole. Each iteration gives the same pages; none of them is empty. */
+/** A repeated field that is too large to build at once. Each iteration gives the same pages; none of them is empty. */
 export class Pages<T> implements AsyncIterable<readonly T[]> {
   readonly #iterate: () => AsyncIterator<readonly T[]>;
 

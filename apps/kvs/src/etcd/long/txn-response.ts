@@ -107,5 +107,5 @@ function boundsOfWrite({ request_put, request_delete_range }: proto.RequestOp.$P
 }
 
 function missing(): never {
-  throw new InternalError('a transaction was answered with what it did not ask for');
+  throw new InternalError('the results of a transaction do not match its operations');
 }
