@@ -1,6 +1,6 @@
 import { RaftError, SnapshotStoreError, StorageFullError } from '@lolraft/raft-core';
 
-/** What is read of an error of the SDK, whatever its class: services add their own. */
+/** The fields read from any SDK error. Its class varies, because services add their own. */
 interface ServiceFailure {
   readonly name: string;
   readonly message: string;
@@ -9,7 +9,7 @@ interface ServiceFailure {
 }
 
 const FULL = new Set(['QuotaExceeded', 'XMinioStorageFull', 'XMinioAdminBucketQuotaExceeded', 'InsufficientStorage']);
-/** Passes by itself, though its status is below 500. Credentials that expire are renewed by whoever provides them. */
+/** Transient errors with a status below 500. The credentials provider renews expired credentials. */
 const PASSING = new Set([
   'RequestTimeout',
   'RequestTimeTooSkewed',
@@ -23,14 +23,14 @@ const PASSING = new Set([
   'TooManyRequests',
   'BadDigest',
 ]);
-/** Nobody was reached, and nobody will be until somebody does something. */
+/** Client-side errors that persist until someone fixes the cause. */
 const LASTING = new Set(['CredentialsProviderError', 'TokenProviderError', 'TypeError', 'RangeError']);
 
 export function statusOf(error: unknown): number | undefined {
   return describe(error).status;
 }
 
-/** Whether the server says that there is no such object. A bucket that is missing is another matter. */
+/** Whether the server reports a missing object. A missing bucket does not count. */
 export function isNotFound(error: unknown): boolean {
   const { name, status } = describe(error);
   return (
@@ -45,33 +45,36 @@ export function isNoSuchUpload(error: unknown): boolean {
   return name === 'NoSuchUpload' || (status === 404 && name !== 'NoSuchBucket');
 }
 
-/** A refusal without a reason, as answers to HEAD are: an expired token, a wrong clock or region, or no permission. */
+/**
+ * Whether a HEAD request was rejected for an unknown reason: an expired token, a wrong clock or region, or no
+ * permission.
+ */
 export function isNameless(error: unknown): boolean {
   const { status } = describe(error);
   return status === 400 || status === 403 || status === 301;
 }
 
-/** The server does not know what it was asked for. */
+/** Whether the server does not support the request. */
 export function isNotImplemented(error: unknown): boolean {
   const { name, status } = describe(error);
   return name === 'NotImplemented' || status === 501 || status === 405;
 }
 
-/** What servers say to a condition that they do not know, or do not take there. */
+/** Whether the server rejected a conditional header as unknown or unsupported. */
 export function isConditionRefused(error: unknown): boolean {
   const { name, status } = describe(error);
   return isNotImplemented(error) || (status === 400 && (name === 'InvalidArgument' || name === 'InvalidRequest'));
 }
 
-/** The SDK's word for a copy that was answered with nothing, as by a server that takes it for an upload without a body. */
+/** Whether a copy got an empty response, as from a server that mistakes it for an upload without a body. */
 export function isWithoutAnswer(error: unknown): boolean {
   const { name, message } = describe(error);
   return name === 'InternalError' && message === 'S3 aborted request';
 }
 
 /**
- * What a failed request is to a caller: names the action, bucket, key and the server's request id, and never a header, so
- * no credentials. Errors of ours pass as they are.
+ * Converts a failed request to an error that names the action, bucket, key and request id. Includes no header, so no
+ * credentials. Returns a `RaftError` unchanged.
  */
 export function failure(error: unknown, action: string, place: string): Error {
   if (error instanceof RaftError) return error;
@@ -91,7 +94,7 @@ function isPassing(name: string, status: number | undefined): boolean {
   if (PASSING.has(name)) return true;
   if (status === undefined) return !LASTING.has(name);
   if (status === 501) return false;
-  // An answer of 200 that cannot be read is a proxy's, or was cut.
+  // An unreadable 2xx response came from a proxy or was truncated.
   return status >= 500 || status === 429 || status === 408 || (status >= 200 && status < 300);
 }
 

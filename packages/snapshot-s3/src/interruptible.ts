@@ -1,16 +1,16 @@
 import { AbortedError, ClosedError, SnapshotStoreError } from '@lolraft/raft-core';
 
-/** One thing that takes time: ends when its caller gives up, its time is over, or the store is closed. */
+/** An operation that stops waiting when its caller aborts, it times out, or the store closes. */
 export class Interruptible {
   readonly #controller = new AbortController();
   readonly #signal: AbortSignal | undefined;
   readonly #owner: Interruptibles | undefined;
   readonly #onAbort = (): void => this.end(new AbortedError('not_applied', this.#signal?.reason));
   #reason: Error | undefined;
-  /** Whoever waits now. A promise to race against would hold what each race has given, until its own end. */
+  /** The current waiters. Racing against one long-lived promise would retain the result of every race. */
   readonly #waiting = new Set<(reason: Error) => void>();
 
-  /** Without an owner it outlives the closing of the store. */
+  /** Without an owner, the operation continues after the store closes. */
   constructor(signal: AbortSignal | undefined, owner: Interruptibles | undefined) {
     this.#signal = signal;
     this.#owner = owner;
@@ -25,7 +25,7 @@ export class Interruptible {
     return this.#controller.signal;
   }
 
-  /** @throws the reason, if it has been ended. */
+  /** @throws the reason, if the operation was interrupted. */
   check(): void {
     if (this.#reason !== undefined) throw this.#reason;
   }
@@ -37,20 +37,22 @@ export class Interruptible {
     for (const reject of this.#waiting) reject(reason);
   }
 
-  /** The promise's end, or its own if that is first: the SDK may sleep between two attempts, and bodies may hang. */
+  /**
+   * Awaits the promise until a timeout or an interruption. The SDK may sleep between attempts, and bodies may hang.
+   */
   async within<T>(promise: Promise<T>, milliseconds: number, what: string): Promise<T> {
     try {
       return await this.#race(promise, milliseconds, (_, reject) => {
-        reject(new SnapshotStoreError(`${what}: no answer within ${milliseconds} ms`, { retryable: true }));
+        reject(new SnapshotStoreError(`${what}: no response within ${milliseconds} ms`, { retryable: true }));
       });
     } catch (error) {
-      // What the SDK makes of the signal says less.
+      // Prefer the interruption's reason to the SDK's generic abort error.
       this.check();
       throw error;
     }
   }
 
-  /** Sleeps, unless it ends first. */
+  /** Sleeps. Rejects if interrupted. */
   async sleep(milliseconds: number): Promise<void> {
     await this.#race<undefined>(undefined, milliseconds, (resolve) => resolve(undefined));
   }
@@ -60,7 +62,7 @@ export class Interruptible {
     milliseconds: number,
     onTime: (resolve: (value: T) => void, reject: (reason: Error) => void) => void,
   ): Promise<T> {
-    // Nobody may wait for it any more when it fails.
+    // Avoids an unhandled rejection if the promise fails after the race.
     promise?.catch(() => undefined);
     this.check();
     let timer: NodeJS.Timeout | undefined;
@@ -78,7 +80,7 @@ export class Interruptible {
     }
   }
 
-  /** Lets go of the signal and of the owner; whatever it still holds up is given up. */
+  /** Detaches from the signal and the owner, and aborts any request still in flight. */
   dispose(): void {
     this.#signal?.removeEventListener('abort', this.#onAbort);
     this.#owner?.delete(this);
@@ -86,7 +88,7 @@ export class Interruptible {
   }
 }
 
-/** All that is under way in one store. */
+/** All operations in flight in one store. */
 export class Interruptibles {
   readonly #all = new Set<Interruptible>();
   isClosed = false;

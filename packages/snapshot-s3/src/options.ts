@@ -3,31 +3,33 @@ import { checkOptionNames, InvalidArgumentError, REQUIRED, type OptionNames } fr
 
 const MIB = 1024 * 1024;
 const GIB = 1024 * MIB;
-/** What S3 allows a part to have, but for the last. */
+/** S3's limits on the size of a part. The last part may be smaller. */
 const MIN_PART = 5 * MIB;
 const MAX_PART = 5 * GIB;
 
 export interface S3SnapshotsOptions {
   readonly bucket: string;
-  /** Keys begin with it and a slash, so that other things can be in the bucket too. Nothing by default. */
+  /** Keys start with this prefix and a slash, so that the bucket can hold other objects too. Default: none. */
   readonly prefix?: string;
-  /** A client of the SDK, which stays the caller's to destroy, or what one is to be made from (region, endpoint, credentials, ...). */
+  /**
+   * An SDK client, which the caller must destroy, or the configuration for one (region, endpoint, credentials, ...).
+   */
   readonly client: S3Client | S3ClientConfig;
-  /** True where other nodes cannot read this bucket: then they get snapshots through the leader. */
+  /** Set this if other nodes cannot read the bucket. They then get snapshots through the leader. */
   readonly private?: boolean;
   /**
-   * Names the bucket and prefix for all nodes that reach them. By default it is made of the endpoint (or region), bucket and
-   * prefix; give it where nodes reach one bucket by different endpoints, or hand over ready clients of different buckets.
+   * Identifies the bucket and prefix across nodes. Default: derived from the endpoint (or region), bucket and prefix.
+   * Set it if nodes reach one bucket through different endpoints, or pass in their own clients for different buckets.
    */
   readonly realm?: string;
   readonly storageClass?: StorageClass;
-  /** How objects are encrypted on the server. As the bucket says by default. */
+  /** Server-side encryption. Default: the bucket's setting. */
   readonly encryption?: { readonly type: ServerSideEncryption; readonly keyId?: string };
-  /** Sends the MD5 of what is uploaded, for the server to verify. True by default; Node in FIPS mode has no MD5. */
+  /** Sends the MD5 of each upload for the server to verify. Default: true. Node in FIPS mode has no MD5. */
   readonly contentMd5?: boolean;
   /**
-   * Bytes of a part of an upload, 5 MiB at least and by default; a writer holds `parallelParts` and one of them. A resource has 10,000
-   * parts at most, so larger ones than 48 GiB need larger parts.
+   * Bytes per upload part. Default and minimum: 5 MiB. A writer buffers `parallelParts` + 1 parts. An upload has at
+   * most 10,000 parts, so snapshots over 48 GiB need larger parts.
    */
   readonly partBytes?: number;
   /** Parts of one resource that are uploaded at once; 3 by default. One more part is held in memory. */
@@ -37,13 +39,13 @@ export interface S3SnapshotsOptions {
   /** Milliseconds for one request, with the SDK's retries; 60,000 by default. */
   readonly timeoutMs?: number;
   /**
-   * Milliseconds for a request with which the server puts together or copies a whole object, which takes longer the larger that is;
-   * fifteen times `timeoutMs` by default.
+   * Milliseconds for a request that completes a multipart upload or copies an object. These take longer for larger
+   * objects. Default: 15 times `timeoutMs`.
    */
   readonly finishTimeoutMs?: number;
-  /** Milliseconds without a byte after which a download is taken for cut; 20,000 by default. */
+  /** Milliseconds without data after which a download counts as interrupted; 20,000 by default. */
   readonly idleTimeoutMs?: number;
-  /** How often a download that was cut is gone on with, without a byte in between; 5 by default. */
+  /** How many times in a row an interrupted download is resumed without progress; 5 by default. */
   readonly maxResumes?: number;
 }
 
@@ -61,7 +63,7 @@ const NAMES: OptionNames<S3SnapshotsOptions> = {
   ...{ finishTimeoutMs: true, idleTimeoutMs: true, maxResumes: true },
 };
 
-/** The options with everything decided. */
+/** The options, validated and with defaults applied. */
 export interface Settings {
   readonly bucket: string;
   /** Ends with a slash, or is empty. */
@@ -83,10 +85,10 @@ export function settingsOf(options: S3SnapshotsOptions): Settings {
   checkOptionNames('S3Snapshots', options, NAMES);
   const { bucket } = options;
   if (typeof bucket !== 'string' || !/^[A-Za-z0-9._:-]{1,255}$/.test(bucket) || bucket.includes('..')) {
-    throw new InvalidArgumentError(`bucket ${JSON.stringify(bucket)} is no name of a bucket`);
+    throw new InvalidArgumentError(`bucket ${JSON.stringify(bucket)} is not a valid bucket name`);
   }
   const prefix = (options.prefix ?? '').replace(/\/+$/, '');
-  // A key has 1,024 bytes at most, and ours about 300 behind the prefix.
+  // A key has at most 1,024 bytes, and this store adds about 300 to the prefix.
   if (prefix.startsWith('/') || prefix.includes('//') || Buffer.byteLength(prefix) > 512) {
     throw new InvalidArgumentError(`prefix ${JSON.stringify(prefix)} is not valid: no empty parts, at most 512 bytes`);
   }
@@ -119,7 +121,7 @@ export function realmOf(options: S3SnapshotsOptions, { bucket, prefix }: Setting
   return options.realm ?? `s3:${serverOf(options.client)}/${bucket}/${prefix}`;
 }
 
-/** A ready client tells its endpoint to nobody who cannot wait. */
+/** Empty for an existing client, whose endpoint is only available asynchronously. */
 function serverOf(client: S3Client | S3ClientConfig): string {
   if (isClient(client)) return '';
   const { endpoint, region } = client;

@@ -3,9 +3,9 @@ import { crc32c } from '@lolraft/raft-core';
 import type { Body } from './bucket.js';
 import { SLICE_BYTES, type Slices } from './slices.js';
 
-/** The bytes of one part, gathered from chunks of any size; summed as they come. */
+/** Collects the bytes of one part from chunks of any size, and hashes them incrementally. */
 export class PartBuffer {
-  // Memory that is not written is not there yet, so a small resource costs little.
+  // The OS commits pages only when they are written, so a small snapshot uses little memory.
   readonly #bytes: Uint8Array;
   readonly #withMd5: boolean;
   #md5: Hash | undefined;
@@ -25,7 +25,7 @@ export class PartBuffer {
     return this.#filled === this.#bytes.length;
   }
 
-  /** Takes as much of `chunk` from `at` on as there is room for; says where it stopped, and the checksum up to there. */
+  /** Copies as much of `chunk` as fits, starting at `at`. Returns the next offset and the running checksum. */
   async fill(
     chunk: Uint8Array,
     at: number,
@@ -49,7 +49,7 @@ export class PartBuffer {
     return { at, checksum };
   }
 
-  /** What is in it. Nothing may be filled in until it is cleared. */
+  /** The contents and their hashes. Call `clear` before the next `fill`. */
   body(): Body {
     const hash = this.#withMd5 ? (this.#md5 ?? createHash('md5')) : undefined;
     const sha256 = this.#sha256.digest('hex');

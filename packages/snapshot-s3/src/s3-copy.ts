@@ -5,10 +5,10 @@ import { failure, isNotFound } from './failures.js';
 
 const MAX_PARTS = 10_000;
 const AT_ONCE = 4;
-/** S3's own bound for what is copied with one request. */
+/** The largest object that S3 copies in one request. */
 const MAX_WHOLE = 5 * 1024 ** 3;
 
-/** Copies an object within the bucket, without its bytes coming here. `source` is what `head` said of it. */
+/** Copies an object within the bucket, on the server. `source` is the result of `head` for it. */
 export async function copyObject(
   bucket: Bucket,
   from: string,
@@ -23,7 +23,7 @@ export async function copyObject(
         return;
       } catch (error) {
         if (source.size > MAX_WHOLE || !isRefused(error)) throw error;
-        // Some servers copy no parts, and whole objects all the same.
+        // Some servers cannot copy parts, but can copy entire objects.
       }
     }
     await bucket.copy(from, source.etag, to, { signal });
@@ -33,7 +33,7 @@ export async function copyObject(
   }
 }
 
-/** Whether the server would say the same again. */
+/** Whether the server rejected the request, so that a retry would fail too. */
 function isRefused(error: unknown): boolean {
   const failed = failure(error, 'copying', '');
   return failed instanceof SnapshotStoreError && !failed.retryable && !isNotFound(error);
@@ -74,7 +74,10 @@ async function copyInParts(
   }
 }
 
-/** The first failure is what the caller hears; an upload that stays is listed as partial, and deleted as such. */
+/**
+ * Ignores errors, so that the caller sees the original failure. A leftover upload is listed as partial and deleted
+ * later.
+ */
 async function giveUp(bucket: Bucket, upload: Upload): Promise<void> {
   await bucket.abandon(upload, { afterClose: true }).catch(() => undefined);
 }

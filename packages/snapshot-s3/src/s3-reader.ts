@@ -15,14 +15,14 @@ const MAX_CHUNK_BYTES = 1024 * 1024;
 const BACKOFF_MS = 200;
 const MAX_BACKOFF_MS = 5_000;
 
-/** One answer to a GET: its bytes, where they begin and how many are to come. */
+/** The response to one GET: its body, the object's ETag, and the offset at which the body ends. */
 interface Download {
   readonly body: { next(): Promise<IteratorResult<Uint8Array>>; destroy(): void };
   readonly etag: string | undefined;
   readonly end: number;
 }
 
-/** Reads a range, in as many requests as it takes: one that is cut is followed by one for the rest of the same object. */
+/** Reads a range. If a response is cut off, requests the remainder of the same object. */
 export async function* readObject(
   bucket: Bucket,
   key: string,
@@ -55,7 +55,7 @@ export async function* readObject(
           at += chunk.length;
           failures = 0;
           yield chunk;
-          // One turn of the loop reads up to 2 MiB of a socket that is not paused, with all that is done to them.
+          // One event loop iteration may read and process up to 2 MiB from a socket that is not paused.
           await slices.pause();
           work.check();
         }
@@ -74,7 +74,7 @@ export async function* readObject(
   work.check();
 }
 
-/** Undefined where no byte is wanted, or there is none from `at` on. */
+/** Starts a download. Undefined if the range is empty or the object ends at `at`. */
 async function begin(
   bucket: Bucket,
   key: string,
@@ -105,12 +105,12 @@ async function begin(
   if (first !== at || at + length !== Math.min(end ?? total, total)) {
     body.destroy();
     throw new SnapshotStoreError(
-      `GetObject of ${place}: asked for ${range ?? 'everything'}, the answer has ` +
+      `GetObject of ${place}: asked for ${range ?? 'everything'}, the response has ` +
         `${answer.ContentRange ?? 'no range'} and ${length} bytes: does the server know ranges?`,
       { retryable: false },
     );
   }
-  // Servers need not heed the condition.
+  // Servers may ignore `If-Match`.
   if (etag !== undefined && ETag !== etag) {
     body.destroy();
     throw new CorruptionError(`${place} has become another object while it was read`);
@@ -143,16 +143,16 @@ function bodyOf({ Body }: GetObjectCommandOutput, place: string): Download['body
     return {
       next: () => iterator.next(),
       destroy: () => {
-        // What breaks from now on, nobody asks for.
+        // Errors no longer matter.
         body.on('error', () => undefined);
         body.destroy();
       },
     };
   }
-  throw new SnapshotStoreError(`GetObject of ${place}: the answer has no body that can be read`, { retryable: false });
+  throw new SnapshotStoreError(`GetObject of ${place}: the response has no body that can be read`, { retryable: false });
 }
 
-/** Of Node's `Readable` what is used here. */
+/** The part of Node's `Readable` that is used here. */
 interface ByteStream extends AsyncIterable<Uint8Array> {
   on(event: 'error', listener: () => void): unknown;
   destroy(): void;
@@ -167,7 +167,9 @@ function endOf(from: number, length: number | undefined): number | undefined {
   return length === undefined || !Number.isSafeInteger(from + length) ? undefined : from + length;
 }
 
-/** Where an answer begins, and how large the object is: from `bytes first-last/total`, or all of it. */
+/**
+ * The response's first offset and the object's size, from `bytes first-last/total`. No header means the entire object.
+ */
 function rangeOf(contentRange: string | undefined, length: number): { readonly first: number; readonly total: number } {
   if (contentRange === undefined) return { first: 0, total: length };
   const match = /^bytes (\d+)-\d+\/(\d+)$/.exec(contentRange);

@@ -27,8 +27,8 @@ import { S3Writer } from './s3-writer.js';
 import { SlicedSha256 } from './sliced-sha256.js';
 
 /**
- * Snapshots as objects of a bucket, under `prefix/cluster/group/node/store/index-term-nonce`; the tag is that key without the
- * prefix. Made without a request: whether the bucket can be reached shows at the first call.
+ * Stores snapshots as objects in a bucket, under `prefix/cluster/group/node/store/index-term-nonce`. The tag is that
+ * key without the prefix. The constructor sends no request, so an unreachable bucket shows at the first call.
  */
 export class S3Snapshots implements SnapshotStore {
   readonly realm: string | undefined;
@@ -42,7 +42,7 @@ export class S3Snapshots implements SnapshotStore {
   readonly #running = new Set<Promise<void>>();
   #closing: Promise<void> | undefined;
 
-  /** @throws {InvalidArgumentError} where an option is none. */
+  /** @throws {InvalidArgumentError} if an option is unknown or invalid. */
   constructor(options: S3SnapshotsOptions) {
     const settings = settingsOf(options);
     this.realm = realmOf(options, settings);
@@ -50,11 +50,11 @@ export class S3Snapshots implements SnapshotStore {
     this.#isClientOurs = !isClient(client);
     this.#client = isClient(client)
       ? client
-      : // Servers other than AWS do not know the checksums that the SDK adds by itself.
+      : // Servers other than AWS do not support the checksums that the SDK adds by default.
         new S3Client({
           requestChecksumCalculation: 'WHEN_REQUIRED',
           responseChecksumValidation: 'WHEN_REQUIRED',
-          // Some servers and proxies never say that the body may come, and the SDK waits a second or more for each part.
+          // Some servers and proxies never send 100 Continue, and the SDK would wait a second or more for each part.
           expectContinueHeader: false,
           sha256: SlicedSha256,
           requestHandler: { connectionTimeout: Math.min(5_000, settings.timeoutMs) },
@@ -158,7 +158,7 @@ export class S3Snapshots implements SnapshotStore {
   async #close(): Promise<void> {
     this.#underWay.close();
     await Promise.all(this.#running);
-    // An upload that cannot be abandoned now is listed as partial by the next store.
+    // An upload that cannot be aborted now is listed as partial when the store is next used.
     await Promise.allSettled([...this.#writers].map((writer) => writer.suspend()));
     if (this.#isClientOurs) this.#client.destroy();
   }
@@ -169,7 +169,7 @@ export class S3Snapshots implements SnapshotStore {
   }
 
   /**
-   * Takes a name that has never been used, for as long as it is in `#making`, and removes what an earlier writer has left of it.
+   * Claims an unused key by adding it to `#making`, and aborts any upload that an earlier writer left for it.
    * @throws {SnapshotExistsError}
    */
   async #take(key: string, signal: AbortSignal | undefined): Promise<void> {
@@ -177,7 +177,7 @@ export class S3Snapshots implements SnapshotStore {
     this.#making.add(key);
     try {
       if ((await this.#bucket.head(key, { signal })) !== undefined) {
-        throw new SnapshotExistsError(`snapshot ${this.#bucket.place(key)} is there already`);
+        throw new SnapshotExistsError(`snapshot ${this.#bucket.place(key)} already exists`);
       }
       await this.#abandonUploads(key);
       this.#check(signal);
@@ -196,7 +196,7 @@ export class S3Snapshots implements SnapshotStore {
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
   }
 
-  /** One call, which `close` waits for. */
+  /** Runs an operation and tracks it, so that `close` waits for it. */
   #run<T>(signal: AbortSignal | undefined, body: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       this.#check(signal);

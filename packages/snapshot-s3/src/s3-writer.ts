@@ -16,7 +16,7 @@ import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
 import { Slices } from './slices.js';
 
-/** S3's own bound. */
+/** S3's limit. */
 const MAX_PARTS = 10_000;
 
 export interface S3WriterSetting {
@@ -24,23 +24,24 @@ export interface S3WriterSetting {
   readonly key: string;
   readonly tag: SnapshotTag;
   readonly signal: AbortSignal | undefined;
-  /** Throws where the store is closed or the signal has fired. */
+  /** Throws if the store is closed or the signal is aborted. */
   check(): void;
   ended(): void;
 }
 
 /**
- * What fits into one part is put as one object; more is uploaded in parts, some at once. Nothing of either is to be seen before
- * its last request. An interrupted upload cannot be gone on with, since nobody can read its parts: `suspend` abandons it.
+ * Uploads a snapshot with one PUT if it fits in one part, and otherwise in parallel parts. The object is invisible
+ * until the last request. An interrupted upload cannot resume, because its parts cannot be read back, so `suspend`
+ * aborts it.
  */
 export class S3Writer implements SnapshotWriter {
   readonly offset = 0;
   readonly #setting: S3WriterSetting;
   readonly #slices = new Slices();
-  /** Ends what is on its way, for all reasons. */
+  /** Aborts the requests in flight. */
   readonly #gone = new AbortController();
   readonly #onAbort = (): void => this.#gone.abort(this.#setting.signal?.reason);
-  /** Tells our object from another of the same name, where an answer was lost. */
+  /** Distinguishes this writer's object from another with the same key, if a response was lost. */
   readonly #id = randomBytes(16).toString('hex');
   #part: PartBuffer;
   readonly #free: PartBuffer[] = [];
@@ -57,7 +58,7 @@ export class S3Writer implements SnapshotWriter {
   constructor(setting: S3WriterSetting) {
     this.#setting = setting;
     this.#part = this.#newPart();
-    // Each part on its way listens to it.
+    // Each part in flight adds a listener.
     setMaxListeners(0, this.#gone.signal);
     setting.signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
@@ -65,7 +66,7 @@ export class S3Writer implements SnapshotWriter {
   write(chunk: Uint8Array): Promise<void> {
     return this.#exclusively(async () => {
       for (let at = 0; at < chunk.length; ) {
-        // Not as soon as it is full: if nothing follows, it is the whole resource.
+        // Send a full part only when more data follows. Otherwise a single PUT is enough.
         if (this.#part.isFull) await this.#send();
         const before = at;
         ({ at, checksum: this.#checksum } = await this.#part.fill(chunk, at, this.#checksum, this.#slices));
@@ -101,7 +102,7 @@ export class S3Writer implements SnapshotWriter {
     if (this.#is('committed')) return;
     this.#state = 'ending';
     try {
-      // A part that arrived after the upload was abandoned would stay for ever.
+      // A part that arrived after the upload was aborted would never be deleted.
       await Promise.allSettled(this.#uploading);
       if (this.#upload !== undefined) await this.#setting.bucket.abandon(this.#upload, { afterClose: true });
     } finally {
@@ -114,7 +115,7 @@ export class S3Writer implements SnapshotWriter {
     this.#setting.ended();
   }
 
-  /** Begins to upload the part that is full, once there are few enough on their way. */
+  /** Starts uploading the current part, once fewer than `parallelParts` are in flight. */
   async #send(): Promise<void> {
     const { bucket, key } = this.#setting;
     const { parallelParts, partBytes } = bucket.settings;
@@ -158,14 +159,15 @@ export class S3Writer implements SnapshotWriter {
       if (this.#upload === undefined) await bucket.put(key, this.#part.body(), this.#id, asker);
       else await bucket.complete(this.#upload, await Promise.all(this.#parts), asker);
     } catch (error) {
-      // The answer to the first attempt may have been lost, and this be the one to the second.
+      // The first attempt may have succeeded and its response been lost. This error would then be from the SDK's
+      // retry.
       const isTaken = statusOf(error) === 412;
-      // Servers go on with what they have begun, whoever waits for it.
+      // The server completes a request even if the client has timed out.
       const isLate = error instanceof SnapshotStoreError && error.retryable;
       if (!isTaken && !(this.#upload !== undefined && (isLate || isNoSuchUpload(error)))) throw error;
       const found = await bucket.head(key, asker);
       if (found?.writer === this.#id) return;
-      if (isTaken) throw new SnapshotExistsError(`snapshot ${bucket.place(key)} is there already`);
+      if (isTaken) throw new SnapshotExistsError(`snapshot ${bucket.place(key)} already exists`);
       throw error;
     }
   }
@@ -201,7 +203,7 @@ export class S3Writer implements SnapshotWriter {
         return result;
       } catch (error) {
         if (this.#is('busy')) this.#state = 'failed';
-        // A caller who gave up hears that, not what became of the requests.
+        // A caller that aborted gets that error, not the failures of the requests.
         if (!(error instanceof RaftError && error.code === 'SNAPSHOT_EXISTS')) this.#setting.check();
         throw failure(error, 'upload', this.#setting.bucket.place(this.#setting.key));
       }
@@ -211,7 +213,7 @@ export class S3Writer implements SnapshotWriter {
     return running;
   }
 
-  /** A state that another call may have set meanwhile. */
+  /** Reads the state without type narrowing, because another call may have changed it. */
   #is(state: string): boolean {
     return this.#state === state;
   }

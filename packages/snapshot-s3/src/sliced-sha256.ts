@@ -4,8 +4,8 @@ import { SLICE_BYTES, Slices } from './slices.js';
 type Data = string | ArrayBuffer | ArrayBufferView;
 
 /**
- * SHA-256 for the SDK, which signs whole parts over plain HTTP: in slices, since a part in one go holds up the event loop for
- * 20 ms and more.
+ * SHA-256 for the SDK, which signs entire parts over plain HTTP. Hashes in time slices, because hashing a part in one
+ * call blocks the event loop for 20 ms or more.
  */
 export class SlicedSha256 {
   readonly #key: Uint8Array | undefined;

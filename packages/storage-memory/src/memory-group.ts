@@ -10,10 +10,10 @@ import {
   type StoredGroup,
 } from '@lolraft/raft-core';
 
-/** One group of a store. A write is first planned, which changes nothing and may refuse, then applied, which cannot fail. */
+/** One group of a store. A write has two steps: `plan` may throw and changes nothing, and `apply` cannot fail. */
 export class MemoryGroup {
   readonly group: GroupId;
-  /** Undefined until the founding record is applied. */
+  /** Undefined until the bootstrap record is applied. */
   #state: StoredGroup | undefined;
   /** In order and without gaps; the first batch may reach below `firstIndex`. */
   readonly #log: EntryBatch[] = [];
@@ -22,7 +22,7 @@ export class MemoryGroup {
     this.group = group;
   }
 
-  /** @throws {InvalidArgumentError} where the write contradicts the group. */
+  /** @throws {InvalidArgumentError} if the write is inconsistent with the group's state. */
   plan(write: GroupWrite): StoredGroup {
     const next = planGroupWrite(this.#state, write);
     if (write.entries !== undefined) {
@@ -87,7 +87,7 @@ export class MemoryGroup {
     if (batch.firstIndex < from) log.push(batch.slice(batch.firstIndex, from - 1).copy());
   }
 
-  /** The term of the last entry before `index`; undefined where there is none in the log. */
+  /** The term of the last entry before `index`, or undefined if the log has none. */
   #termBefore(index: number): number | undefined {
     const log = this.#log;
     const tail = log.at(-1);
@@ -109,7 +109,7 @@ export class MemoryGroup {
   }
 }
 
-/** Shares nothing with its original. */
+/** A deep copy. */
 function copyOf(record: SnapshotRecord): SnapshotRecord {
   const tag = record.tag === undefined ? undefined : copyBytes(record.tag);
   return { ...record, tag, configuration: structuredClone(record.configuration) };

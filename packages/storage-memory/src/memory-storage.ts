@@ -23,10 +23,10 @@ export interface MemoryStorageOptions {
 }
 
 /**
- * Keeps everything in memory, for tests, simulations and caches. What it acknowledged ends with the process: a voter on
- * it that was restarted is another store, and joins as a new member (rule 19 of docs/safety.md).
+ * Keeps everything in memory, for tests, simulations and caches. Acknowledged writes are lost when the process exits,
+ * so a restarted voter has a new store and must join as a new member (rule 19 of docs/safety.md).
  *
- * Copies at the border: it shares no bytes and no objects with its caller.
+ * Copies all arguments and results, so it shares no bytes or objects with its caller.
  */
 export class MemoryStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: false, remembers: true };
@@ -71,7 +71,7 @@ export class MemoryStorage implements RaftStorage {
 
   async write(writes: readonly GroupWrite[]): Promise<void> {
     this.#checkOpen();
-    // All plans before the first change, so that a refused part leaves no other part behind.
+    // Plan every write before applying any, so that a rejected batch changes nothing.
     const plans = new Map<GroupId, { group: MemoryGroup; write: GroupWrite; next: StoredGroup }>();
     for (const write of writes) {
       if (plans.has(write.group)) throw new InvalidArgumentError(`group ${write.group} appears twice in one write`);

@@ -1,6 +1,6 @@
 const TWO_32 = 0x1_0000_0000;
 
-/** Writes the fields of a record one after the other, little endian; grows as it needs. */
+/** Writes the fields of a record in sequence, little endian, into a growing buffer. */
 export class ByteWriter {
   #buffer = Buffer.alloc(256);
   #length = 0;
@@ -25,7 +25,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** Bytes behind their length. */
+  /** Length-prefixed bytes. */
   bytes(value: Uint8Array): this {
     this.u32(value.length);
     const at = this.#reserve(value.length);
@@ -37,7 +37,7 @@ export class ByteWriter {
     return this.bytes(Buffer.from(value, 'utf8'));
   }
 
-  /** What was written; shares its memory with the writer. */
+  /** The bytes written. Shares memory with the writer. */
   finish(): Buffer {
     return this.#buffer.subarray(0, this.#length);
   }
@@ -54,7 +54,7 @@ export class ByteWriter {
   }
 }
 
-/** Reads what `ByteWriter` wrote. Throws a `RangeError` beyond the end and on a number that is no safe integer. */
+/** Reads the output of `ByteWriter`. Throws a `RangeError` past the end, or if a number is not a safe integer. */
 export class ByteReader {
   readonly #buffer: Buffer;
   #at = 0;
@@ -81,7 +81,7 @@ export class ByteReader {
     return value;
   }
 
-  /** A view. */
+  /** Returns a view, not a copy. */
   bytes(): Uint8Array {
     const length = this.u32();
     if (length > this.#buffer.length - this.#at) throw new RangeError('a length is beyond the end');

@@ -10,18 +10,20 @@ const OTHERS = 0o077;
 const STORE_FILE = 'STORE';
 const HARD_STATE_FILE = 'hardstate';
 const DATABASE = 'db';
-/** There while a directory is being formatted: what lies beside it holds nothing yet. */
+/** Exists while a directory is being formatted. The other files hold no data yet. */
 const MARKER = 'FORMATTING';
-/** There while `raftctl convert` puts the files of another storage in the place of ours, or the other way round. */
+/** Exists while `raftctl convert` converts the directory from or to this storage. */
 const CONVERSION = 'conversion';
-/** What may lie in an empty data directory: what a file system has at its root, a node's snapshots, a draft of ours. */
+/**
+ * Names that an empty data directory may contain: a file system's `lost+found`, snapshots, notes and temporary files.
+ */
 const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, `${STORE_FILE}.new`]);
 
 export type DirectoryState = 'fresh' | 'unfinished' | 'formatted';
 
-/** The data directory: which files it has, and whose it is. */
+/** The data directory: its files and its permissions. */
 export class DataDirectory {
-  /** Without symbolic links, so that it is one name for one directory. */
+  /** The canonical path, with symbolic links resolved. */
   readonly root: string;
   readonly storeFile: string;
   readonly hardStateFile: string;
@@ -36,12 +38,12 @@ export class DataDirectory {
     this.#marker = path.join(root, MARKER);
   }
 
-  /** Makes the directory where it is missing, and its parents. */
+  /** Creates the directory and its parents if they are missing. */
   static async at(directory: string): Promise<DataDirectory> {
     const absolute = path.resolve(directory);
     try {
       const made = await mkdir(absolute, { recursive: true, mode: OWNER_ALONE });
-      // Each new name on the way, up to the directory that was there before.
+      // Sync the parent of each new directory.
       for (let at = absolute; made !== undefined && at !== path.dirname(made); at = path.dirname(at)) {
         await syncDirectory(path.dirname(at));
       }
@@ -51,7 +53,7 @@ export class DataDirectory {
     }
   }
 
-  /** @throws {StorageFormatError} where there is no such directory. */
+  /** @throws {StorageFormatError} if the directory does not exist. */
   static async existing(directory: string): Promise<DataDirectory> {
     const absolute = path.resolve(directory);
     try {
@@ -64,9 +66,9 @@ export class DataDirectory {
   }
 
   /**
-   * Looks without changing anything.
-   * @throws {StorageFormatError} where it has other files than a store's.
-   * @throws {CorruptionError} where a part of the store is missing.
+   * Classifies the directory without changing it.
+   * @throws {StorageFormatError} if it has unrelated files and no store.
+   * @throws {CorruptionError} if a part of the store is missing.
    */
   async inspect(): Promise<DirectoryState> {
     let names: Set<string>;
@@ -98,8 +100,8 @@ export class DataDirectory {
   }
 
   /**
-   * Closes the directory to everybody but its owner, where that is this process: the log has all that was ever written. One that
-   * belongs to somebody else, as volumes of containers do, is left as it is.
+   * Restricts the directory to its owner, because the log holds all written data. Leaves a directory of another user
+   * unchanged, such as a container volume.
    */
   async makePrivate(): Promise<void> {
     const { uid, mode } = await stat(this.root);
@@ -112,7 +114,7 @@ export class DataDirectory {
     }
   }
 
-  /** Leaves the marker. Two processes may do so at once. */
+  /** Creates the marker. Safe to run in two processes at once. */
   async beginFormatting(): Promise<void> {
     const handle = await open(this.#marker, 'a');
     try {
@@ -130,7 +132,7 @@ export class DataDirectory {
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
     }
-    // Also without a marker: a killed process may have renamed the store file without a sync.
+    // Sync even without a marker: a killed process may have renamed the store file without a sync.
     await syncDirectory(this.root);
   }
 
@@ -139,7 +141,7 @@ export class DataDirectory {
   }
 }
 
-/** An error of the file system, in words that say what to do. */
+/** Converts a file system error to one that states the remedy. */
 export function explain(where: string, error: unknown): unknown {
   switch (errorCode(error)) {
     case 'ENOTDIR':

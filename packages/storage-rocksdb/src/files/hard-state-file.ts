@@ -15,7 +15,7 @@ const MAX_GROWTH = 1024;
 const PARALLEL_WRITES = 64;
 const READ_PAGES = 256;
 
-/** What to change in a group's slot; absent fields stay. */
+/** A change to a group's slot. Absent fields keep their values. */
 export interface SlotChange {
   readonly group: GroupId;
   readonly state?: SlotState;
@@ -26,18 +26,17 @@ export interface SlotChange {
 }
 
 /**
- * The hard states of all groups, and the lower bounds of their logs, in one small file that only ever overwrites pages
- * that were written before: it needs no space, so that votes go on while the disk is full.
+ * Holds the hard state of each group, and a lower bound on the end of its log, in one small file. Updates overwrite
+ * preallocated pages, so voting continues while the disk is full.
  *
- * Two pages of header, then two pages for each group: the copies of its slot. A change is written to the first copy of
- * each slot, synced, then to the second, synced. So a crash can tear only one of them, and the other is whole; and once
- * a change is acknowledged both hold it, so that damage to one loses nothing. Copies that differ are made equal again
- * when the file is opened, before anybody acts on what they say.
+ * The file has two header pages, then two pages per group, each with a copy of its slot. A change is written to the
+ * first copy and synced, then to the second and synced. So a crash tears at most one copy. Both hold every
+ * acknowledged change, so damage to one loses nothing. `open` reconciles copies that differ before they are used.
  */
 export class HardStateFile {
   readonly #handle: FileHandle;
   readonly #path: string;
-  /** By place; a place without a slot is free. */
+  /** Indexed by slot number. Undefined means free. */
   readonly #slots: (Slot | undefined)[];
   readonly #places = new Map<GroupId, number>();
   #queue: Promise<void> = Promise.resolve();
@@ -52,8 +51,8 @@ export class HardStateFile {
   }
 
   /**
-   * Writes an empty file, over whatever is there. Durable but for its name: the caller syncs the directory.
-   * @param opened How often the store was opened before.
+   * Creates or overwrites the file, with no groups. The caller must sync the directory.
+   * @param opened How many times the store has been opened.
    */
   static async create(path: string, store: StoreId, opened = 0): Promise<void> {
     const handle = await open(path, 'w');
@@ -73,8 +72,8 @@ export class HardStateFile {
   }
 
   /**
-   * Reads the file, and makes durable what it read.
-   * @throws {CorruptionError} where both copies of a slot are damaged, or the file is of another store.
+   * Reads the file and makes the state that it read durable.
+   * @throws {CorruptionError} if both copies of a slot are damaged, or the file belongs to another store.
    */
   static async open(path: string, store: StoreId): Promise<HardStateFile> {
     const handle = await open(path, 'r+');
@@ -88,7 +87,7 @@ export class HardStateFile {
         if (!first.equals(second)) unequal.push(place);
       });
       const file = new HardStateFile(path, handle, slots);
-      // Also where nothing differs: what a crashed process wrote may be readable and not yet on the disk.
+      // Sync even if nothing differs: the writes of a crashed process may be readable but not yet on disk.
       await file.#write(unequal);
       return file;
     } catch (error) {
@@ -108,17 +107,17 @@ export class HardStateFile {
   }
 
   /**
-   * Changes slots, and resolves once the changes are durable. Changes take effect in the order of the calls. A group
-   * without a slot is given one; its change must then say everything. Once one has failed, all later ones fail as it did: a system may
-   * forget what it could not sync, and call the next sync a success.
+   * Changes slots in call order, and resolves once the changes are durable. A group without a slot gets one, and its
+   * change must then be complete. After a failure, all later calls fail with the same error, because the kernel may
+   * drop pages that it could not sync and report success for the next sync.
    */
   commit(changes: readonly SlotChange[]): Promise<void> {
     return this.commitInTurn(() => changes);
   }
 
   /**
-   * Like `commit`, with changes that are worked out when their turn comes: what is said of a log must hold when it is written,
-   * not when it was put in the queue.
+   * Like `commit`, but computes the changes when they reach the head of the queue. A log bound must be true when it is
+   * written, not just when it is queued.
    */
   commitInTurn(changes: () => readonly SlotChange[]): Promise<void> {
     const done = this.#queue.then(() => this.#commit(changes()));
@@ -126,12 +125,12 @@ export class HardStateFile {
     return done;
   }
 
-  /** Counts this opening of the store, durably; returns how many there were with it. */
+  /** Increments the store's open count durably, and returns the new count. */
   countOpening(): Promise<number> {
     return countOpening(this.#handle);
   }
 
-  /** Waits for what is under way. */
+  /** Waits for queued commits first. */
   async close(): Promise<void> {
     await this.#queue.catch(() => undefined);
     await this.#handle.close();
@@ -143,7 +142,7 @@ export class HardStateFile {
     for (const change of changes) {
       const place = this.#places.get(change.group) ?? (await this.#allocate());
       const { group } = change;
-      // A new group has nothing of one that had its name.
+      // A new group inherits nothing from an earlier group with the same name.
       const before = this.#places.has(group) && change.state !== 'creating' ? this.#at(place) : undefined;
       const sequence = (this.#slots[place]?.sequence ?? 0) + 1;
       const { state, hardState, bound, commitIndex = 0, notes } = { ...before, ...change };
@@ -191,7 +190,7 @@ export class HardStateFile {
   }
 }
 
-/** Which copy counts. The first is written first: after a crash it may be ahead of the second, or torn. */
+/** Picks the valid copy. The first is written first, so after a crash it may be ahead of the second, or torn. */
 function choose(
   path: string,
   place: number,
@@ -202,8 +201,8 @@ function choose(
     return first.sequence >= second.sequence ? first : second;
   if (typeof first === 'object') return first;
   if (typeof second === 'object') return second;
-  // Never used, or torn by a crash when it was used first, before its group was acknowledged. Were it more than that, the
-  // database would hold a group without a slot, and be refused for it.
+  // The slot was never used, or a crash tore its first write, before its group was acknowledged. If it held more, the
+  // database has a group without a slot, and opening fails for that reason.
   if (first === 'blank' || second === 'blank') return undefined;
   throw damage(`both copies of slot ${place} in ${path} are damaged: a term and a vote may be lost`);
 }
@@ -230,7 +229,7 @@ async function checkHeader(path: string, handle: FileHandle, store: StoreId): Pr
     if (header.equals(expected)) return;
     throw mixed(`${path} belongs to another store than the store file beside it`);
   }
-  throw damage(`${path} is no hard state file, or its beginning is damaged: terms and votes are lost`);
+  throw damage(`${path} is not a hard state file, or its beginning is damaged: terms and votes are lost`);
 }
 
 async function readPairs(

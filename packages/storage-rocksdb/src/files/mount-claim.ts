@@ -7,7 +7,7 @@ import { errorCode } from './durable.js';
 
 /** RocksDB ignores files with such names. */
 const PREFIX = 'LOCK-';
-/** The mount of a file system whose locks hold for all its mounts. */
+/** The mount id used if the file system's locks apply across all its mounts. */
 const COHERENT = 'coherent';
 
 /** The types that Linux reports for file systems that may keep locks to one mount. */
@@ -51,7 +51,10 @@ export class MountClaim {
     }
   }
 
-  /** Call it with RocksDB's lock: then the other files are of processes that have ended, or that will be refused. */
+  /**
+   * Call this while holding RocksDB's lock. The other files then belong to processes that have exited or will be
+   * refused.
+   */
   async removeOthers(): Promise<void> {
     for (const file of this.#others) await rm(file, { force: true });
   }
