@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-// The same command, for those who call it by this file.
+// The same command, for scripts that run this file.
 import './raftctl.cjs';

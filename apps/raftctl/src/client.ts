@@ -3,7 +3,7 @@ import { connectionOf, endWithReader, processTerminal } from '@lolraft/cli-kit';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 
-/** Runs the command line if it calls a command that talks to a cluster, and resolves with whether it does; `whole.ts` runs every other one. */
+/** Runs the command line if it names an online command, and returns whether it did. `whole.ts` runs the others. */
 export async function runClient(): Promise<boolean> {
   endWithReader();
   const context = { terminal: processTerminal, connect: connectionOf };

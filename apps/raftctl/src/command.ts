@@ -16,11 +16,11 @@ export interface Call<Options = object> {
   readonly terminal: Terminal;
   readonly options: GlobalOptions & Options;
   readonly json: boolean;
-  /** The group, where one was named. */
+  /** The group, if the user set one. */
   readonly namedGroup: string | undefined;
-  /** Prints lines to people, and the object to programs. */
+  /** Prints the lines, or the object with --json. */
   show(lines: () => string | readonly string[], object: () => unknown): void;
-  /** Has it confirmed by hand. @throws {InvalidArgumentError} where nobody can be asked. */
+  /** Prompts for confirmation. @throws {InvalidArgumentError} without a terminal, or with --json. */
   confirm(question: string, flag: string, expected?: string): Promise<boolean>;
 }
 
@@ -30,20 +30,20 @@ export interface OnlineCall<Options = object> extends Call<Options> {
   readonly endpoints: readonly string[];
   /** For clients of other kinds. */
   readonly connection: Connection;
-  /** The time to wait, where one was named. */
+  /** The timeout, if the user set one. */
   readonly namedTimeout: number | undefined;
 }
 
 type Run<Options, Args extends readonly unknown[]> = (call: Call<Options>, ...args: Args) => Promise<number>;
 
-/** What a command does, loaded when it is called: the other commands do not need what it needs. */
+/** Loads a command's action on first use, so that other commands do not load its dependencies. */
 export function late<C, Args extends readonly unknown[]>(
   load: () => Promise<(call: C, ...args: Args) => Promise<number>>,
 ): (call: C, ...args: Args) => Promise<number> {
   return async (call, ...args) => (await load())(call, ...args);
 }
 
-/** Runs the calls of one command line; `code` is the exit code in the end. */
+/** Wraps the actions of one command line, and records the exit code in `code`. */
 export class Calls {
   readonly #context: Context;
   code = 0;
@@ -52,7 +52,7 @@ export class Calls {
     this.#context = context;
   }
 
-  /** An action of a command that works by itself. */
+  /** Wraps the action of a command that needs no cluster. */
   offline<Options, Args extends readonly unknown[]>(run: Run<Options, Args>): (...given: unknown[]) => Promise<void> {
     return async (...given) => {
       const call = this.#call<Options>(given.at(-1) as Command);
@@ -68,7 +68,7 @@ export class Calls {
   }
 
   /**
-   * An action of a command that talks to a cluster, and says what it waits for unless it shows that anyway.
+   * Wraps the action of a command that talks to a cluster. Long waits are reported, unless `showsNodes` is set.
    * `anyGroup` is for a command that only shows the cluster: it also works after the default group was merged away.
    */
   online<Options, Args extends readonly unknown[]>(
@@ -120,7 +120,7 @@ export class Calls {
   }
 }
 
-/** JSON, in which the numbers that it does not know are texts. */
+/** Like `JSON.stringify`, but writes non-finite numbers as strings. */
 function toJson(value: unknown): string {
   return JSON.stringify(value, (_key, each: unknown) =>
     typeof each === 'number' && !Number.isFinite(each) ? String(each) : each,

@@ -8,26 +8,29 @@ import type { MovedLease, Store } from '../state/store.js';
 import { toldBytes } from './retention.js';
 
 /**
- * Keys on their way to another shard, version 1: one byte, the version; the revision of the store that they come from, as a base-128 varint; and
- * for each key its length as a 32-bit little-endian number, and its record as a snapshot has it.
+ * Format 1 of keys that move to another shard: a version byte; the source store's revision as a base-128 varint; then
+ * for each key its record in snapshot format, prefixed by its length as a 32-bit little-endian integer.
  */
 const VERSION = 1;
-/** The same with leases, if there are any: behind the revision their number, and of each its id and its time to live, all as varints. */
+/** Used if there are leases. The revision is followed by their count, then the id and TTL of each, all as varints. */
 const LEASED_VERSION = 2;
-/** The same of a shard that was told how much past to keep: behind the revision there are its bytes, and then the number of leases, also if it is 0. */
+/**
+ * Used if the shard has an explicit history limit. The revision is followed by that limit in bytes, then by the lease
+ * count, even if it is 0.
+ */
 const TOLD_VERSION = 4;
-/** Leases of one piece. They take 16 bytes at most. */
+/** Maximum number of leases in one piece. Each takes at most 16 bytes. */
 const MAX_LEASES = 8_192;
 
 export interface EncodedKeys {
   readonly bytes: Uint8Array;
-  /** The first key that had no place any more. */
+  /** The first key that did not fit. */
   readonly next: Key | undefined;
 }
 
 /**
- * The first keys within bounds: as many as have their place in `maxBytes`, and one at least if there is any.
- * @throws {FixedKeysError} A key that only some users may read cannot go where these are not.
+ * Encodes the first keys within the bounds: as many as fit in `maxBytes`, but at least one if there is any.
+ * @throws {FixedKeysError} if etcd auth is enabled. Protected keys must not move to a shard that lacks the users.
  */
 export function encodeKeys(store: Store, { from, to: last }: Bounds, maxBytes: number): EncodedKeys {
   if (store.users.areEnabled) throw new FixedKeysError("etcd's users are enabled, and do not go with the keys");
@@ -84,10 +87,10 @@ function encodeHead(store: Store, leases: readonly MovedLease[]): Buffer {
 
 export interface DecodedKeys {
   readonly revision: number;
-  /** What their shard was told to keep of its past; undefined: it was not. */
+  /** The explicit history limit of the source shard, if it has one. */
   readonly pastBytes?: number | undefined;
   readonly leases: readonly MovedLease[];
-  /** Views. */
+  /** Views into the input, not copies. */
   readonly records: readonly Uint8Array[];
 }
 
@@ -117,7 +120,7 @@ export function decodeKeys(bytes: Uint8Array): DecodedKeys {
   return { revision, pastBytes, leases, records };
 }
 
-/** The move waits until whatever keeps the keys where they are has ended. */
+/** The keys cannot move now. The move waits until the cause is gone. */
 export class FixedKeysError extends Error {
   constructor(why: string) {
     super(`${why}: its shard stays whole`);

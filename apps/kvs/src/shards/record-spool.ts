@@ -42,7 +42,7 @@ export class RecordSpool implements Disposable {
     if (this.#pendingBytes >= CHUNK_BYTES) this.#flush();
   }
 
-  /** Drops the records behind an earlier `position`. */
+  /** Drops the records after an earlier `position`. */
   truncate(position: number): void {
     this.#flush();
     this.#written = position;

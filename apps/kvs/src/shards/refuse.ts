@@ -2,8 +2,8 @@ import { type Command, NOT_ON_SHARDS, type Query } from '@lolraft/kvs-client';
 import { AppError } from '@lolraft/raft-core';
 
 /**
- * Refuses what a shard cannot do by itself, since it is about the store as a whole. Each of them would have an answer that is wrong.
- * @throws {AppError} of code `NOT_ON_SHARDS`.
+ * Rejects requests about the entire store, for which a single shard would give a wrong result.
+ * @throws {AppError} with code `NOT_ON_SHARDS`.
  */
 export function refuseOnShards(request: Command | Query): void {
   const what = problemWith(request);

@@ -1,30 +1,36 @@
 import type { Retention } from '@lolraft/kvs-client';
 import type { Store } from '../state/store.js';
 
-/** What a shard keeps of its past unless it is told otherwise: for watches that are behind, and the next pages of a range. There may be many shards. */
+/**
+ * Default history limit of a shard. It serves lagging watches and paged ranges, and is small because a node may have
+ * many shards.
+ */
 const PAST_BYTES = 16 * 1024 * 1024;
-/** A store that had no shards may have kept more. Others wait while it is given up, so that is done little by little. */
+/**
+ * A store may have more history from before it was sharded. Compaction blocks other work, so it goes in steps of this
+ * size.
+ */
 const GIVEN_UP_BYTES = 4 * 1024 * 1024;
 
 /**
- * Revisions do not count in shards: those of one that gets keys jump to where the keys were. So there are two numbers that stand for no limit, and this one
- * says that the shard was told how many bytes to keep.
+ * Shards have no revision limit, because a shard that imports keys jumps to the source's revision. So two values mean
+ * "unlimited", and this one also marks the byte limit as set explicitly.
  */
 const TOLD = Number.MAX_SAFE_INTEGER - 1;
 
-/** What a shard keeps that is told to keep so many bytes. */
+/** The retention of a shard with an explicit byte limit. */
 export function toldRetention(bytes: number): Retention {
   return { revisions: TOLD, bytes };
 }
 
-/** The bytes that the shard was told to keep; undefined: it was not. */
+/** The shard's explicit byte limit, if it has one. */
 export function toldBytes({ retention }: Store): number | undefined {
   return retention.revisions === TOLD ? retention.bytes : undefined;
 }
 
 /**
- * What a shard keeps once it has got keys, or given some away.
- * @param told as of the shard that the keys come from.
+ * A shard's retention after it has imported or dropped keys.
+ * @param told The explicit byte limit of the source shard.
  */
 export function retentionAfter(store: Store, told = toldBytes(store)): Retention {
   if (told !== undefined) return toldRetention(told);

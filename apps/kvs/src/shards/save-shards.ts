@@ -10,7 +10,7 @@ export interface SavingOptions extends ReadShardsOptions {
 }
 
 /**
- * The snapshot of a store that has shards, as if it had none, in parts. `size` is that of what has come so far.
+ * Streams a sharded store as the snapshot of an unsharded one. `size` counts the bytes so far.
  * @throws {RaftError} from the iteration.
  */
 export async function* saveShards(
@@ -29,14 +29,14 @@ export async function* saveShards(
   const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
   const header = joinedHeader(headers);
   let offset = 0;
-  // Sessions are those of single groups: their numbers say nothing in another one.
+  // Sessions are left out: their ids are only valid within one group.
   for await (const bytes of encodeResource(header, [], state)) {
     yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
 }
 
-/** Later than all of them, by each measure. */
+/** A header with the highest index, term and time of all shards. */
 function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
   const [first] = headers as [ResourceHeader, ...ResourceHeader[]];
   const greatest = (field: 'index' | 'term' | 'time'): number => Math.max(...headers.map((header) => header[field]));

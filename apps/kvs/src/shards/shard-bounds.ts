@@ -2,7 +2,7 @@ import { firstKeyFrom } from '@lolraft/kvs-client';
 import type { KeyRange } from '@lolraft/sharding';
 import { type Bounds, toKey } from '../state/keys.js';
 
-/** Undefined for a range in which no key of bytes can be. */
+/** Converts a shard's range to byte keys. Undefined if it starts after every byte key. */
 export function boundsOf({ from, to }: KeyRange): Bounds | undefined {
   const first = firstKeyFrom(from);
   const end = to === undefined ? undefined : firstKeyFrom(to);

@@ -38,24 +38,24 @@ interface Kept {
 }
 
 export interface ShardServiceSite {
-  /** Of the whole store. */
+  /** A client of the entire store. */
   readonly client: () => KvsClient;
-  /** A query that every state answers, at no cost. */
+  /** A cheap query that succeeds in every state. */
   readonly query: Uint8Array;
-  /** Told of each lease that was renewed or asked about. A shard that this makes busy is split between leases. */
+  /** Called for each lease that is renewed or queried, so that a shard under such load can be split between leases. */
   readonly onLeaseCall: (group: GroupId, id: number) => void;
-  /** Of all shards on this node. */
+  /** The quota use of all shards on this node. */
   readonly quotaUse: () => QuotaUse;
   readonly onTrouble: (what: string, error: unknown) => void;
-  /** Milliseconds for which each shard keeps its past at most; undefined: as long as it has room. */
+  /** Maximum age of a shard's history, in milliseconds. Undefined: only its size is limited. */
   readonly historyTime?: number | undefined;
 }
 
 /**
- * What a node does for its shards beside their state machines, while it leads them: it keeps leases, and gives up the past in time.
+ * The work of a shard's leader outside the state machine: lease expiry and history compaction.
  *
- * A lease has a place among the keys, and the shard of that place decides how long it lives: it is renewed there alone. The keys that are attached to it
- * may be anywhere. Their shards ask whether it still lives: see `LeaseSweeper`.
+ * Each lease id maps to a routing key. The shard with that key owns the lease, and alone renews and expires it.
+ * Attached keys may be in any shard, which checks whether the lease is alive: see `LeaseSweeper`.
  */
 export class ShardService {
   readonly mounted: readonly MountedService[];
@@ -118,7 +118,9 @@ export class ShardService {
     await this.#shardOf(group).history.retain(toldRetention(Number(bytes)));
   }
 
-  /** @throws {AppError} `NOT_HERE` if another shard decides about one of the leases: what this one knows may be old, or not all. */
+  /**
+   * @throws {AppError} `NOT_HERE` if another shard owns one of the leases, since local data may be stale or partial.
+   */
   async #ask(
     group: GroupId,
     ask: (leases: StoreLeases) => Promise<Uint8Array>,
@@ -127,17 +129,17 @@ export class ShardService {
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
     const isHome = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
-    // The keeper takes a lease for gone until it has arrived.
+    // Check before too: a lease that has not arrived yet would be reported as ended.
     const wasHome = isHome();
     const answer = await ask(shard.leases);
-    // Only now: it has confirmed that it leads, and has applied everything that any leader has answered.
+    // Check again: only now has the node confirmed its leadership and applied every acknowledged write.
     if (!wasHome || !isHome())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
     for (const id of ids) this.#site.onLeaseCall(group, id);
     return answer;
   }
 
-  /** A shard runs here from now on. */
+  /** Called when a shard starts on this node. */
   start(group: ServedGroup, app: ShardedKvsApp): void {
     this.stop(group.id);
     const clock = this.#clock;
@@ -203,7 +205,7 @@ export class ShardService {
     });
   }
 
-  /** Told of each change of role, term or leader. */
+  /** Called on each change of role, term or leader. */
   stateChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
     shard?.leases.stateChanged();
@@ -212,7 +214,7 @@ export class ShardService {
     shard?.history.stateChanged();
   }
 
-  /** Others decide about some leases from now on, or this shard does: those have their full time again. */
+  /** Called when the set of leases that the shard owns has changed. Restarts their TTLs. */
   divided(group: GroupId): void {
     const shard = this.#shards.get(group);
     shard?.leases.replaced();

@@ -27,15 +27,15 @@ import { retentionAfter } from './retention.js';
 import { boundsOf } from './shard-bounds.js';
 
 /**
- * The store as the app of one shard: the same state machine, and how its keys go to other shards.
+ * The store as the app of one shard: the same state machine, plus export and import of keys.
  *
- * A key keeps its revisions and its version wherever it goes. For that, a shard that gets keys goes on behind the revision of the one that had
- * them. So the revisions of a key only grow, and a comparison with one of them holds or fails as in a store without shards.
+ * A key keeps its revisions and version when it moves, and the importing shard advances its revision past the
+ * source's. So a key's revisions only grow, and comparisons with them behave as in an unsharded store.
  */
 export class ShardedKvsApp extends KvsApp implements PartedApp {
   readonly #onServing: (isOther: boolean) => void;
   readonly #knowsMap: () => boolean;
-  /** In keys of bytes. */
+  /** The boundaries are converted to byte keys. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
   #hasWideBoundary = false;
@@ -46,7 +46,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     this.#knowsMap = knowsMap;
   }
 
-  /** What watches of these keys can be told here. */
+  /** Whether and how far this shard can serve a watch of the range. */
   sight(range: WatchedRange, position: Position): WatchSight {
     if (this.#isInstalling) return { type: 'later' };
     const [keys = NO_KEYS] = keysOf({ type: 'deleteRange', ...range, prevKv: false });
@@ -57,7 +57,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     return { ...sight, gone: { range: gone, revision: at, move, group } };
   }
 
-  /** Whether this shard decides about the lease, if there is one. */
+  /** Whether this shard owns the lease id. The lease need not exist. */
   override isHomeOf(id: number): boolean {
     const place = placeOfLease(id);
     return this.#serving.held.some((range) => holdsKey(range, place));
@@ -68,17 +68,17 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     return this.#serving.settled > 0;
   }
 
-  /** The state and what the group serves of it come one after the other. */
+  /** The served ranges are stale until `onServing` follows the installation. */
   override async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#isInstalling = true;
     await super.install(snapshot);
   }
 
-  /** A log may have commands of the time before the store had shards, whatever they are about. */
+  /** Rejects no kind of command, since the log may have any command from before the store was sharded. */
   keysOfCommand(payload: Uint8Array): Keys {
     if (readNewRevisions(payload) !== undefined) return [];
     const { request } = readCommand(payload);
-    // As long as there are etcd's users, the store is whole, and so it is for who changes them.
+    // An etcd auth command needs all keys: auth only works while the store is undivided.
     return request === undefined ? ALL_KEYS : keysOf(request);
   }
 
@@ -90,7 +90,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     return this.#hasWideBoundary && !this.#isInstalling ? keys.filter((range) => !this.#holdsAllBytes(range)) : keys;
   }
 
-  /** Clients round a boundary that stands for no bytes up to the next key. No key is in what they ask for beyond it. */
+  /** Clients round a boundary with non-byte characters up to the next byte key. The extra range contains no key. */
   #holdsAllBytes({ from, to }: KeyRange): boolean {
     return this.#serving.held.some((held) => held.from <= from && !endsBehind(to, held.to));
   }
@@ -103,7 +103,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
 
   override validate(payload: Uint8Array, terms: CommandTerms): void {
     const { request } = readCommand(payload);
-    // Callers mean the store as a whole, and the leader this shard.
+    // A client's request means the entire store. The leader's own request means this shard.
     if (request !== undefined && !this.isOwn(payload)) refuseOnShards(request);
     super.validate(payload, terms);
   }
@@ -120,7 +120,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     this.changed();
   }
 
-  /** Guards: a token that was seen for a key counts wherever the key goes. */
+  /** Exports the guards: a fencing token stays in force when a key moves. */
   exportCommon(from: string, maxBytes: number): ExportedKeys {
     return encodeGuards(this.store, from, maxBytes);
   }
@@ -144,27 +144,27 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     this.#serving = { held: held.flatMap(inBytes), stays: stays.flatMap(inBytes), settled };
     this.#hasWideBoundary = held.some(({ to = '' }) => /[\u0100-\uffff]/.test(to));
     this.#isInstalling = false;
-    // From the first move on: until then, a member may run that does not know of shards yet.
+    // Only after the first move. Until then, a member may still run without shards.
     if (settled > 0) this.store.divideLeases((id) => this.isHomeOf(id));
     this.#onServing(JSON.stringify(this.#serving.held) !== before);
   }
 }
 
 export interface ShardedKvsAppOptions extends KvsAppOptions {
-  /** Told when the group may serve other keys than before, or knows more of where others are. Must not throw. */
+  /** Called when the served ranges or the locations of moved keys may have changed. Must not throw. */
   readonly onServing: (isOther: boolean) => void;
   /** Whether the node has read a map of shards. Default: yes. */
   readonly knowsMap?: () => boolean;
 }
 
-/** Without keys: none is empty. */
+/** Bounds that contain no key. */
 const NOTHING: Bounds = { from: '', to: '' };
 const NO_CONTENT: DecodedKeys = { revision: 0, records: [], leases: [] };
 const NO_KEYS: KeyRange = { from: '', to: '' };
 /** A `rangeEnd` that means: from the key on to the end. */
 const TO_THE_END = Uint8Array.of(0);
 
-/** The same range with boundaries that are keys of bytes; nothing if none is in it. */
+/** The range with its boundaries converted to byte keys, or no range if it contains no key. */
 function inBytes<T extends KeyRange>(range: T): T[] {
   const bounds = boundsOf(range);
   return bounds === undefined || bounds.from === bounds.to ? [] : [{ ...range, ...bounds }];

@@ -32,17 +32,17 @@ const ANY_MAP = directoryCodec.query.encode({});
 
 export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 'join'> {
   readonly maxValueBytes: number;
-  /** Of all shards together. */
+  /** The quota of all shards on the node together. */
   readonly quotaBytes: number;
-  /** With how many the store is founded. */
+  /** The initial number of shards. */
   readonly shards: number;
-  /** Of each shard of a new store; undefined: three, or as many as a store without shards has had. */
+  /** Replicas per shard of a new store. Default: three, or the voter count of a converted store if that is higher. */
   readonly replicas?: number | undefined;
   readonly zone?: string | undefined;
   readonly shardTokenFile?: string | undefined;
   /** Whether the HTTP server of the node serves keys too. */
   readonly httpApi?: boolean | undefined;
-  /** Milliseconds for which each shard keeps its past at most; undefined: as long as it has room. */
+  /** Maximum age of a shard's history, in milliseconds. Undefined: only its size is limited. */
   readonly historyTime?: number | undefined;
 }
 
@@ -75,18 +75,17 @@ class Memory {
 }
 
 /**
- * A node of a store that has shards. Each shard is a range of keys in a Raft group, and its state is that of a store without shards.
+ * Composes a node of a sharded store. Each shard is a key range in a Raft group, with the state of an unsharded store.
  *
- * | call | its way |
- * |---|---|
- * | put, get, delete | the client looks the key up in its map of shards, and asks the leader of that group |
- * | transaction | the same, if one group has all its keys; else the client refuses it |
- * | range | the client asks group by group, in the order of keys, and page by page within each |
+ * - Put, get, delete: the client looks the key up in its shard map, and calls that group's leader.
+ * - Transaction: the same, if one group has all its keys. Otherwise the client rejects it.
+ * - Range: the client reads group by group in key order, and page by page within each.
  *
- * Shards are ranges and not slots of a hash, so that a range of keys is in few of them, keys that begin alike can be changed together, and a store
- * without shards becomes one with shards as it is: its group goes on as the first shard, and gives ranges to others while it serves.
+ * Shards are ranges, not hash slots. So a range read touches few shards, keys with a common prefix can change
+ * together, and an unsharded store converts in place: its group becomes the first shard, and hands ranges to others
+ * while it serves.
  *
- * @param restoreOf Gives what the store begins with, if it is founded.
+ * @param restoreOf Returns the backup to bootstrap the store from, if any.
  */
 export function composeSharded(
   settings: ShardedSettings,
@@ -156,7 +155,7 @@ export function composeSharded(
     apps.set(group, app);
     return app;
   };
-  /** It has everything that the store had before there were shards. */
+  /** The first group has all data from before the store was sharded. */
   const firstStore = async (host: RaftHost): Promise<Store | undefined> => {
     await host.group(DEFAULT_GROUP).read(STANDING);
     return apps.get(DEFAULT_GROUP)?.store;

@@ -1,13 +1,13 @@
-/** Milliseconds for which something may fail before anybody is told, and between two times that they are: a new group takes a moment to begin. */
+/** How long a task must keep failing before a warning, and between warnings. A new group needs a moment to start. */
 const PATIENCE = 10_000;
 
 interface Trouble {
-  /** When it was told last, or has begun. */
+  /** Time of the last warning, or else of the first failure. */
   since: number;
   last: number;
 }
 
-/** Tells of what fails again and again, and not of what goes well a moment later. */
+/** Warns about persistent failures, and ignores transient ones. */
 export class Troubles {
   readonly #warn: (text: string) => void;
   readonly #now: () => number;
@@ -18,7 +18,7 @@ export class Troubles {
     this.#now = now;
   }
 
-  /** Something has failed, and is tried again. */
+  /** Records a failure of a task that will be retried. */
   add(what: string, error: unknown): void {
     const now = this.#now();
     for (const [name, { last }] of this.#all) if (now - last >= PATIENCE) this.#all.delete(name);

@@ -13,7 +13,7 @@ const FORMS: Readonly<Record<MemberChange['type'], string>> = {
   prioritize: 'prioritize ID NUMBER',
 };
 
-/** How changes are written, one form in a line. */
+/** The syntax of changes, one per line. */
 export const CHANGE_FORMS = Object.values(FORMS)
   .map((form) => `  ${form}`)
   .join('\n');
@@ -22,7 +22,7 @@ function isType(word: string): word is MemberChange['type'] {
   return Object.hasOwn(FORMS, word);
 }
 
-/** A change as it is written: `add n4 ws://host:7004 learner`. @throws {InvalidArgumentError} */
+/** Parses a change such as `add n4 ws://host:7004 learner`. @throws {InvalidArgumentError} */
 export function parseChange(text: string): MemberChange {
   const [type = '', ...words] = text.trim().split(/\s+/);
   if (!isType(type))
@@ -59,7 +59,7 @@ function changeOf(type: MemberChange['type'], words: readonly string[]): MemberC
   }
 }
 
-/** What `parseChange` reads. */
+/** The inverse of `parseChange`. */
 export function changeText(change: MemberChange): string {
   const { type, id } = change;
   switch (type) {

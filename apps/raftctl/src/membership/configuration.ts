@@ -8,8 +8,8 @@ import {
 } from '@lolraft/raft-core';
 
 /**
- * The configuration that a status tells of.
- * @throws {ChangeInProgressError} where it is on the way to another one: what it will be is not known then.
+ * The configuration in a node's status.
+ * @throws {ChangeInProgressError} if it is joint or uncommitted, since the result is then unknown.
  */
 export function configurationOf({ membership, clusterVersion }: NodeStatus): Configuration {
   const { members, joint, committed } = membership;

@@ -9,7 +9,7 @@ export interface DeclaredMember {
   readonly priority: number;
 }
 
-/** Who takes part, as a file for `raftctl plan` and `apply` says it: what is as by default is left out. */
+/** Formats a configuration as a membership file for `raftctl plan` and `apply`. Defaults are omitted. */
 export function declarationOf(cluster: string, { voters, learners }: Configuration): string {
   const members = [
     ...voters.map((one) => [one, {}] as const),
@@ -25,24 +25,25 @@ export function declarationOf(cluster: string, { voters, learners }: Configurati
   return `{\n  "cluster": ${JSON.stringify(cluster)},\n  "members": [\n${members.join(',\n')}\n  ]\n}`;
 }
 
-/** Who is to take part, as a file says it. */
+/** The desired membership, from a file. */
 export interface DeclaredMembership {
-  /** The cluster that the file is about; undefined where it does not say. */
+  /** The cluster id, if the file has one. */
   readonly cluster: string | undefined;
   readonly members: readonly DeclaredMember[];
 }
 
 const MAX_ADDRESS = 512;
-/** What `raftctl members --json` says beside who takes part: how things stood, which nobody declares. */
+/** Status fields in the output of `raftctl members --json`. A membership file may have them, and they are ignored. */
 const ACCOUNT = {
   file: ['index', 'committed', 'joint', 'catchingUp', 'leader'],
   member: ['store', 'match', 'lag', 'connected'],
 } as const;
 
 /**
- * A declared membership from its JSON: `{ "cluster": ID?, "members": [{ "id", "address", "role"?, "priority"? }] }`, where role is
- * `voter` unless it is said to be `learner`, and priority 0; with comments. What `raftctl members --json` prints is one too.
- * @throws {InvalidArgumentError} that says where in the file something is wrong.
+ * Parses a membership file, which is JSON with comments: `{ "cluster": ID?, "members": [{ "id", "address", "role"?,
+ * "priority"? }] }`. The role is `voter` (default) or `learner`. The priority defaults to 0. The output of `raftctl
+ * members --json` is valid input.
+ * @throws {InvalidArgumentError} with the location of the mistake.
  */
 export function parseDeclared(text: string): DeclaredMembership {
   let value: unknown;

@@ -3,8 +3,8 @@ import { resolveMember } from '@lolraft/raft-core/internal';
 import type { DeclaredMember } from './declared.js';
 
 /**
- * What has to be changed so that the members of a configuration, which is not joint, become the declared ones; nothing where
- * they are. The changes are made at once, so that their order says nothing about when each takes effect.
+ * The changes that turn a non-joint configuration into the declared one. They are submitted together, so their order
+ * does not say when each takes effect.
  */
 export function changesTo(current: Configuration, declared: readonly DeclaredMember[]): MemberChange[] {
   const members = [...current.voters, ...current.learners];

@@ -12,9 +12,8 @@ import {
 } from '@lolraft/raft-core';
 
 /**
- * How the leader will make these changes, in the words of an administrator: one line for each configuration that it appends,
- * and for each thing that it waits for.
- * @throws {InvalidArgumentError} where a change is not possible.
+ * Describes for an operator how the leader will make these changes: the configurations that it appends, and its waits.
+ * @throws {InvalidArgumentError} if a change is not possible.
  */
 export function stepsOf(current: Configuration, changes: readonly MemberChange[]): string[] {
   const goal = goalOf(current, changes);
@@ -39,14 +38,14 @@ export function stepsOf(current: Configuration, changes: readonly MemberChange[]
   }
 }
 
-/** How many voters a configuration may lose and go on. */
+/** How many voter failures a configuration tolerates. */
 export function tolerance({ voters }: Configuration): number {
   return Math.floor((voters.length - 1) / 2);
 }
 
 function differences(before: Configuration, after: Configuration): string[] {
   const lines: string[] = [];
-  // Not the outgoing half: what a member of it will be is in the other two.
+  // Skip the outgoing voters: those that stay are also in `voters` or `learners`.
   const staying = [...after.voters, ...after.learners];
   for (const member of staying) {
     const former = findMember(before, member.id);

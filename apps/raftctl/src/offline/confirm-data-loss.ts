@@ -2,7 +2,7 @@ import type { Call } from '../command.js';
 
 const CONFIRMATION = 'lose data';
 
-/** Warns, and asks unless `--yes-i-know` is given. @throws {InvalidArgumentError} if nobody can be asked. */
+/** Warns, and prompts unless `--yes-i-know` is set. @throws {InvalidArgumentError} if it cannot prompt. */
 export async function confirmDataLoss(
   call: Call<{ readonly yesIKnow?: true }>,
   warning: readonly string[],

@@ -8,7 +8,7 @@ interface ConvertFlags {
   readonly to?: string;
 }
 
-/** Has another storage keep a stopped data directory. */
+/** Converts the data directory of a stopped node to another storage. */
 export async function convert(call: Call<ConvertFlags>, directory: string): Promise<number> {
   const { to = 'wal' } = call.options;
   const storage = STORAGE_NAMES.find((name) => name === to);

@@ -11,7 +11,7 @@ export function kindName(kind: number): string {
   return isEntryKind(kind) ? NAMES[kind] : `unknown (${kind})`;
 }
 
-/** What a configuration entry says, for people. */
+/** A readable description of a configuration entry. */
 export function configurationText(payload: Uint8Array): string {
   try {
     const { voters, outgoing, learners } = decodeConfiguration(payload);

@@ -25,7 +25,7 @@ const COLUMNS = [
   ['BYTES', 9],
 ] as const;
 
-/** Shows the entries of a stopped data directory, sound or not. */
+/** Prints the entries of a stopped node's data directory, including damaged ones. */
 export async function logDump(call: Call<DumpFlags>, directory: string): Promise<number> {
   const { terminal, json, options } = call;
   const from = options.from === undefined ? 0 : wholeNumber(options.from, 'from');
@@ -86,7 +86,7 @@ function plain(entry: InspectedEntry, flags: DumpFlags): object {
   };
 }
 
-/** A text where the bytes are UTF-8, else their base64. */
+/** The bytes as a string if they are UTF-8, else as base64. */
 function readable(bytes: Uint8Array): string | { readonly base64: string } {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
