@@ -23,7 +23,7 @@ export interface VerifyFlags {
   readonly snapshots?: string;
 }
 
-/** What was found of one group. */
+/** The result of verifying one group. */
 interface VerifiedGroup extends ShownGroup {
   readonly term: number | undefined;
   readonly votedFor: string | undefined;
@@ -34,7 +34,7 @@ interface VerifiedGroup extends ShownGroup {
   readonly problems: readonly string[];
 }
 
-/** Looks for everything that can be wrong with a stopped data directory. */
+/** Checks a stopped node's data directory for damage. */
 export async function logVerify(call: Call<VerifyFlags>, directory: string): Promise<number> {
   const groups: VerifiedGroup[] = [];
   let problems: string[];
@@ -51,7 +51,7 @@ export async function logVerify(call: Call<VerifyFlags>, directory: string): Pro
     await snapshots?.close();
   }
   problems.push(...groups.flatMap((each) => each.problems.map((problem) => `group ${each.group}: ${problem}`)));
-  // The last word has what a node does at its start.
+  // Finally, load the directory as a starting node would.
   if (problems.length === 0) problems = await startProblems(format, directory);
   call.show(
     () => [
@@ -113,7 +113,7 @@ async function verifyGroup(
   };
 }
 
-/** What is wrong with the snapshot itself; nothing where its place is not known here. */
+/** Verifies the snapshot's size and checksum. Skipped if the snapshot folder is unknown. */
 async function resourceProblems(
   record: NonNullable<InspectedGroup['snapshot']>,
   snapshots: SnapshotStore | undefined,

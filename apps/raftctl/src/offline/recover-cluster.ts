@@ -43,7 +43,7 @@ function parseMembers(text: string): RecoveredMember[] {
   });
 }
 
-/** Asks, and then makes a new cluster from what a directory holds. */
+/** Prompts for confirmation, then creates a new cluster from a data directory. */
 export async function recoverCluster(call: Call<RecoverFlags>, directory: string): Promise<number> {
   const { options } = call;
   const { into, newSnapshots } = options;

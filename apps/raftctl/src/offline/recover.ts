@@ -37,7 +37,7 @@ import { forkEntries, type RecoveredShards, survivingShards } from './recovered-
 import { type ShownGroup, shownGroup } from './replicas.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
 
-/** Who is to be in the recovered cluster beside the survivor: learners, for they have nothing yet. */
+/** A member of the recovered cluster. All but the survivor start as learners, since they have no data. */
 export interface RecoveredMember {
   readonly id: NodeId;
   readonly address: string;
@@ -46,13 +46,13 @@ export interface RecoveredMember {
 export interface RecoveryPlaces {
   /** The data directory of the survivor; only read. */
   readonly from: string;
-  /** It is damaged: everything up to the last sound entry is taken. By default it has to be whole. */
+  /** Accept a damaged directory, and keep everything before the first damaged entry. Default: false. */
   readonly isDamaged?: boolean;
-  /** The data directory that is made. */
+  /** The data directory to create. */
   readonly into: string;
-  /** Where the survivor's snapshots are; undefined where that is not known. */
+  /** The survivor's snapshot store, if known. */
   readonly snapshots: SnapshotStore | undefined;
-  /** Where those of the recovered node go, once its directory lies at `at`. */
+  /** Opens the snapshot store of the recovered node, whose directory is currently `at`. */
   openSnapshots(at: string): SnapshotStore;
 }
 
@@ -69,24 +69,23 @@ export interface Recovered {
   readonly node: NodeId;
   readonly store: StoreId;
   readonly groups: readonly RecoveredGroup[];
-  /** What a damaged survivor ought to have had, and is not in the new cluster. */
+  /** Entries that were lost to damage, and are not in the new cluster. */
   readonly missing: readonly MissingEntries[];
-  /** What else was wrong with it, for people. */
+  /** Descriptions of other damage. */
   readonly problems: readonly string[];
   /** Undefined if the directory is not of a service with shards. */
   readonly shards?: RecoveredShards | undefined;
 }
 
 /**
- * Makes the data directory of a new cluster from that of one survivor: all that it holds, under a new cluster id and
- * a new store id, so that nobody takes it for the old node. Its log is kept up to the last entry, and becomes
- * committed when it is started. The configurations in it name the new members from the beginning; what else they say
- * stays, for it decides how the entries behind them are applied: sessions last as long as they did. `into` appears
- * when everything is in it.
+ * Creates the data directory of a new cluster from that of one survivor. It gets a new cluster id and store id, so it
+ * cannot be mistaken for the old node. The entire log is kept, and is committed when the node starts. Every
+ * configuration in it gets the new members, but keeps its other fields, because they decide how later entries are
+ * applied (for example, when sessions expire). `into` appears only when it is complete.
  *
- * @param members Undefined: the survivor alone. Otherwise it is among them.
- * @throws {InvalidArgumentError} where there is something at `into`, or the members cannot be.
- * @throws as the `open` of the survivor's storage does, which keeps the new directory too.
+ * @param members Must include the survivor. Default: only the survivor.
+ * @throws {InvalidArgumentError} if `into` exists, or the members are invalid.
+ * @throws the errors of `open` of the survivor's storage, whose format the new directory has too.
  */
 export async function recover(
   places: RecoveryPlaces,
@@ -108,7 +107,7 @@ export async function recover(
     // The log of a replica that is still catching up does not name its host yet.
     const [known] = replicas.flatMap(({ group, configuration }) => findMember(configuration, memberIn(group)) ?? []);
     const named = members ?? (shards && known && [{ id: node, address: known.address }]);
-    // Before anything is written.
+    // Validate before anything is written.
     for (const { group, configuration } of replicas)
       recoveredConfiguration(configuration, memberIn(group), named, undefined);
     await mkdir(path.dirname(into), { recursive: true });
@@ -172,7 +171,7 @@ async function refuseExisting(into: string): Promise<void> {
     throw new InvalidArgumentError(`${into} is there already: name a directory that is to be made`);
 }
 
-/** The survivor votes alone, and its former fellows are remembered as removed. @throws {InvalidArgumentError} */
+/** Makes the survivor the only voter, and marks unlisted former members as removed. @throws {InvalidArgumentError} */
 export function recoveredConfiguration(
   former: Configuration,
   node: NodeId,
@@ -194,7 +193,7 @@ export function recoveredConfiguration(
     );
   const twice = named.find(({ id }, i) => named.findIndex((each) => each.id === id) !== i);
   if (twice !== undefined) throw new InvalidArgumentError(`${twice.id} is named twice`);
-  // A transport of somebody's own has addresses of its own.
+  // A custom transport has its own address format, which cannot be checked.
   if (SCHEMES.some((scheme) => known?.address.startsWith(`${scheme}://`) === true))
     for (const { address } of members ?? []) checkMemberAddress(address, SCHEMES);
   checkVersion(former.clusterVersion, BUILD_VERSIONS);
@@ -217,7 +216,9 @@ export function recoveredConfiguration(
   });
 }
 
-/** The base of the recovered log: the survivor's snapshot under a name of the new owner, with the new configuration. */
+/**
+ * Copies the survivor's snapshot to the new owner, with the new configuration. It is the base of the recovered log.
+ */
 async function carrySnapshot(
   record: SnapshotRecord,
   configuration: Configuration,
@@ -238,7 +239,7 @@ async function carrySnapshot(
   );
 }
 
-/** The members of the one, and what those of the other had agreed on: settings, and what may be written. */
+/** The members of the first configuration, with the settings and cluster version of the second. */
 function withAgreement(
   { settings: _, ...members }: Configuration,
   { clusterVersion, settings }: Configuration,

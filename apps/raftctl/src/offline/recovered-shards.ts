@@ -27,7 +27,7 @@ import {
 import { shownGroup } from './replicas.js';
 import type { Survivor, SurvivingGroup } from './survivor.js';
 
-/** What a recovered data directory has of a service with shards. */
+/** How much of a sharded service a recovered data directory contains. */
 export interface RecoveredShards {
   /** Without the map, nothing is known of other shards and hosts. */
   readonly hasMap: boolean;
@@ -52,7 +52,7 @@ export async function survivingShards(
   survivor: Survivor,
   snapshots: SnapshotStore | undefined,
 ): Promise<SurvivingShards | undefined> {
-  // A host may end just after it has created a replica, or before it has deleted one.
+  // A host may crash just after it has created a replica, or before it has deleted one.
   const replicas = survivor.groups.filter(({ group, configuration }) => {
     const member = replicaId(survivor.identity.node, shownGroup(group).replica ?? 0);
     return !isBlank(configuration) && configuration.removed?.includes(member) !== true;
@@ -91,7 +91,7 @@ async function replayMap(
   try {
     const record = tagged(group.snapshot);
     if (record !== undefined) {
-      // The recovery fails without them, and says why.
+      // Without the snapshots, the recovery fails later with a clear error.
       if (snapshots === undefined) return EMPTY_MAP;
       const resource = await openResource(snapshots.open(record.tag));
       try {

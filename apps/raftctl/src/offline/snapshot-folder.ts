@@ -4,8 +4,8 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 
 /**
- * Where the snapshots of a data directory are: in the folder that was named or, where there is one, beside the log.
- * @throws {InvalidArgumentError} where the folder that was named is none.
+ * The snapshot store of a data directory: the named folder, or else its `snapshots` subfolder if that exists.
+ * @throws {InvalidArgumentError} if the named path is not a folder.
  */
 export async function snapshotFolder(directory: string, named: string | undefined): Promise<FsSnapshots | undefined> {
   const folder = named ?? path.join(directory, 'snapshots');

@@ -16,20 +16,20 @@ import {
 
 const PAGE_BYTES = 1024 * 1024;
 
-/** Entries that a survivor ought to have, and that cannot be taken from it. */
+/** Entries that a survivor should have, but that cannot be recovered. */
 export interface MissingEntries {
   readonly group: GroupId;
   readonly from: number;
   readonly to: number;
-  /** For people. */
+  /** A readable reason. */
   readonly why: string;
 }
 
-/** What a survivor holds of one group: a snapshot's record, and the sound entries that follow it. */
+/** A survivor's data of one group: a snapshot record, and the intact entries after it. */
 export interface SurvivingGroup {
   readonly group: GroupId;
   readonly snapshot: SnapshotRecord;
-  /** The highest that it has seen, as far as that is known. */
+  /** The highest term that the survivor is known to have seen. */
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -37,14 +37,14 @@ export interface SurvivingGroup {
   readonly configuration: Configuration;
 }
 
-/** The data directory of a member that does not run, as it is read to recover from it. */
+/** The data directory of a stopped member, opened for recovery. */
 export interface Survivor {
   readonly identity: StoreIdentity;
   readonly groups: readonly SurvivingGroup[];
   readonly missing: readonly MissingEntries[];
-  /** What else is wrong with it, for people. */
+  /** Descriptions of other damage. */
   readonly problems: readonly string[];
-  /** The entries from behind the snapshot up to `lastIndex`. */
+  /** The entries after the snapshot, up to `lastIndex`. */
   entries(group: SurvivingGroup): AsyncIterable<EntryBatch>;
   close(): Promise<void>;
 }
@@ -52,8 +52,9 @@ export interface Survivor {
 type Pages = AsyncIterable<EntryBatch>;
 
 /**
- * One that is whole. @throws {CorruptionError} where it is not, and says how it can be recovered all the same.
- * @throws as the `open` of its storage does.
+ * Opens an undamaged data directory.
+ * @throws {CorruptionError} with recovery advice, if it is damaged.
+ * @throws the errors of its storage's `open`.
  */
 export async function openSurvivor(format: DirectoryFormat, directory: string): Promise<Survivor> {
   const storage = await format.open(directory, { create: false, reserveBytes: 0 }).catch((error: unknown) => {
@@ -93,9 +94,9 @@ export async function openSurvivor(format: DirectoryFormat, directory: string): 
 }
 
 /**
- * One that is damaged, up to the first entry of each group that is not sound.
- * @param workplace Where a copy may be made; it is removed by `close`.
- * @throws {CorruptionError} where not even its beginning can be read.
+ * Opens a damaged data directory. Each group's log ends before its first damaged entry.
+ * @param workplace A path for a temporary copy, which `close` removes.
+ * @throws {CorruptionError} if the start of a log is unknown.
  */
 export async function openDamagedSurvivor(
   format: DirectoryFormat,
@@ -142,7 +143,7 @@ function known(identity: StoreIdentity | undefined, groups: readonly unknown[], 
   return identity;
 }
 
-/** Where the log ends, and in which configuration. */
+/** Scans the log for its last entry and its newest configuration. */
 async function readThrough(found: Omit<SurvivingGroup, 'configuration'>, pages: Pages): Promise<SurvivingGroup> {
   let { configuration, index: lastIndex, term: lastTerm } = found.snapshot;
   for await (const batch of pages) {
@@ -151,11 +152,11 @@ async function readThrough(found: Omit<SurvivingGroup, 'configuration'>, pages: 
     for (let index = batch.firstIndex; index <= lastIndex; index++)
       if (batch.kind(index) === EntryKind.Configuration) configuration = decodeConfiguration(batch.payload(index));
   }
-  // The term of a node that lost it is at least that of its log.
+  // If the hard state is lost, the last entry's term is a lower bound.
   return { ...found, lastIndex, lastTerm, configuration, term: Math.max(found.term, lastTerm) };
 }
 
-/** The entries from `from` on, up to the first that is not sound. */
+/** The entries from `from` up to the first damaged one. */
 async function* soundEntries(inspection: StoreInspection, group: GroupId, from: number): Pages {
   let page: EntryBatch[] = [];
   let bytes = 0;
@@ -171,7 +172,7 @@ async function* soundEntries(inspection: StoreInspection, group: GroupId, from: 
   if (page.length > 0) yield EntryBatch.concat(page);
 }
 
-/** What there ought to be from `from` on, the first entry that is not sound. */
+/** The entries that are lost because entry `from` is damaged. Undefined if there is no damage. */
 async function missingFrom(
   inspection: StoreInspection,
   { group, reach }: InspectedGroup,

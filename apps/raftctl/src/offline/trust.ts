@@ -6,7 +6,7 @@ import type { Call } from '../command.js';
 /** Makes a stopped data directory the one that its cluster accepts. */
 export async function trust(call: Call<{ readonly yes?: true }>, directory: string): Promise<number> {
   const format = await existingFormat(directory);
-  // Opening would make a store if there is none. An inspection refuses that, and a node that runs.
+  // Inspect first: `open` would create a missing store. This fails if there is none, or if the node runs.
   await (await format.inspect(directory)).close();
   const question = `writes that only another copy of ${directory} has acknowledged can be lost. Trust it? [y/N] `;
   if (call.options.yes !== true && !(await call.confirm(question, '--yes'))) {

@@ -48,7 +48,7 @@ function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
 }
 
 export function changeCommands(calls: Calls): Command[] {
-  /** A command that makes one change of its arguments. */
+  /** Builds an action that turns its arguments into one membership change. */
   const one = <Options>(change: (options: Options, ...args: string[]) => MemberChange) =>
     calls.online<ChangeFlags & Options, string[]>((call: ChangeCall<Options>, ...args) =>
       makeChangeAsked(call, [change(call.options, ...args)]),

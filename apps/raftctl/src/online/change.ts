@@ -32,12 +32,14 @@ export function addChangeOptions(command: Command): Command {
     .option('--yes', 'do not ask for confirmation, not even if members or data are lost');
 }
 
-/** Whether there is no way back: an id that is never used again, or a data directory that counts no more. */
+/** Whether the change permanently retires a member id or a data directory. */
 function isForEver({ type }: MemberChange): boolean {
   return type === 'remove' || type === 'replace' || type === 'renew';
 }
 
-/** Makes changes as `makeChange` does. Those without a way back are shown before, and asked about, where somebody sits there. */
+/**
+ * Like `makeChange`, but on an interactive terminal it first shows irreversible changes and prompts for confirmation.
+ */
 export async function makeChangeAsked(
   call: OnlineCall<ChangeFlags>,
   changes: readonly MemberChange[],
@@ -52,7 +54,7 @@ export async function makeChangeAsked(
   if (json || options.yes === true || !isAttended || !changes.some(isForEver)) return makeChange(call, changes);
   const status = await client.status();
   const { index, joint, committed } = status.membership;
-  // What it will be is not known then; the leader says whether these changes go with the one that is under way.
+  // During another change, the steps cannot be predicted. The leader decides whether the two are compatible.
   const isChanging = joint || !committed;
   const lines = isChanging ? changes.map(changeText) : linesOf(configurationOf(status), changes);
   if (lines.length === 0) return makeChange(call, changes);
@@ -62,7 +64,7 @@ export async function makeChangeAsked(
     terminal.note('raftctl: nothing was changed');
     return EXIT.failed;
   }
-  // What was agreed to is made of the membership that was shown, and of no other.
+  // The confirmation only holds for the membership that was shown.
   return isChanging || options.expected !== undefined ? makeChange(call, changes) : makeChange(call, changes, index);
 }
 
@@ -73,7 +75,7 @@ function linesOf(current: Configuration, changes: readonly MemberChange[]): stri
   return [...steps, `voters that may fail: ${tolerance(current)} before, ${after} after`];
 }
 
-/** Has the leader make changes, as one, and shows how far it is. */
+/** Submits the changes to the leader as one request, and shows the progress. */
 export async function makeChange(
   call: OnlineCall<ChangeFlags>,
   changes: readonly MemberChange[],
@@ -83,7 +85,7 @@ export async function makeChange(
   const force = call.options.force === true;
   if (force)
     terminal.note(
-      'raftctl: forced: it is not waited until new voters have the log, so the cluster may decide nothing until they have',
+      'raftctl: forced: not waiting for new voters to catch up, so the cluster may commit nothing until they have',
     );
   const watching = new AbortController();
   const watch = call.json || !terminal.isWatched ? undefined : showProgress(call, changes, watching.signal);
@@ -130,7 +132,7 @@ async function showProgress(
   terminal.progress(undefined);
 }
 
-/** What cannot be learned now is not worth an error: the change itself tells of what went wrong. */
+/** Ignores a failed status request: the change reports its own errors. */
 async function progress(
   client: RaftClient,
   changes: readonly MemberChange[],
@@ -144,7 +146,7 @@ async function progress(
   }
 }
 
-/** What a change waits for, as its leader sees it; undefined where that is nothing. */
+/** Describes what a change waits for, from the leader's status. Undefined if it waits for nothing. */
 export function progressLine({ membership }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
   const wanted = new Set(changes.flatMap(newVoters).map((id) => resolveMember(membership.members, id)));
   const unmet = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
@@ -158,7 +160,7 @@ export function progressLine({ membership }: NodeStatus, changes: readonly Membe
   return parts.length === 0 ? undefined : parts.join(', ');
 }
 
-/** Who has to learn before a change is made. */
+/** The members that must catch up before the change completes. */
 function newVoters(change: MemberChange): NodeId[] {
   switch (change.type) {
     case 'add':

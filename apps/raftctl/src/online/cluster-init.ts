@@ -39,7 +39,7 @@ function isInterrupted(error: unknown): error is RaftError {
   return error.outcome === 'unknown' || ['ABORTED', 'CLOSED', 'DEADLINE_EXCEEDED'].includes(error.code);
 }
 
-/** One run of `raftctl init`. It remembers its requests, because a node may create the cluster and fail to respond. */
+/** One run of `raftctl init`. It tracks its requests, because a node may create the cluster and fail to respond. */
 export class ClusterInit {
   readonly #call: OnlineCall;
   readonly #signal: AbortSignal;
@@ -47,7 +47,7 @@ export class ClusterInit {
   readonly #unconfirmed = new Map<string, WaitingNode>();
   /** The cluster, once it is known to exist. */
   #result: InitResult | undefined;
-  /** Whether an endpoint has the map of a sharded service. That service exists, also if none of its groups responds. */
+  /** Whether an endpoint has a shard map. The service then exists, even if none of its groups responds. */
   #hasMap = false;
   /** Why the command is not finished. */
   #problem: RaftError | undefined;
@@ -90,7 +90,7 @@ export class ClusterInit {
     );
   }
 
-  /** Looks at all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
+  /** Checks all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
   async #findCluster(): Promise<void> {
     const answers = await this.#survey();
     const own = this.#result?.created === true ? this.#result : undefined;
@@ -138,7 +138,7 @@ export class ClusterInit {
     this.#problem = new UnavailableError(problem, 'not_applied');
   }
 
-  /** @throws {IdentityMismatchError} if the node at `address` waits to restore a backup, beside an existing cluster. */
+  /** @throws {IdentityMismatchError} if the node at `address` waits to restore a backup although a cluster exists. */
   async #checkWaiting(address: string, cluster: NodeStatus): Promise<void> {
     const signal = AbortSignal.timeout(DESCRIBE_TIMEOUT);
     const node = await this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
@@ -150,7 +150,7 @@ export class ClusterInit {
     if (conflict !== undefined) throw conflict;
   }
 
-  /** Sends the request to the first endpoint that takes it. @throws {RaftError} if a repetition cannot help. */
+  /** Sends the request to the first endpoint that accepts it. @throws {RaftError} if a retry cannot help. */
   async #send(): Promise<void> {
     let first: RaftError | undefined;
     for (const address of this.#call.endpoints) {

@@ -2,7 +2,7 @@ import type { Connection } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 
-/** Milliseconds in which a host gives its map. */
+/** Timeout of a request for a host's map, in milliseconds. */
 const MAP_TIMEOUT = 2_000;
 
 /** Whether a request has reached a host that lacks the group, and has had no effect. */
@@ -36,7 +36,7 @@ export async function atGroupHosts<T>(
   }
 }
 
-/** By the newest map that an endpoint has. No endpoints without shards. */
+/** Finds the group's hosts in the newest map that any endpoint has. Returns no endpoints if there are no shards. */
 export async function locateGroup(
   connection: Connection,
   orDirectory: boolean,

@@ -105,7 +105,7 @@ async function remove(admin: ShardAdmin, call: HostCall, id: string, { map, host
     call.terminal.note(`raftctl: ${id} is drained, but still has replicas. "raftctl shards undrain ${id}" keeps it`);
     return EXIT.failed;
   }
-  // Only a map with an id remembers whom it has forgotten.
+  // Only a map with an id records forgotten hosts.
   if (map.id === undefined && hosts.some((host) => host.id === id && host.problem === undefined)) {
     call.terminal.note(
       `raftctl: ${id} has no replicas, but would join again while it runs: stop it, and run this again`,
