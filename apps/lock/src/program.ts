@@ -32,7 +32,7 @@ export function newProgram(): Command {
   return appProgram({ name: 'lock', description, version: manifest.version, help: HELP });
 }
 
-/** The commands that ask nodes, and need nothing of what a node is made of. */
+/** The commands that only call a cluster, and so need no server code. */
 export function clientCommands(): Command[] {
   return [
     runCommand(),

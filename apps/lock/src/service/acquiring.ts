@@ -27,7 +27,10 @@ export interface AcquiringSite {
   readonly tally: Tally;
 }
 
-/** How a call waits: for so many milliseconds (0: not at all), as long as its caller, or not, while its request does. */
+/**
+ * How a call waits. `for`: up to `milliseconds`, which may be 0. `open`: until the caller aborts. `queue`: the call
+ * returns immediately and the request stays queued.
+ */
 type Patience = { readonly type: 'for'; readonly milliseconds: number } | { readonly type: 'open' | 'queue' };
 
 function patienceOf({ waitFor, waitOpen, queue }: proto.AcquireRequest): Patience {
@@ -36,7 +39,7 @@ function patienceOf({ waitFor, waitOpen, queue }: proto.AcquireRequest): Patienc
   return { type: 'for', milliseconds: waitFor ?? 0 };
 }
 
-/** The methods that wait: Acquire and Leave. */
+/** Handles the blocking methods, Acquire and Leave. */
 export class Acquiring {
   readonly #site: AcquiringSite;
 
@@ -69,7 +72,10 @@ export class Acquiring {
     return acquired(state, patience);
   }
 
-  /** Where the request is to be withdrawn in its time, it is waited for although its caller has gone. */
+  /**
+   * A request with a wait limit must be withdrawn at its deadline, so its command is awaited even if the caller
+   * aborts.
+   */
   async #run(command: Acquire, context: MethodContext, patience: Patience): Promise<AcquireResult> {
     const { commands, keeper } = this.#site;
     const known = await this.#known(command);
@@ -78,18 +84,18 @@ export class Acquiring {
   }
 
   /**
-   * What the machine would answer to a request that it has decided before. When a leader goes, all who wait repeat theirs at the next one, and so that this one
-   * does not fall over it, they share a round to a majority, as signs of life do, and make no entries of the log.
-   * @returns undefined where the request is new, or nothing is known of it here.
+   * Returns the stored outcome of a retried request. After a leader change, all waiting clients retry at the new
+   * leader. To avoid overloading it, retries append no log entries and share one quorum round, like keep-alives.
+   * @returns undefined if the request is new or unknown on this node.
    */
   async #known(command: Acquire): Promise<AcquireResult | undefined> {
     const { app, leadership, keeper } = this.#site;
     leadership.require();
     keeper.heard(command.session);
-    // Until it has applied what its predecessors have committed, a new leader takes repetitions for new.
+    // Until a new leader has applied the entries of earlier terms, it would mistake retries for new requests.
     if (!keeper.hasBegun) await leadership.confirm();
     if (app.decided(command) === undefined) return undefined;
-    // Confirms that this node leads, and clears a checkpoint: the response promises the session its full time.
+    // Confirms leadership and clears any checkpoint, because the response promises the session its full TTL.
     await keeper.keepAlive([command.session]);
     return app.decided(command);
   }
@@ -101,12 +107,12 @@ export class Acquiring {
     place: Disposable | undefined,
   ): Promise<RequestState> {
     place?.[Symbol.dispose]();
-    // The event that ends leadership has passed perhaps, and there will be no other one.
+    // Leadership may already have been lost, in which case no later event would fail this wait.
     this.#site.leadership.require();
     return this.#site.room.wait(session, request, { until, signal });
   }
 
-  /** Takes a request out of its queue, where it is still there. */
+  /** Removes a request from its queue, if it is still waiting. */
   async withdraw(session: SessionId, request: RequestId): Promise<CancelResult> {
     const result = await this.#site.commands.run({ type: 'cancel', session, request, floor: 0 });
     this.#site.keeper.wasOwn(session);
@@ -136,7 +142,7 @@ function acquired(state: RequestState | CancelResult, { type }: Patience): proto
     case 'cancelled':
       return { busy: true };
     case 'ended':
-      // Its time was over once already: a repetition gets the same answer.
+      // The wait has already timed out, and a retry gets the same response.
       if (type === 'for' && state.how === 'cancelled' && state.token === 0) return { busy: true };
       throw refusal(state);
     default:
@@ -152,6 +158,6 @@ function left(state: LeaveResult | RequestState): proto.LeaveResponse.$Propertie
 
 function refused(state: Refused | { readonly type: 'queued' } | { readonly type: 'unknown' }): Error {
   if (state.type === 'queued') return new InternalError('a request that is waited for is in its queue');
-  // Its client has said that it will not ask again.
+  // An unknown request is below the floor: its client has promised not to retry it.
   return refusal(state.type === 'unknown' ? { type: 'ended', how: 'forgotten', token: 0 } : state);
 }

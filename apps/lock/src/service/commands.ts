@@ -13,7 +13,8 @@ import type { LockGroup } from './lock-group.js';
 import type { SessionKeeper } from './sessions/session-keeper.js';
 
 /**
- * Brings commands into the log of this node's group, where it leads: they are for the leader, who knows the sessions and those who wait.
+ * Proposes commands on this node, without forwarding. Only the leader may handle them, because it tracks the sessions
+ * and the waiting calls.
  */
 export class Commands {
   readonly #group: LockGroup;
@@ -25,9 +26,9 @@ export class Commands {
   }
 
   /**
-   * Appends a command, and waits until it is applied here.
-   * @throws {InvalidArgumentError} on what can never work.
-   * @throws {NotLeaderError} where this node does not lead.
+   * Appends a command and waits until this node has applied it.
+   * @throws {InvalidArgumentError} if the command is invalid in any state.
+   * @throws {NotLeaderError} if this node is not the leader.
    */
   async run<C extends Command>(
     command: C,
@@ -43,7 +44,7 @@ export class Commands {
     return resultOf<C['type']>(value ?? new Uint8Array());
   }
 
-  /** As `run`, of a session's client: a sign of life when it comes, and when it is decided. */
+  /** Like `run`, for a command from a session's client. Renews the session before and after the command. */
   async runFor<C extends Extract<Command, { readonly session: SessionId }>>(
     keeper: SessionKeeper,
     command: C,
@@ -60,7 +61,7 @@ export class Commands {
   }
 }
 
-/** The machine answers each type of command with its own results. */
+/** The cast is safe because the state machine returns `ResultOf[T]` for a command of type `T`. */
 function resultOf<T extends Command['type']>(bytes: Uint8Array): ResultOf[T] {
   // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- the compiler needs it: the union is too complex for it.
   return decodeResult(bytes) as ResultOf[T];

@@ -1,8 +1,8 @@
 import type { LockEvent, LockListener } from '../machine/index.js';
 
 /**
- * What the state machine of a node tells, for those who watch it: its `listener` is given to the `LockApp`, before there is a node. Each
- * watcher is told of every command, in order, and while the machine's state is that of this command.
+ * Distributes the events of a node's state machine. Pass `listener` to the `LockApp` before the node is created.
+ * Watchers are notified in log order, after each command and before the next one is applied.
  */
 export class LockFeed {
   readonly #watchers = new Set<LockListener>();
@@ -13,12 +13,12 @@ export class LockFeed {
     for (const watcher of this.#watchers) watcher(index, events);
   };
 
-  /** Log index of the last command, or snapshot, that has changed something. */
+  /** The log index of the last command or snapshot that produced events. */
   get index(): number {
     return this.#index;
   }
 
-  /** Returns what ends it. A watcher must not throw. */
+  /** Returns a function that unsubscribes. A watcher must not throw. */
   watch(watcher: LockListener): () => void {
     this.#watchers.add(watcher);
     return () => {

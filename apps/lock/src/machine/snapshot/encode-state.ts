@@ -17,8 +17,8 @@ import {
 } from './format.js';
 
 /**
- * The bytes of a state (see `format.ts`) in pieces of at most 64 KiB, each made when it is asked for. The store must not change meanwhile: give a
- * clone.
+ * Lazily encodes a state (see `format.ts`) in chunks of at most 64 KiB. The store must not change during the
+ * iteration, so pass a clone.
  */
 export function encodeState(store: Store): Generator<Uint8Array, void, undefined> {
   const version = store.trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : STATE_VERSION;

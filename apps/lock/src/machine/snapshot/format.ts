@@ -8,13 +8,13 @@ import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { Claim } from '../state/records.js';
 
 /**
- * The state as bytes: what the app gives to a snapshot. Items as `itemPieces` of app-kit writes them:
+ * The snapshot format. It consists of these items, as `itemPieces` of app-kit writes them:
  *
  * | item | holds |
  * |---|---|
- * | head, 1 | how many there are of each of the others |
+ * | head, 1 | the number of items of each other kind |
  * | clock, 1, since version 2 | the lease clock, and the number of checkpoints |
- * | namespace, by name | name, quotas of its own |
+ * | namespace, by name | name, custom quotas |
  * | session, by id | number, id, namespace, owner, ttlMs, epoch, floor |
  * | object, by namespace and name | number, namespace, name, kind, size |
  * | stake, by number | number, numbers of object and session, want, token, requests, leaves |
@@ -22,14 +22,14 @@ import type { Claim } from '../state/records.js';
  * | checkpoint, by id, since version 2 | id of the session, deadline |
  * | end, 1 | CRC-32C |
  *
- * Everything else of the state (counts, queues) follows from these. The bytes follow from the state alone: members that
- * have the same one, whatever led there, write the same bytes.
+ * All other state (counts, queues) is derived from these items. The encoding depends only on the state: members that
+ * have the same state write the same bytes, regardless of their history.
  */
 export const STATE_VERSION = 2;
 /** A state without checkpoints is written in this version, which builds before cluster version 5 read too. */
 export const VERSION_WITHOUT_CHECKPOINTS = 1;
 
-/** No item is longer. */
+/** The maximum size of an item. */
 export const MAX_ITEM_BYTES = PIECE_BYTES;
 
 export interface Head {

@@ -3,12 +3,13 @@ import { decodeState } from './decode-state.js';
 import { encodeState } from './encode-state.js';
 
 /**
- * What a new cluster begins with that is founded from a backup: quotas. Sessions, and so all that they held and waited for, end with the
- * old cluster.
+ * The initial state of a cluster that is restored from a backup: only the quotas. Sessions, with their holds and
+ * waiters, end with the old cluster.
  *
- * To keep them would be wrong where anything has changed since the backup: a lock that its holder gave back would be held again, by a session that its
- * client keeps alive; to that session it would be granted once more, under the old token, below those that the old cluster has granted to others meanwhile.
- * @throws {CorruptionError | UnknownEntryError} from the iteration, as `decodeState`.
+ * Keeping sessions would be unsafe if anything changed after the backup. A released lock would be held again by a
+ * session that its client keeps alive. That session would then be granted the lock under the old token, which is lower
+ * than tokens that the old cluster has since granted to others.
+ * @throws {CorruptionError | UnknownEntryError} during the iteration, like `decodeState`.
  */
 export async function* restoredState(taken: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   const former = await decodeState(taken);

@@ -19,15 +19,15 @@ import {
 } from './format.js';
 
 /**
- * Puts a store together, item by item. What no sequence of commands leads to is refused, wherever it can be seen: a state
- * that contradicts itself would not go on as those of the other members do.
+ * Builds a store item by item. Rejects states that no sequence of commands could produce, as far as that is
+ * detectable, because an inconsistent state would diverge from the other replicas.
  */
 export class StateBuilder {
   readonly #store = Store.empty();
   #head: Head | undefined;
-  /** How many the state has; undefined until its clock is read. */
+  /** The expected number of checkpoints; undefined until the clock item is read. */
   #checkpoints: number | undefined = 0;
-  /** What is read so far of each. */
+  /** The number of items of each kind read so far. */
   readonly #read = { namespaces: 0, sessions: 0, objects: 0, stakes: 0, claims: 0, checkpoints: 0 };
   #liveClaims = 0;
   #stakeRequests = 0;
@@ -41,7 +41,7 @@ export class StateBuilder {
     this.#checkpoints = undefined;
   }
 
-  /** @param checksum of everything before the item. */
+  /** @param checksum The checksum of all bytes before the item. */
   add(item: Uint8Array, checksum: number): void {
     const reader = new ByteReader(item, damaged);
     const expected = this.#head;
@@ -57,7 +57,7 @@ export class StateBuilder {
     reader.end();
   }
 
-  /** Reads one item and sees that its key is behind that of the one before. */
+  /** Reads one item and checks that its key is greater than the previous one. */
   #next<T>(
     what: keyof Head | 'checkpoints',
     shape: Shape<T>,
@@ -75,7 +75,7 @@ export class StateBuilder {
   #addNamespace(reader: ByteReader): void {
     const { name, quotas } = this.#next('namespaces', namespaceItem, reader, (one) => one.name);
     check(isNamespace(name), 'a namespace has no name');
-    // Held for now, also where it has only sessions, which are still to come.
+    // Set directly: `putNamespace` would drop a namespace without quotas, because its sessions are not read yet.
     this.#store.trees.namespaces.set(name, { ...this.#store.namespace(name), quotas });
   }
 
@@ -102,7 +102,7 @@ export class StateBuilder {
     const { objectNo, sessionNo, ...item } = this.#next('stakes', stakeItem, reader, ({ no }) => no);
     const session = this.#sessions.get(sessionNo);
     const found = this.#objects.get(objectNo);
-    check(session !== undefined && found !== undefined, 'a stake is of nobody, or of nothing');
+    check(session !== undefined && found !== undefined, 'a stake has no session or no object');
     const { key, object } = found;
     const { no, want, token, requests, leaves } = item;
     check(
@@ -121,18 +121,18 @@ export class StateBuilder {
   }
 
   #addClaim(reader: ByteReader): void {
-    // Sessions come in the order of their numbers, and the requests of each in theirs.
+    // Claims are ordered by session number, then by request id.
     const key = (no: number, request: number): string => `${digits(no)}/${digits(request)}`;
     const item = this.#next('claims', claimItem, reader, ({ sessionNo, request }) => key(sessionNo, request));
     const { sessionNo, request, claim } = item;
     const session = this.#sessions.get(sessionNo);
-    check(session !== undefined && request > 0, 'a request is of nobody');
+    check(session !== undefined && request > 0, 'a request has no session or no id');
     if (claim.type === 'live') {
       const stake = this.#store.stake(claim.stake);
       const isOf = stake?.requests.includes(request) === true || stake?.leaves.includes(request) === true;
       check(stake?.sessionNo === sessionNo && isOf, 'a request is not one of its stake');
       this.#liveClaims++;
-    } else check(request >= session.floor, 'a request is remembered for nothing');
+    } else check(request >= session.floor, 'a finished request is below the floor');
     this.#store.putClaim(session.id, request, claim);
   }
 
@@ -156,33 +156,33 @@ export class StateBuilder {
     this.#ended = true;
   }
 
-  /** @param left is the number of bytes that belong to no item. */
+  /** @param left The number of trailing bytes that belong to no item. */
   async finish(left: number, slices: Pick<Slices, 'areDue' | 'pause'>): Promise<Store> {
     if (!this.#ended || left > 0) throw new CorruptionError('the state in a snapshot is cut short');
     const store = this.#store;
-    // Each request is in one stake, and each that a stake names is there.
+    // Each live claim belongs to one stake, and each request of a stake has a claim.
     check(this.#liveClaims === this.#stakeRequests, 'a stake has requests that are not there');
     for (const { sessions, quotas } of store.trees.namespaces.values())
-      check(sessions > 0 || quotas !== undefined, 'a namespace has no reason to be there');
+      check(sessions > 0 || quotas !== undefined, 'a namespace has neither sessions nor quotas');
     for (const [no, { key }] of this.#objects) {
       const object = store.object(key);
-      check(object !== undefined && object.holds + object.waiters > 0, 'an object has no reason to be there');
+      check(object !== undefined && object.holds + object.waiters > 0, 'an object has neither holders nor waiters');
       const next = store.firstWaiting(no);
       const waitsForNothing =
         next !== undefined &&
         isFree({ ...object, waiters: object.kind === 'barrier' ? object.waiters - 1 : 0 }, next.want);
-      check(!waitsForNothing, 'somebody waits for an object that is free');
+      check(!waitsForNothing, 'a free object has a waiter');
       const { kind, size, holds, used, leaving } = object;
       const most = kind === 'barrier' ? size : kind === 'mutex' || kind === 'election' || used > 0 ? 1 : Infinity;
       check(used <= size && (kind === 'semaphore' || holds <= most), 'an object is held by too many');
-      check(holds === 0 || leaving < holds, 'all have left, and are still there');
+      check(holds === 0 || leaving < holds, 'a barrier is still held after all parties have left');
       if (slices.areDue()) await slices.pause();
     }
     return store;
   }
 }
 
-/** So that the order of texts is that of numbers. */
+/** Pads a number so that string order equals numeric order. */
 function digits(value: number): string {
   return String(value).padStart(16, '0');
 }

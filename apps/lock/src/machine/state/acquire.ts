@@ -21,7 +21,7 @@ export function acquire(step: Step, command: Acquire): AcquireResult {
   return result;
 }
 
-/** What `acquire` would answer to a request that was decided before; undefined where this state does not know it. Changes nothing. */
+/** The result that `acquire` would return for a retry, or undefined if the request is unknown. Read-only. */
 export function decided(store: Store, command: Acquire): AcquireResult | undefined {
   const session = store.session(command.session);
   const claim = session === undefined ? undefined : store.claim(session, command.request);
@@ -29,9 +29,9 @@ export function decided(store: Store, command: Acquire): AcquireResult | undefin
   return retried(new Step(store, 0, 0), session, command, claim);
 }
 
-/** The same request again: whatever has become of it. */
+/** The current outcome of a retried request. */
 function retried(step: Step, session: Session, command: Acquire, claim: Claim): AcquireResult {
-  // What was remembered of another kind of request says that the number is taken.
+  // A stored result of another command type means that the request id was reused.
   if (claim.type === 'settled') return isOfAcquire(claim.result) ? claim.result : { type: 'reused' };
   const stake = step.stakeOf(claim);
   const isSame =
@@ -45,7 +45,10 @@ function isOfAcquire(result: { readonly type: string }): result is AcquireResult
   return result.type !== 'notHeld';
 }
 
-/** Whether a stake of `has` serves a request for `wanted`, of the same object. The value of a candidate is not compared: a later one may have joined. */
+/**
+ * Whether a stake with `has` satisfies a request for `wanted` on the same object. Candidate values are not compared,
+ * because a later request with another value may have joined the stake.
+ */
 function covers(has: Want, wanted: Want): boolean {
   switch (wanted.kind) {
     case 'rwlock':
@@ -60,7 +63,7 @@ function covers(has: Want, wanted: Want): boolean {
   }
 }
 
-/** What the requests of a stake are told. */
+/** The current result of a stake's requests. */
 export function stateOf(step: Step, stake: Stake): Granted | Queued {
   if (stake.token > 0) return { type: 'granted', token: stake.token as Token };
   return { type: 'queued', position: step.store.position(stake) };
@@ -80,10 +83,10 @@ function decide(step: Step, session: Session, { name, want, request, wait }: Acq
     : join(step, own, { want, request, wait });
 }
 
-/** What the session has already of an object, and the request shares. */
+/** The session's existing stake in the object, which a new request shares. */
 function ownStake({ store }: Step, session: Session, object: LockObject): Stake | undefined {
   if (object.kind === 'semaphore') return undefined;
-  // Who leaves a barrier and enters again is one of the next round.
+  // A session that re-enters a barrier while leaving it joins the next round.
   return store.ofSession(session.no, object.no).find(({ leaves }) => leaves.length === 0);
 }
 
@@ -149,7 +152,7 @@ function enter(
   return stateOf(step, store.stake(stake.no) ?? stake);
 }
 
-/** The hold, or the place in the queue, that the session has already serves this request too. */
+/** Adds the request to the session's existing hold or queue position. */
 function join(step: Step, own: Stake, { want, request, wait }: Asked): Granted | Queued | Refusal {
   if (!covers(own.want, want)) return { type: 'upgradeRefused' };
   if (own.token === 0 && !wait) return { type: 'busy' };

@@ -8,7 +8,7 @@ import { requestState } from './release.js';
 import { quotasOf, Step } from './step.js';
 import type { Store } from './store.js';
 
-/** Answers without a change. */
+/** Runs a query. Read-only. */
 export function answer(store: Store, query: Query): Answer {
   switch (query.type) {
     case 'check':
@@ -77,12 +77,12 @@ function stakeInfo(store: Store, { session, requests, token, want, leaves }: Sta
   };
 }
 
-/** Of a tree by `objectKey`: what is behind `after`, in one namespace. */
+/** One page of a tree keyed by `objectKey`: the values after `after` in one namespace. */
 function page<V>(
   tree: { getRange(low: string, high: string, includeHigh: boolean, most: number): [string, V][] },
   { namespace, after, limit }: { readonly namespace: string; readonly after: string; readonly limit: number },
 ): { values: V[]; more: boolean } {
-  // No name is between a name and itself with a zero behind; a zero is the smallest character. Behind '/' comes '0'.
+  // Appending NUL, the smallest character, gives the next possible name. '0' follows '/', so it ends the namespace.
   const from = after === '' ? objectKey(namespace, '') : `${objectKey(namespace, after)}\0`;
   const found = tree.getRange(from, `${namespace}0`, false, limit + 1);
   return { values: found.slice(0, limit).map(([, value]) => value), more: found.length > limit };

@@ -5,7 +5,7 @@ import type { Ended } from '../model/results.js';
 import type { LockObject, Stake } from './records.js';
 import type { Step } from './step.js';
 
-/** Whether there is room for one more hold, leaving the queue aside. */
+/** Whether the object has capacity for another hold, ignoring the queue. */
 function fits({ holds, used, size }: LockObject, want: Want): boolean {
   switch (want.kind) {
     case 'mutex':
@@ -15,19 +15,19 @@ function fits({ holds, used, size }: LockObject, want: Want): boolean {
       return want.mode === 'write' ? holds === 0 : used === 0;
     case 'semaphore':
       return used + want.weight <= size;
-    // Those who enter come in all together.
+    // The parties of a barrier are only granted together.
     case 'barrier':
       return false;
   }
 }
 
-/** Whether a request would be granted at once. Nobody overtakes: not while others wait. */
+/** Whether a request would be granted immediately. A request never overtakes a waiter. */
 export function isFree(object: LockObject, want: Want): boolean {
   if (want.kind === 'barrier') return object.holds === 0 && object.waiters + 1 >= object.size;
   return object.waiters === 0 && fits(object, want);
 }
 
-/** Grants to whoever comes next, at this command's index. A free object never has waiters. */
+/** Grants the next waiters, with this command's index as their token. A free object never has waiters. */
 function grantNext(step: Step, key: string): void {
   const { store } = step;
   for (;;) {
@@ -53,7 +53,7 @@ function grant(step: Step, waiting: Stake): void {
   if (stake.want.kind === 'election') tellLeader(step, stake);
 }
 
-/** Says who leads an election now. */
+/** Emits the `leader` event for an election's holder. */
 export function tellLeader(step: Step, { session, token, want, object }: Stake): void {
   if (want.kind !== 'election') return;
   const { namespace, name } = step.store.object(object) ?? {};
@@ -63,7 +63,7 @@ export function tellLeader(step: Step, { session, token, want, object }: Stake):
   step.events.push({ type: 'leader', namespace, name, leader });
 }
 
-/** Ends a hold with all its requests. What becomes of the object is settled by `settleObject`. */
+/** Ends a hold and all its requests. The caller must then update the object with `settleObject`. */
 export function endHold(step: Step, stake: Stake, how: Ended['how'], cause: ReleaseCause): void {
   const token = stake.token as Token;
   step.store.removeStake(stake);
@@ -72,7 +72,7 @@ export function endHold(step: Step, stake: Stake, how: Ended['how'], cause: Rele
   step.events.push({ type: 'released', token, left: 0, cause, ...step.describe(stake, requests) });
 }
 
-/** Takes a waiting request out of its queue. What becomes of the object is settled by `settleObject`. */
+/** Removes a waiting request from its queue. The caller must then update the object with `settleObject`. */
 export function withdraw(step: Step, stake: Stake, request: RequestId): void {
   const requests = stake.requests.filter((one) => one !== request);
   if (requests.length > 0) step.store.putStake({ ...stake, requests });
@@ -82,8 +82,8 @@ export function withdraw(step: Step, stake: Stake, request: RequestId): void {
 }
 
 /**
- * After holders or waiters of an object have gone, or come: lets a round of a barrier end, grants to the next, and forgets the object
- * where nobody is left.
+ * Updates an object after its holders or waiters have changed: ends a completed barrier round, grants the next
+ * waiters, and deletes the object if it is unused.
  */
 export function settleObject(step: Step, key: string): void {
   const { store, events } = step;
@@ -101,7 +101,7 @@ export function settleObject(step: Step, key: string): void {
   if (object.holds === 0 && object.waiters === 0) store.removeObject(key, object);
 }
 
-/** A new hold of the same weight as the want's, or a place in the queue. */
+/** Creates a stake in the waiting state. */
 export function newStake(stake: Omit<Stake, 'token' | 'leaves'>): Stake {
   return { ...stake, token: 0, leaves: [] };
 }

@@ -1,4 +1,4 @@
-/** A key of several numbers, compared one after the other. Keys of one tree have the same length. */
+/** A composite key, compared lexicographically. All keys of one tree have the same length. */
 export type Numbers = readonly number[];
 
 export function compareNumbers(a: Numbers, b: Numbers): number {
@@ -9,15 +9,15 @@ export function compareNumbers(a: Numbers, b: Numbers): number {
   return 0;
 }
 
-/** By UTF-16 code units: the same on every engine. */
+/** Compares by UTF-16 code units, which gives the same order on every engine. */
 export function compareTexts(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** An object's name with its namespace, which has no slash. */
+/** The key of an object. It is unambiguous because a namespace contains no slash. */
 export function objectKey(namespace: string, name: string): string {
   return `${namespace}/${name}`;
 }
 
-/** Above every index. */
+/** Greater than any log index. */
 export const LAST = Number.MAX_SAFE_INTEGER;

@@ -5,7 +5,7 @@ import { settleObject } from './grants.js';
 import type { Session } from './records.js';
 import { exceeded, type Step } from './step.js';
 
-/** Waits until all who entered the barrier with this session have said that they leave, or are gone. */
+/** Queues the request until every party of this session's barrier round has asked to leave or is gone. */
 export function leave(step: Step, { session: id, request, floor, name }: Leave): LeaveResult {
   const session = step.sender(id, floor);
   if (session === undefined) return { type: 'sessionGone' };
@@ -46,7 +46,7 @@ function begin(
   return undefined;
 }
 
-/** `position`: how many have not said yet that they leave. */
+/** The result of a pending leave. `position` is the number of parties that have not yet asked to leave. */
 export function stillInside(step: Step, key: string): Queued {
   const { holds = 0, leaving = 0 } = step.store.object(key) ?? {};
   return { type: 'queued', position: holds - leaving };

@@ -16,15 +16,15 @@ export interface Place {
 }
 
 export interface Executed {
-  /** As `ResultOf` has it for the command's type. */
+  /** Has the type that `ResultOf` gives for the command. */
   readonly result: Result;
-  /** In the order in which they came about. */
+  /** In order of occurrence. */
   readonly events: readonly LockEvent[];
 }
 
 /**
- * Applies a command, which `findFault` finds no fault with: all of it, or nothing and a result that says why. Deterministic, and total.
- * `place` is higher at each command: tokens and queues are made of it.
+ * Applies a command that has passed `findFault`, either entirely or not at all, with a result that says why. It is
+ * deterministic and total. `index` must increase with each command: tokens and queue order are derived from it.
  */
 export function execute(store: Store, command: Command, { index, term }: Place): Executed {
   const step = new Step(store, index, term);

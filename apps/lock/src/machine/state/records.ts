@@ -3,12 +3,12 @@ import type { RequestId, SessionId } from '../model/ids.js';
 import type { Quotas } from '../model/quotas.js';
 import type { Result } from '../model/results.js';
 
-// Records are never changed, only replaced: views of earlier moments share them.
+// Records are immutable, because clones of the store share them.
 
-/** Exists while it has sessions, or quotas of its own. */
+/** Exists while it has sessions or custom quotas. */
 export interface Namespace {
   readonly name: string;
-  /** Undefined: the default ones. */
+  /** Undefined for the defaults. */
   readonly quotas: Quotas | undefined;
   readonly sessions: number;
   readonly objects: number;
@@ -18,22 +18,22 @@ export interface Namespace {
 
 export interface Session {
   readonly id: SessionId;
-  /** Index at which it was opened: its name within the trees. */
+  /** The log index at which the session was opened. Identifies it in composite keys. */
   readonly no: number;
   readonly namespace: string;
   readonly owner: string;
   readonly ttlMs: number;
   /** Index of the last command that its client has sent. */
   readonly epoch: number;
-  /** Requests below are not retried. */
+  /** Requests below this id are not retried. */
   readonly floor: number;
-  /** Claims that are kept. */
+  /** The number of stored claims. */
   readonly requests: number;
 }
 
 /** Exists while it has holders or waiters. */
 export interface LockObject {
-  /** Index at which it came to be: its name within the trees. */
+  /** The log index at which the object was created. Identifies it in composite keys. */
   readonly no: number;
   readonly namespace: string;
   readonly name: string;
@@ -49,11 +49,12 @@ export interface LockObject {
 }
 
 /**
- * A hold of an object, or a place in its queue. A session has one of each object, which its requests share, except of semaphores, where each
- * request has its own; and except where it leaves a barrier and waits to enter again.
+ * A holder or waiter of an object. A session has at most one stake per object, shared by its requests. There are two
+ * exceptions: each semaphore request has its own stake, and a session that is leaving a barrier may have a second one
+ * for the next round.
  */
 export interface Stake {
-  /** Index at which it came to be: its name within the trees, and its place in the queue. */
+  /** The log index at which the stake was created. Identifies it and determines its queue order. */
   readonly no: number;
   /** `objectKey` of the object. */
   readonly object: string;
@@ -69,11 +70,11 @@ export interface Stake {
   readonly leaves: readonly RequestId[];
 }
 
-/** What is remembered of a request. */
+/** The stored state of a request, for deduplicating retries. */
 export type Claim =
-  /** It is one of the requests, or leaves, of a stake. */
+  /** The request is in the `requests` or `leaves` of a stake. */
   | { readonly type: 'live'; readonly stake: number }
-  /** It is over, and a retry gets the same answer. */
+  /** The request has finished, and a retry gets the same result. */
   | { readonly type: 'settled'; readonly result: Result };
 
 /** How much of an object's size a hold takes. */
@@ -91,7 +92,7 @@ export function weightOf(want: Want): number {
   }
 }
 
-/** The size of an object whose first request this is. */
+/** The size of an object created by this request. */
 export function sizeOfObject(want: Want): number {
   return want.kind === 'semaphore' ? want.permits : want.kind === 'barrier' ? want.parties : 1;
 }

@@ -36,7 +36,7 @@ export function release(step: Step, { session: id, request, floor }: Release): R
   return { type: 'released', token, left };
 }
 
-/** The request has not come yet, or never will: when it comes, it is over already. */
+/** Records a request that has not arrived as cancelled, so that it has no effect if it arrives later. */
 function forestall(
   step: Step,
   session: Session,
@@ -49,7 +49,7 @@ function forestall(
   return { type: 'cancelled' };
 }
 
-/** Of a queue, or of those who wait to leave. */
+/** Cancels a request that waits in a queue or waits to leave a barrier. */
 function takeOut(step: Step, stake: Stake, request: RequestId): { readonly type: 'cancelled' } {
   if (stake.token === 0) withdraw(step, stake, request);
   else {
@@ -76,7 +76,7 @@ function alreadyOver(result: Result): CancelResult {
   return result.type === 'ended' && result.how === 'cancelled' ? { type: 'cancelled' } : (result as CancelResult);
 }
 
-/** What a session holds of an object under a token. */
+/** The session's holds of an object under a token. */
 function heldBy(step: Step, session: Session, name: string, token: Token): Stake[] {
   const { object } = step.objectOf(session, name);
   return object === undefined ? [] : step.store.ofSession(session.no, object.no, token);
@@ -115,7 +115,7 @@ export function breakHolds(step: Step, { namespace, name, token }: Break): Break
   return { type: 'broken', holds: holds.length };
 }
 
-/** For queries: what has become of a request, undefined where nothing is known. */
+/** The state of a request, for queries. Undefined if the request is unknown. */
 export function requestState(step: Step, id: SessionId, request: RequestId): Result | undefined {
   const session = step.store.session(id);
   if (session === undefined) return { type: 'sessionGone' };

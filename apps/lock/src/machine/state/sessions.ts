@@ -34,7 +34,7 @@ export function closeSession(step: Step, { session: id }: CloseSession): CloseRe
   return { type: 'closed' };
 }
 
-/** What was decided under another leadership, or before a later command of the session's client, takes no effect. */
+/** An expiry has no effect if it was decided in another term, or before a later command of the session's client. */
 export function expireSessions(step: Step, { term, sessions: named }: ExpireSessions): ExpireResult {
   const expired =
     term === step.term
@@ -47,7 +47,10 @@ export function expireSessions(step: Step, { term, sessions: named }: ExpireSess
   return { type: 'expired', expired: expired.length, stale: named.length - expired.length };
 }
 
-/** All that they hold and wait for goes before anything is granted: nobody is granted what is taken away by the same command. */
+/**
+ * Removes the stakes of all these sessions before granting anything, so that no grant goes to a session that the same
+ * command ends.
+ */
 function endSessions(step: Step, sessions: readonly Session[], how: SessionEnding): void {
   const { store, events } = step;
   const objects = new Set<string>();

@@ -6,12 +6,12 @@ import { objectKey } from './keys.js';
 import type { Claim, LockObject, Namespace, Session, Stake } from './records.js';
 import type { Store } from './store.js';
 
-/** One command on its way through the state. */
+/** The context for applying one command. */
 export class Step {
   readonly store: Store;
   /** Index of the command: the token of every grant that it makes. */
   readonly index: number;
-  /** Of the leader who appended it. */
+  /** The term of the command's log entry. */
   readonly term: number;
   readonly events: LockEvent[] = [];
 
@@ -21,7 +21,7 @@ export class Step {
     this.term = term;
   }
 
-  /** The session whose client has sent this command, which is a sign of life; undefined where it is gone. */
+  /** Renews and returns the session that sent this command, and raises its floor. Undefined if the session is gone. */
   sender(id: SessionId, floor: number): Session | undefined {
     const session = this.store.session(id);
     if (session === undefined) return undefined;
@@ -36,7 +36,7 @@ export class Step {
     return { key, object: this.store.object(key) };
   }
 
-  /** Remembers what became of a request, as long as it may be retried. */
+  /** Stores a request's final result for as long as it may be retried. */
   settle(id: SessionId, request: RequestId, result: Result): void {
     const session = this.store.session(id);
     if (session === undefined) return;
@@ -48,20 +48,20 @@ export class Step {
     for (const request of [...stake.requests, ...stake.leaves]) this.settle(stake.session, request, result);
   }
 
-  /** The stake that a claim is about. */
+  /** The stake that a live claim refers to. */
   stakeOf(claim: Claim & { readonly type: 'live' }): Stake {
     const stake = this.store.stake(claim.stake);
     if (stake === undefined) throw new Error(`stake ${claim.stake} of a claim is not there`);
     return stake;
   }
 
-  /** What an event says of a stake. */
+  /** The fields that identify a stake in an event. */
   describe(stake: Stake, requests: readonly RequestId[] = stake.requests) {
     const [namespace, name] = splitKey(stake.object);
     return { namespace, name, kind: stake.want.kind, session: stake.session, requests };
   }
 
-  /** Whether one more request can be remembered. */
+  /** Returns the quota that one more request record would exceed, if any. */
   requestQuota(session: Session): QuotaExceeded | undefined {
     const namespace = this.store.namespace(session.namespace);
     const { sessionRequests, requests } = quotasOf(namespace);

@@ -4,7 +4,7 @@ import type { RequestId, SessionId } from '../model/ids.js';
 import { compareNumbers, compareTexts, LAST, type Numbers, objectKey } from './keys.js';
 import { type Claim, type LockObject, type Namespace, type Session, type Stake, weightOf } from './records.js';
 
-/** The trees of a state. Those below the line follow from those above it. */
+/** The trees of a state: primary records, then indexes derived from them. */
 export interface Trees {
   readonly namespaces: Tree<string, Namespace>;
   readonly sessions: Tree<string, Session>;
@@ -15,12 +15,12 @@ export interface Trees {
   readonly claims: Tree<Numbers, Claim>;
   /** The deadlines of idle sessions on the lease clock, in milliseconds. */
   readonly checkpoints: Tree<string, number>;
-  // ----
+  // ---- indexes ----
   /** Sessions by namespace and id: `objectKey` of the two. */
   readonly members: Tree<string, SessionId>;
-  /** Stakes that wait, by object and place. */
+  /** Waiting stakes, by object and stake number. */
   readonly waiting: Tree<Numbers, true>;
-  /** Stakes that hold, by object, token and number. */
+  /** Granted stakes, by object, token and stake number. */
   readonly held: Tree<Numbers, true>;
   /** Stakes by session, object, token and number. */
   readonly ofSession: Tree<Numbers, true>;
@@ -42,11 +42,11 @@ function emptyTrees(): Trees {
 }
 
 /**
- * What the cluster remembers of sessions and locks: records, by what they are looked up. Keeps the trees and counts in step with each
- * other, and knows no rules. Each change costs a bounded number of steps down a tree.
+ * The replicated records of sessions and locks, with their indexes. Keeps trees and counts consistent, and contains no
+ * locking rules. Each change costs a bounded number of tree operations.
  */
 export class Store {
-  /** For reading; changed by the methods only. */
+  /** Callers only read these. Changes go through the methods. */
   readonly trees: Trees;
   #clock: number;
 
@@ -59,7 +59,7 @@ export class Store {
     return new Store(emptyTrees(), 0);
   }
 
-  /** A view of this moment. Costs the same however large the state is; neither of the two sees the other change. */
+  /** Returns an independent copy in constant time. */
   clone(): Store {
     const { trees } = this;
     const clones = {
@@ -107,12 +107,12 @@ export class Store {
     this.#count(session.namespace, 'sessions', 1);
   }
 
-  /** Takes the place of the record of the same session. */
+  /** Replaces the record of an existing session. */
   putSession(session: Session): void {
     this.trees.sessions.set(session.id, session);
   }
 
-  /** Its stakes are gone before. */
+  /** The caller must remove the session's stakes first. */
   removeSession(session: Session): void {
     const claims = this.trees.claims.getRange([session.no, 0], [session.no, LAST], true);
     for (const [key] of claims) {
@@ -167,7 +167,7 @@ export class Store {
     this.#count(session.namespace, 'requests', -1);
   }
 
-  /** Forgets what is over of the requests from `from` up to, but without, `to`. */
+  /** Removes the settled claims from `from` (inclusive) to `to` (exclusive). */
   forgetSettled(id: SessionId, from: number, to: number): void {
     const { no } = this.#owner(id);
     for (const [[, request], claim] of this.trees.claims.getRange([no, from], [no, to], false))
@@ -191,7 +191,7 @@ export class Store {
     this.#count(object.namespace, 'objects', 1);
   }
 
-  /** It has neither holders nor waiters. */
+  /** The object must have no holders or waiters. */
   removeObject(key: string, object: LockObject): void {
     this.trees.objects.delete(key);
     this.#count(object.namespace, 'objects', -1);
@@ -209,7 +209,7 @@ export class Store {
     return this.trees.stakes.get(no);
   }
 
-  /** Puts a stake into its place: the queue, or among the holders. */
+  /** Adds a stake to the queue, or to the holders if it has a token. */
   addStake(stake: Stake): void {
     const { no, object, objectNo, sessionNo, token, want } = stake;
     this.trees.stakes.set(no, stake);
@@ -228,7 +228,7 @@ export class Store {
     }
   }
 
-  /** Takes it out of its place. The claims of its requests stay. */
+  /** Removes a stake, but keeps the claims of its requests. */
   removeStake(stake: Stake): void {
     const { no, object, objectNo, sessionNo, token, want } = stake;
     this.trees.stakes.delete(no);
@@ -247,7 +247,7 @@ export class Store {
     }
   }
 
-  /** Takes the place of the record with the same number, in the same place: only requests, leaves and value may differ. */
+  /** Replaces the stake with the same number. Only its requests, leaves and value may differ. */
   putStake(stake: Stake): void {
     const before = this.stake(stake.no);
     invariant(before?.token === stake.token, () => `stake ${stake.no} stays where it is`);
@@ -267,13 +267,13 @@ export class Store {
     return key?.[0] === objectNo ? this.stake(key[1] as number) : undefined;
   }
 
-  /** How many wait before this one, and itself. */
+  /** The stake's 1-based position in its queue. */
   position({ objectNo, no }: Stake): number {
     const { waiting } = this.trees;
     return rank(waiting, [objectNo, no], compareNumbers) - rank(waiting, [objectNo, 0], compareNumbers) + 1;
   }
 
-  /** Those that hold under a token, or under any where it is undefined; at most `limit` of them. */
+  /** Up to `limit` holders with `token`, or with any token if it is undefined. */
   holders(objectNo: number, token: number | undefined, limit = LAST): Stake[] {
     const from = [objectNo, token ?? 0, 0];
     const to = [objectNo, token ?? LAST, LAST];
@@ -284,21 +284,21 @@ export class Store {
     return this.#stakes(this.trees.waiting.getRange([objectNo, 0], [objectNo, LAST], true, limit), limit);
   }
 
-  /** What a session has of an object: first what waits, then what it holds; under one token, or any where it is undefined. */
+  /** A session's stakes in an object, waiters first. Filtered by `token`, if defined. */
   ofSession(sessionNo: number, objectNo: number, token?: number): Stake[] {
     const from = [sessionNo, objectNo, token ?? 0, 0];
     const to = [sessionNo, objectNo, token ?? LAST, LAST];
     return this.#stakes(this.trees.ofSession.getRange(from, to, true));
   }
 
-  /** What a session has. */
+  /** All stakes of a session. */
   allOfSession(sessionNo: number): Stake[] {
     const range = this.trees.ofSession.getRange([sessionNo, 0, 0, 0], [sessionNo, LAST, LAST, LAST], true);
     return this.#stakes(range);
   }
 
   #stakes(entries: readonly [Numbers, true][], limit = LAST): Stake[] {
-    // The tree gives one more than it is asked for.
+    // `getRange` may return one more entry than its limit.
     return entries.slice(0, limit).map(([key]) => {
       const stake = this.stake(key.at(-1) as number);
       invariant(stake !== undefined, () => `stake ${key.join('/')} is there`);

@@ -13,7 +13,7 @@ const STATUS: Readonly<Record<LockErrorCode, number>> = {
   ENDED: 409,
 };
 
-/** An error of the lock service itself, with its details; undefined for all others. */
+/** The HTTP status and body for a lock service error; undefined for any other error. */
 export function lockFailure(error: unknown): { readonly status: number; readonly body: FailureBody } | undefined {
   const code = lockErrorCode(error);
   if (code === undefined || !(error instanceof AppError)) return undefined;
