@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { LOCK, LOCK_BACKUP } from './node-app.js';
 import { clientCommands, newProgram } from './program.js';
 
-/** The program with all of its commands, for one command line. */
+/** Creates the program with all its commands. Use it for one command line only. */
 export function wholeProgram(): Command {
   return addCommands(newProgram(), [
     serveCommand(LOCK),
@@ -14,7 +14,7 @@ export function wholeProgram(): Command {
   ]);
 }
 
-/** Runs the command line of this process, whatever it calls. */
+/** Runs this process's command line, which may name any command. */
 export async function runWhole(): Promise<void> {
   endWithReader();
   await wholeProgram().parseAsync();

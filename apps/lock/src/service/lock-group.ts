@@ -1,8 +1,8 @@
 import type { RaftGroup } from '@lolraft/raft-core';
 import { encodeQuery } from '../machine/index.js';
 
-/** What the service needs of its group. */
+/** The parts of a group that the service uses. */
 export type LockGroup = Pick<RaftGroup, 'id' | 'write' | 'read' | 'consensusState' | 'failure'>;
 
-/** A query that every state answers, at no cost. */
+/** A cheap query that succeeds in any state. */
 export const ANY_QUERY = encodeQuery({ type: 'namespace', namespace: 'default' });

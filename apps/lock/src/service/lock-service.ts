@@ -26,36 +26,36 @@ import { Watches } from './watching/watches.js';
 
 export interface LockServiceSite {
   readonly group: LockGroup;
-  /** Of the host. */
+  /** The host's events. */
   readonly events: Events<HostEvents>;
-  /** The app of the group on this node, whose listener is that of `feed`. */
+  /** The group's app on this node. It must have been created with `feed.listener`. */
   readonly app: LockApp;
   readonly feed: LockFeed;
-  /** The host's. */
+  /** The host's clock. */
   readonly clock?: Clock;
 }
 
-/** How the service stands on this node. */
+/** The status of the service on this node. */
 export interface LockServiceStatus {
-  /** Whether this node leads, and decides on the ends of sessions. */
+  /** Whether this node is the leader and expires sessions. */
   readonly keepsSessions: boolean;
-  /** Of the replicated state, as it is here. */
+  /** This and the next three are counts in this node's replica. */
   readonly sessions: number;
   readonly objects: number;
   readonly holds: number;
   readonly waiters: number;
-  /** Calls of this node. */
+  /** Requests that are waiting on this node. */
   readonly waitingRequests: number;
   readonly watches: number;
-  /** Reads for which this node has made sure that it leads. */
+  /** The number of reads that this node has made to confirm its leadership. */
   readonly confirmations: number;
-  /** Stalls that were noticed in this leadership, in milliseconds. */
+  /** The total stall time detected in this leader term, in milliseconds. */
   readonly stoodStill: number;
 }
 
 /**
- * The lock service on one node: answers clients, keeps sessions while the node leads, and tells those who wait or watch what the state machine has
- * done. Made before the host listens: see `MountingHostOptions.services`.
+ * The lock service on one node. It handles client requests, expires sessions while the node is leader, and notifies
+ * waiting calls and watchers of state changes. Create it before the host listens: see `MountingHostOptions.services`.
  */
 export class LockService implements Disposable {
   readonly mounted: MountedService;
@@ -67,7 +67,7 @@ export class LockService implements Disposable {
   readonly #room: WaitRoom;
   readonly #watches: Watches;
   readonly #ends: (() => void)[];
-  /** The term in which calls wait here. */
+  /** The leader term that the waiting calls belong to. */
   #term: number | undefined;
 
   constructor(site: LockServiceSite, given: Partial<LockServiceOptions> = {}) {
@@ -129,7 +129,7 @@ export class LockService implements Disposable {
     const { term } = this.#leadership;
     if (term === this.#term) return;
     this.#term = term;
-    // Also where it leads again: its queues are those of the log, and its callers find their places again.
+    // Fail the calls even if this node is leader again. The queues are replicated, so retries keep their positions.
     this.#room.failAll(() => this.#leadership.notLeader());
     this.#keeper.stateChanged();
   }
@@ -161,7 +161,10 @@ export class LockService implements Disposable {
     };
   }
 
-  /** All who wait or watch are told; nothing is kept, and nothing expires any more. The host's end ends the calls as well. Idempotent. */
+  /**
+   * Fails all waiting calls and watches, and stops expiring sessions. Closing the host also ends the calls.
+   * Idempotent.
+   */
   close(): void {
     for (const end of this.#ends.splice(0)) end();
     this.#keeper.close();

@@ -7,7 +7,7 @@ import { description, objectState, sessionState } from './messages/states.js';
 
 type AnswerTo<Q extends Query> = Extract<Answer, { type: Q['type'] extends 'check' ? 'checked' : Q['type'] }>;
 
-/** The methods that look: linearizable, and answered by any node that has heard of a leader. */
+/** Handles the read-only methods. They are linearizable, and any node that knows the leader serves them. */
 export class LookUps {
   readonly #group: LockGroup;
 

@@ -6,7 +6,7 @@ import type { LookUps } from './look-ups.js';
 import { refusal } from './messages/errors.js';
 import { isGiven, namespaceOf, quotasOf, sessionOf } from './messages/requests.js';
 
-/** What is asked of the service, in messages of the protocol: whatever brings them. */
+/** The service's methods. They take and return protocol messages, independently of the transport. */
 export class LockMethods {
   readonly #site: AcquiringSite;
   readonly #acquiring: Acquiring;
@@ -46,7 +46,7 @@ export class LockMethods {
     context: MethodContext,
   ): Promise<proto.CloseSessionResponse.$Properties> {
     const { commands, keeper } = this.#site;
-    // Gone already is what was wanted.
+    // Closing a session that is already gone succeeds.
     await commands.runFor(keeper, { type: 'closeSession', session: sessionOf(request.session) }, context);
     return {};
   }
@@ -105,7 +105,7 @@ export class LockMethods {
   }
 }
 
-/** A release that is repeated finds that it was made. */
+/** A repeated release succeeds. */
 function released(result: ReleaseResult): proto.ReleaseResponse.$Properties {
   switch (result.type) {
     case 'released':

@@ -15,9 +15,9 @@ import type { LockMethods } from './methods.js';
 import type { LockServiceOptions } from './options.js';
 import type { Watches } from './watching/watches.js';
 
-/** @throws {InvalidArgumentError} on bytes that are no such message. */
+/** @throws {InvalidArgumentError} if the bytes are too long or not a valid message of this type. */
 function decoded<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
-  // Before anything is made of them: a list of small things takes twenty times its bytes.
+  // Check before decoding: a list of small items takes twenty times its encoded size in memory.
   if (bytes.length > MAX_REQUEST_BYTES) throw new InvalidArgumentError(requestTooLong(bytes.length));
   try {
     return decodeMessage('the request', type, bytes);
@@ -26,7 +26,7 @@ function decoded<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
   }
 }
 
-/** The service as nodes mount it: bytes in, bytes out. */
+/** Wraps the methods in protobuf encoding, so that a node can mount them. */
 export function mountedService(
   methods: LockMethods,
   watches: Watches,

@@ -1,13 +1,15 @@
 import type { KeeperOptions } from '@lolraft/app-kit';
 
 export interface LockServiceOptions {
-  /** Requests that are waited for at once at this node; over it, one that may have to wait is refused as overloaded. */
+  /**
+   * The maximum number of requests waiting on this node. Further requests that may wait are rejected as overloaded.
+   */
   readonly maxWaiting: number;
-  /** Watches at once at this node. */
+  /** The maximum number of concurrent watches on this node. */
   readonly maxWatches: number;
-  /** Events that wait for the reader of one watch; over it, the reader gets the state instead. */
+  /** The maximum number of buffered events per watch. Beyond that, the reader gets the state instead. */
   readonly maxWatchEvents: number;
-  /** Calls that do not wait, at once. */
+  /** The maximum number of concurrent non-blocking calls. */
   readonly maxCalls: number;
   readonly sessions: Partial<KeeperOptions>;
 }

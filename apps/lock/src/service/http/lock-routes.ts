@@ -9,26 +9,28 @@ import type { LockHttpAnswer, LockHttpRequest, LockRoute } from './route.js';
 import { descriptionView, objectView, sessionView } from './views.js';
 
 export interface LockHttpOptions<R extends LockHttpRequest = LockHttpRequest> {
-  /** Where a node of the cluster takes HTTP requests, such as `https://one.example:8443`; undefined where that is not known. */
+  /** Returns the leader's HTTP address, such as `https://one.example:8443`, or undefined if it is unknown. */
   readonly leaderUrl?: (leader: LeaderHint) => string | undefined;
   /**
-   * Asks the leader, at its HTTP address, in the name of the caller. Undefined where that cannot be: then, and without it, the caller is
-   * sent there.
+   * Forwards a request to the leader's HTTP address on behalf of the caller. If this is absent or returns undefined,
+   * the caller is redirected instead.
    */
   readonly passOn?: (url: string, request: R) => Promise<LockHttpAnswer> | undefined;
-  /** Lets the caller do this, or throws an `UNAUTHENTICATED` or `PERMISSION_DENIED` error. Without it everybody may do everything. */
+  /**
+   * Authorizes the caller, or throws `UNAUTHENTICATED` or `PERMISSION_DENIED`. By default, all requests are allowed.
+   */
   readonly authorize?: (role: MethodRole, request: R) => void | Promise<void>;
 }
 
-/** The longest wait for a lock in one request (milliseconds): who waits longer asks again, under the same number. */
+/** The longest wait for a lock in one request, in milliseconds. To wait longer, retry with the same request id. */
 export const MAX_HTTP_WAIT = 600_000;
 const TIMEOUT = 30_000;
-/** A value in JSON, at worst six characters for each byte. */
+/** Large enough for any value in JSON, which takes up to six characters per byte. */
 const MAX_BODY = 256 * 1024;
 
 type Handle = (asked: Asked) => Promise<unknown>;
 
-/** What a route has of its request. */
+/** The parsed request that a route handler receives. */
 interface Asked {
   readonly namespace: string;
   readonly session: Uint8Array;
@@ -38,7 +40,7 @@ interface Asked {
   readonly context: MethodContext;
 }
 
-/** An answer with a status of its own. */
+/** A response with a status other than 200. */
 class Answer {
   readonly status: number;
   readonly value: unknown;
@@ -265,7 +267,7 @@ function wantOf(body: Fields): proto.Want.$Properties {
   }
 }
 
-/** Of an election: text, or bytes in base64. */
+/** Reads an election's value, which is text or base64. */
 function valueOf(body: Fields): Uint8Array {
   const text = body.text('value');
   const base64 = body.text('valueBase64');

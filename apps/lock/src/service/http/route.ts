@@ -1,15 +1,15 @@
 import type { MethodRole } from '@lolraft/raft-core';
 
-/** What is used of a request; an HTTP server's own has more. */
+/** The parts of an HTTP request that the routes use. */
 export interface LockHttpRequest {
   readonly path: string;
-  /** What stands in the place of each `:name` of the route's path, decoded. */
+  /** The decoded value of each `:name` parameter in the route's path. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
-  /** Whole. */
+  /** The complete body. */
   readonly body: Uint8Array;
-  /** Fires when nobody reads the answer any more. */
+  /** Aborts when the response is no longer needed. */
   readonly signal: AbortSignal;
   readonly remote?: string | undefined;
 }
@@ -21,17 +21,17 @@ export interface LockHttpAnswer {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** One thing that can be asked for, whatever the server: it finds the route by method and path, and reads the body. */
+/** A route, independent of the HTTP server. The server matches the method and path, and reads the body. */
 export interface LockRoute<R extends LockHttpRequest = LockHttpRequest> {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   /** `/v1/sessions/:session`: a segment that begins with a colon is a parameter. */
   readonly path: string;
-  /** What the caller must be allowed to do; `LockHttpOptions.authorize` sees to it. */
+  /** The role that the caller needs, enforced by `LockHttpOptions.authorize`. */
   readonly role: MethodRole;
   /** Larger bodies are refused. */
   readonly maxBodyBytes: number;
-  /** Milliseconds after which the caller is told that it took too long. */
+  /** The request timeout, in milliseconds. */
   readonly timeout: number;
-  /** Answers failures as well; throws only what is a bug. */
+  /** Returns failures as responses, and throws only on a bug. */
   handle(request: R): Promise<LockHttpAnswer>;
 }

@@ -2,7 +2,7 @@ import { kindName, proto, sessionHex } from '@lolraft/lock-client';
 
 const strict = new TextDecoder('utf-8', { fatal: true });
 
-/** What is there, as JSON has it. */
+/** The JSON form of an object. */
 export function objectView({ name, kind, size, holds, waiters }: proto.ObjectState.$Properties): object {
   return { name, kind: kindName(kind ?? 0), size, holds, waiters };
 }
@@ -21,7 +21,7 @@ export function stakeView(stake: proto.Stake.$Properties, kind: string | undefin
   };
 }
 
-/** Text where it is text; other bytes in base64. */
+/** Valid UTF-8 as text, and other bytes as base64. */
 function valueView(value: Uint8Array): object {
   try {
     return { value: strict.decode(value) };

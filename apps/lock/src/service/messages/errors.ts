@@ -2,7 +2,7 @@ import { encodeMessage, kindNumber, type LockErrorCode, proto } from '@lolraft/l
 import { AppError, type Outcome } from '@lolraft/raft-core';
 import type { Result } from '../../machine/index.js';
 
-/** What the machine refuses, by the types of its results. */
+/** The results with which the state machine rejects a command. */
 export type Refused = Extract<
   Result,
   {
@@ -27,11 +27,11 @@ function lockError(
   return new AppError(code, message, { outcome, details: encodeMessage(proto.ErrorDetails, details) });
 }
 
-/** What the caller is told: an error of the lock service, which no repetition changes. */
+/** Converts a rejection to the non-retryable error that the caller receives. */
 export function refusal(result: Refused): AppError {
   switch (result.type) {
     case 'sessionGone':
-      // Of earlier attempts nobody knows any more.
+      // The outcome of earlier attempts is no longer known.
       return lockError('SESSION_GONE', 'there is no such session, or not any more', {}, 'unknown');
     case 'notHeld':
       return lockError('NOT_HELD', 'this is not held');
@@ -52,7 +52,7 @@ export function refusal(result: Refused): AppError {
       });
     case 'ended': {
       const { how, token } = result;
-      // One that was withdrawn in the queue has had no effect.
+      // A request that was withdrawn from the queue has had no effect.
       const outcome = how === 'cancelled' && token === 0 ? 'not_applied' : 'unknown';
       return lockError('ENDED', `this request is over: ${how}`, { ending: how, token }, outcome);
     }

@@ -7,7 +7,7 @@ export function isGiven<T>(field: T | null | undefined): field is T {
   return field !== null && field !== undefined;
 }
 
-// What requests of the protocol mean to the machine; the machine itself says what it cannot do.
+// Converts protocol requests to the state machine's types. The machine's codecs validate the values.
 
 export function sessionOf(id: Uint8Array): SessionId {
   return sessionHex(id) as SessionId;
@@ -21,10 +21,10 @@ export function limitOf(limit: number): number {
   return limit === 0 ? DEFAULT_LIST : limit;
 }
 
-/** A copy: what was received may be a view of a whole frame. */
+/** Copies the bytes, because they may be a view of an entire frame. */
 const copy = (value: Uint8Array | null | undefined): Uint8Array => Uint8Array.from(value ?? []);
 
-/** @throws {InvalidArgumentError} where it does not say what. */
+/** @throws {InvalidArgumentError} if the kind, or the mode of a read-write lock, is missing. */
 export function wantOf(message: proto.Want.$Properties | null | undefined): Want {
   const { mutex, rwlock, semaphore, election, barrier } = message ?? {};
   if (isGiven(mutex)) return { kind: 'mutex' };

@@ -1,7 +1,7 @@
 import { kindNumber, proto, sessionBytes } from '@lolraft/lock-client';
 import type { Answer, LockEvent, ObjectInfo, SessionInfo, StakeInfo } from '../../machine/index.js';
 
-/** What is there, in messages of the protocol. */
+/** Converts an object to its protocol message. */
 export function objectState({ name, kind, size, holds, waiters }: ObjectInfo): proto.ObjectState.$Properties {
   return { name, kind: kindNumber(kind), size, holds, waiters };
 }
@@ -39,7 +39,7 @@ const CAUSES = {
   left: proto.Released.Cause.LEFT,
 } as const;
 
-/** As those who watch are told; undefined for what they are not. */
+/** Converts an event to its watch message; undefined for events that watchers do not receive. */
 export function watchEvent(index: number, event: LockEvent): proto.WatchEvent.$Properties | undefined {
   switch (event.type) {
     case 'granted':

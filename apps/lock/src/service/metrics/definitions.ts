@@ -5,7 +5,7 @@ type What = { readonly status: LockServiceStatus; readonly tally: Tally };
 
 export interface LockMetric {
   readonly name: string;
-  /** One sentence for people. */
+  /** A human-readable description. */
   readonly help: string;
   readonly type: 'gauge' | 'counter' | 'histogram';
 }
@@ -31,7 +31,7 @@ export const LOCK_VALUES: readonly LockValue[] = [
   gauge('lol_lock_sessions', 'Open sessions.', ({ status }) => status.sessions),
   gauge('lol_lock_objects', 'Locks and similar objects that have holders or waiters.', ({ status }) => status.objects),
   gauge('lol_lock_holds', 'Holders of all objects.', ({ status }) => status.holds),
-  gauge('lol_lock_waiters', 'Places in all queues.', ({ status }) => status.waiters),
+  gauge('lol_lock_waiters', 'Waiters in all queues.', ({ status }) => status.waiters),
   gauge(
     'lol_lock_waiting_requests',
     'Requests that wait at this node, or that it must withdraw later.',
@@ -40,7 +40,7 @@ export const LOCK_VALUES: readonly LockValue[] = [
   gauge('lol_lock_watches', 'Watches that this node serves.', ({ status }) => status.watches),
   gauge(
     'lol_lock_stood_still_seconds',
-    'Time that this leader stood still. Its sessions get it back.',
+    'Time that this leader was stalled. Sessions are extended by it.',
     ({ status }) => status.stoodStill / 1_000,
   ),
   counter('lol_lock_grants_total', 'Grants that the node has applied.', ({ tally }) => tally.grants),
@@ -48,13 +48,13 @@ export const LOCK_VALUES: readonly LockValue[] = [
   counter('lol_lock_sessions_closed_total', 'Sessions that their clients closed.', ({ tally }) => tally.closedSessions),
   counter(
     'lol_lock_sessions_expired_total',
-    'Sessions that ended without a sign of life.',
+    'Sessions that expired without a keep-alive.',
     ({ tally }) => tally.expiredSessions,
   ),
-  counter('lol_lock_keep_alives_total', 'Signs of life that the node has answered.', ({ tally }) => tally.keepAlives),
+  counter('lol_lock_keep_alives_total', 'Keep-alives that the node has handled.', ({ tally }) => tally.keepAlives),
   counter(
     'lol_lock_confirmations_total',
-    'Checks of the node that it still leads. Many signs of life share one.',
+    'Leadership confirmations by the node. Many keep-alives share one.',
     ({ status }) => status.confirmations,
   ),
   counter(

@@ -15,7 +15,7 @@ const VALUES: readonly (readonly [ValueDescription, LockValue])[] = LOCK_VALUES.
 ]);
 const WAIT: HistogramDescription = { ...described(LOCK_WAIT), type: 'histogram', buckets: WAIT_SECONDS };
 
-/** The metrics of a service, for whoever shows them beside those of the host, such as `MetricsService` of raft-metrics. */
+/** The service's metrics, for an exporter that also serves the host's, such as `MetricsService` of raft-metrics. */
 export function lockMetricSource(service: LockService): MetricSource {
   return {
     metrics: [...VALUES.map(([metric]) => metric), WAIT],

@@ -1,9 +1,9 @@
-/** Upper bounds of the times that requests wait, in seconds, without the last one, which is infinite. */
+/** Upper bounds of the wait-time buckets, in seconds. The last bucket, which is unbounded, is implicit. */
 export const WAIT_SECONDS = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300];
 
-/** How long something took, each time. */
+/** A histogram of wait times. */
 export class Times {
-  /** Of each bucket, without those below it; one more than bounds. */
+  /** The non-cumulative count of each bucket. There is one more bucket than there are bounds. */
   readonly counts: number[] = new Array<number>(WAIT_SECONDS.length + 1).fill(0);
   sum = 0;
 
@@ -19,17 +19,17 @@ export class Times {
   }
 }
 
-/** What a node has counted since its service began. */
+/** A node's counters since its service started. */
 export class Tally {
-  /** Seen by this node as it applies commands, whoever leads. */
+  /** Counted as this node applies commands, in any role. */
   grants = 0;
   expiredSessions = 0;
   closedSessions = 0;
   openedSessions = 0;
-  /** Answered by this node: sessions, not requests. */
+  /** Keep-alives handled by this node, counted per session and not per request. */
   keepAlives = 0;
-  /** Requests that were in a queue, until they were granted here. */
+  /** The wait times of queued requests that were granted while waiting on this node. */
   readonly waits = new Times();
-  /** States instead of events that a slow watcher was given. */
+  /** How often a slow watcher received the state instead of events. */
   skippedStates = 0;
 }

@@ -5,7 +5,7 @@ import { MAX_EXPIRY_BATCH } from '../../machine/index.js';
 
 export type SessionCheckpoints = NonNullable<KeeperSite<SessionId>['checkpoints']>;
 
-/** What the keeper needs of its node: see `KeeperSite`. */
+/** The keeper's dependencies: see `KeeperSite`. */
 export interface SessionSite {
   readonly clock: Clock;
   /** As of the last command that was applied here. */
@@ -14,12 +14,12 @@ export interface SessionSite {
   term(): number | undefined;
   confirm(): Promise<number>;
   notLeader(): RaftError;
-  /** Through the log, here and not at another leader. */
+  /** Proposes the expiry on this node. It must not be forwarded to another leader. */
   expire(command: ExpireSessions): Promise<ExpireResult>;
   readonly checkpoints?: SessionCheckpoints;
 }
 
-/** The sessions of the lock service, as leases of their clients. */
+/** Tracks lock sessions as leases. */
 export class SessionKeeper extends LeaseKeeper<SessionId> {
   constructor(site: SessionSite, options: Partial<KeeperOptions> = {}) {
     super(
@@ -43,7 +43,7 @@ export class SessionKeeper extends LeaseKeeper<SessionId> {
     );
   }
 
-  /** Told of what the machine has done on this node. */
+  /** Handles the events of a command that this node has applied. */
   applied(events: readonly LockEvent[]): void {
     for (const event of events) {
       if (event.type === 'sessionOpened') this.begun(event.session);

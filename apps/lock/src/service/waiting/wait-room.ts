@@ -2,7 +2,7 @@ import { Deadlines } from '@lolraft/app-kit';
 import { AbortedError, type Clock, OverloadedError, type Timer } from '@lolraft/raft-core';
 import type { AcquireResult, LeaveResult, LockEvent, RequestId, SessionId } from '../../machine/index.js';
 
-/** What has become of a request, as the machine answers it. */
+/** The state of a request, according to the state machine. */
 export type RequestState = AcquireResult | LeaveResult | { readonly type: 'unknown' };
 
 /** A request that is in a queue, and the calls that wait for it. */
@@ -11,7 +11,7 @@ interface Wait {
   readonly session: SessionId;
   readonly request: RequestId;
   readonly calls: Set<Call>;
-  /** When it is withdrawn; where nobody has said, it is in no `Deadlines`. */
+  /** When the request is withdrawn. A wait without a deadline is not in `#deadlines`. */
   at: number;
   slot: number;
 }
@@ -22,29 +22,29 @@ interface Call {
 }
 
 export interface WaitOptions {
-  /** Milliseconds of the clock: the request is withdrawn then, also where its caller has gone before. */
+  /** The clock time, in milliseconds, at which the request is withdrawn, even if its caller has aborted. */
   readonly until: number | undefined;
   readonly signal: AbortSignal;
 }
 
 export interface WaitRoomSite {
   readonly clock: Clock;
-  /** The most requests that are waited for at once. */
+  /** The maximum number of concurrently waiting requests. */
   readonly maxWaiting: number;
   /** As of the last command that was applied here. */
   stateOf(session: SessionId, request: RequestId): RequestState;
-  /** The request's time is over: has it withdrawn. What comes of it is told by the machine's events. */
+  /** Withdraws a request whose deadline has passed. The state machine's events report the outcome. */
   withdraw(session: SessionId, request: RequestId): Promise<unknown>;
 }
 
-/** Requests whose callers are told in a row that leadership is lost. */
+/** How many requests `failAll` fails per event loop turn. */
 const SLICE = 256;
-/** After so long a request is withdrawn again, where that failed (milliseconds). */
+/** The delay before a failed withdrawal is retried. */
 const AGAIN_MS = 1_000;
 
 /**
- * The calls that wait until a request of theirs is granted, or over. What the machine has done wakes those whom it is about, found by session and
- * request; nobody looks through all who wait. All deadlines share one timer.
+ * Tracks the calls that wait for a request to be granted or to end. Events wake the affected calls by session and
+ * request id, without a scan. All deadlines share one timer.
  */
 export class WaitRoom {
   readonly #site: WaitRoomSite;
@@ -58,15 +58,15 @@ export class WaitRoom {
     this.#site = site;
   }
 
-  /** Requests that are waited for, or have a time at which they are withdrawn. */
+  /** The number of requests with a waiting call or a deadline. */
   get size(): number {
     return this.#waits.size;
   }
 
   /**
-   * Keeps a place for a call that may have to wait, before anything is done for it.
-   * @returns what gives it back.
-   * @throws {OverloadedError} where there is none.
+   * Reserves capacity for a call that may have to wait, before any work is done for it.
+   * @returns the reservation; dispose it to free the capacity.
+   * @throws {OverloadedError} if there is no capacity.
    */
   reserve(): Disposable {
     if (this.#waits.size + this.#reserved >= this.#site.maxWaiting)
@@ -82,16 +82,17 @@ export class WaitRoom {
   }
 
   /**
-   * Waits for a request that is in a queue. To be called in the same turn in which it is known that this node leads.
-   * @returns what has become of it, which is not `queued`.
-   * @throws {RaftError} `NotLeaderError` where leadership is lost, `AbortedError` where the caller goes: the request stays where it is.
+   * Waits for a queued request. Call this synchronously after checking that this node is the leader.
+   * @returns the request's new state, which is never `queued`.
+   * @throws {RaftError} `NotLeaderError` if leadership is lost, or `AbortedError` if the caller aborts. The request
+   * stays queued.
    */
   wait(session: SessionId, request: RequestId, { until, signal }: WaitOptions): Promise<RequestState> {
     const state = this.#site.stateOf(session, request);
     if (state.type !== 'queued') return Promise.resolve(state);
     if (signal.aborted && until === undefined) return Promise.reject(new AbortedError('unknown', signal.reason));
     const wait = this.#waitOf(session, request);
-    // Whoever asks last says how long.
+    // The most recent call sets the deadline.
     if (until === undefined) this.#deadlines.remove(wait);
     else this.#deadlines.put(wait, until);
     this.#setTimer();
@@ -127,7 +128,7 @@ export class WaitRoom {
     return wait;
   }
 
-  /** Told of what the machine has done on this node, while its state is that after it. */
+  /** Handles the events of a command, before the next command is applied. */
   applied(events: readonly LockEvent[]): void {
     if (this.#waits.size === 0) return;
     for (const event of events) {
@@ -152,7 +153,7 @@ export class WaitRoom {
     this.#waits.delete(wait.key);
   }
 
-  /** Leadership is lost, or the node closes: all who wait are told. Their requests stay in the queues, for a later leader. */
+  /** Fails all waiting calls, on loss of leadership or on close. Their requests stay queued for the next leader. */
   failAll(error: () => Error): void {
     const waits = [...this.#waits.values()];
     for (const wait of waits) this.#forget(wait);
@@ -161,13 +162,13 @@ export class WaitRoom {
     this.#failSome(waits, error());
   }
 
-  /** In slices: each of those who wait is written an answer. */
+  /** Works in batches, because a response is written for each call. */
   #failSome(waits: Wait[], error: Error): void {
     for (const { calls } of waits.splice(0, SLICE)) for (const call of calls) call.fail(error);
     if (waits.length > 0) this.#site.clock.defer(() => this.#failSome(waits, error));
   }
 
-  /** The timer is for the earliest deadline, or too early: then it is set again. */
+  /** Ensures that the timer fires no later than the earliest deadline. A timer that fires early is set again. */
   #setTimer(): void {
     const at = this.#deadlines.first?.at ?? Infinity;
     if (at >= this.#timerAt) return;
@@ -187,11 +188,12 @@ export class WaitRoom {
       this.#deadlines.put(wait, now + AGAIN_MS);
       this.#site.withdraw(wait.session, wait.request).then(
         () => {
-          // Where its session is gone, say, no event has told of it.
+          // There may have been no event, for example if the session is gone.
           if (this.#waits.get(wait.key) === wait) this.#look(wait);
         },
         (error: unknown) => {
-          // Nobody is left waiting for longer than was asked for; it is withdrawn later, if it is still there.
+          // Fail the calls so that none waits past its deadline. The withdrawal is retried if the request is still
+          // queued.
           const calls = [...wait.calls];
           wait.calls.clear();
           const reason = error instanceof Error ? error : new Error(String(error));

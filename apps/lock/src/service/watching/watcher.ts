@@ -3,14 +3,14 @@ import type { proto } from '@lolraft/lock-client';
 type Event = proto.WatchEvent.$Properties;
 
 export interface WatcherSite {
-  /** The most events that wait for the reader. */
+  /** The maximum number of buffered events. */
   readonly maxEvents: number;
-  /** What is true now: the first event, and the one in the place of those that were too many. */
+  /** Returns the current state. It is sent as the first event, and in place of dropped events. */
   state(): Event;
   onSkipped(): void;
 }
 
-/** One stream of events. A reader that is too slow gets the state as it is by then instead of events that it would only have to catch up with. */
+/** One stream of events. A reader that falls too far behind gets the current state instead of the backlog. */
 export class Watcher implements AsyncIterator<Event, undefined> {
   readonly #site: WatcherSite;
   readonly #onEnd: () => void;
@@ -25,7 +25,7 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     this.#onEnd = onEnd;
   }
 
-  /** Events that wait for the reader. */
+  /** The number of buffered events. */
   get waiting(): number {
     return this.#events.length;
   }
@@ -41,7 +41,7 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     this.#serve();
   }
 
-  /** Events were missed, or there are too many: the state stands for all up to now. */
+  /** Replaces the buffered events with the current state, after a gap or an overflow. */
   skip(): void {
     if (this.#end !== undefined || this.#isLast) return;
     if (!this.#needsState) this.#site.onSkipped();
@@ -50,13 +50,13 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     this.#serve();
   }
 
-  /** There will be nothing more to tell: ends once the reader has what is there. */
+  /** Accepts no more events, and ends the stream once the buffer is drained. */
   finish(): void {
     this.#isLast = true;
     this.#serve();
   }
 
-  /** Ends at once, with an error or without. */
+  /** Ends the stream immediately, optionally with an error. */
   stop(error?: Error): void {
     if (this.#end !== undefined) return;
     this.#end = { error };

@@ -22,7 +22,10 @@ type Topic =
   | { readonly type: 'object'; readonly key: string; readonly query: Query & { readonly type: 'object' } }
   | { readonly type: 'session'; readonly key: string; readonly session: SessionId };
 
-/** The streams of events on this node. What the machine has done goes to those who watch that object, or that session, and costs the others nothing. */
+/**
+ * The watch streams of this node. An event goes to the watchers of its object or session, at no cost to other
+ * watchers.
+ */
 export class Watches {
   readonly #site: WatchesSite;
   readonly #watchers = new Map<string, Set<Watcher>>();
@@ -37,7 +40,9 @@ export class Watches {
     return this.#count;
   }
 
-  /** @throws {RaftError} from the iteration: where no leader can say what is true by now, or too many watch. */
+  /**
+   * @throws {RaftError} during the iteration, if the initial linearizable read fails or there are too many watches.
+   */
   async *watch(request: proto.WatchRequest, context: MethodContext): AsyncIterable<proto.WatchEvent.$Properties> {
     const { group, app, feed, tally, maxEvents, maxWatches } = this.#site;
     const { signal } = context;
@@ -46,7 +51,8 @@ export class Watches {
     if (this.#count >= maxWatches) throw new OverloadedError(`${maxWatches} watch at this node`);
     this.#count++;
     try {
-      // So that the first state is no older than the call; from then on this node's own commands tell the rest.
+      // The read ensures that the first state is no older than the call. Later events come from locally applied
+      // commands.
       const { index } = await group.read(encodeQuery(query), { signal, timeout: context.remaining });
       if (this.#isClosed) throw new ClosedError('the lock service');
       const watchers = this.#watchers.get(topic.key) ?? new Set();
@@ -79,7 +85,7 @@ export class Watches {
     }
   }
 
-  /** Told of what the machine has done on this node. */
+  /** Handles the events of a command that this node has applied. */
   applied(index: number, events: readonly LockEvent[]): void {
     if (this.#watchers.size === 0) return;
     for (const event of events) {
@@ -132,6 +138,6 @@ function stateOf(app: LockApp, topic: Topic): proto.WatchedState.$Properties {
   return found.type === 'object' ? { object: description(found) } : {};
 }
 
-// A namespace has no '/', and a session's id none either.
+// Topics cannot collide, because neither a namespace nor a session id contains '/'.
 const objectTopic = (namespace: string, name: string): string => `${namespace}/${name}`;
 const sessionTopic = (session: SessionId): string => session;
