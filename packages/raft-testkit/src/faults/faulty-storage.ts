@@ -14,7 +14,7 @@ import {
 } from '@lolraft/raft-core';
 import { Gate } from './gate.js';
 
-/** Whether a fault strikes before the write reaches the inner store, or once the inner store holds it. */
+/** Whether a fault occurs before or after the write reaches the inner store. */
 export type FaultPoint = 'before' | 'after';
 
 interface PlannedFault {
@@ -24,16 +24,17 @@ interface PlannedFault {
 }
 
 /**
- * A storage whose faults a test commands; otherwise the inner one. Nothing happens by itself and no timer runs, so a run
- * depends on the commands only. It also holds its caller to the port: a second write at a time rejects with
- * `InternalError`.
+ * Wraps a storage and injects faults on command. It uses no timers, so a run depends only on the commands. It also
+ * enforces the storage contract on its caller: a concurrent write rejects with `InternalError`.
  */
 export class FaultyStorage implements RaftStorage {
-  /** What a node that starts after a crash gets. */
+  /** The wrapped store. Pass it to the node that restarts after a crash. */
   readonly inner: RaftStorage;
-  /** While true, writes with entries are refused with `StorageFullError`: nothing written, nothing poisoned. */
+  /**
+   * While true, writes with entries reject with `StorageFullError`. Nothing is written, and the store stays usable.
+   */
   full = false;
-  /** Only if the inner store has it. It is not counted among the writes. */
+  /** Present only if the inner store has it. Not counted in `writes`. */
   readonly writeNotes?: (notes: Uint8Array) => Promise<void>;
 
   readonly #gates: Readonly<Record<FaultPoint, Gate>> = { before: new Gate(), after: new Gate() };
@@ -61,44 +62,47 @@ export class FaultyStorage implements RaftStorage {
     return this.#writes;
   }
 
-  /** Whether a write is under way, held or not. */
+  /** Whether a write is in flight, held or not. */
   get writing(): boolean {
     return this.#writing;
   }
 
   /**
-   * The `k`-th write from now on (1 is the next) rejects with `StorageFailedError`, as does every later call: the store
-   * is poisoned. `'after'`: the inner store holds the write all the same.
+   * The `k`-th write from now on (1 is the next) rejects with `StorageFailedError`, as does every later call: the
+   * store is poisoned. With `'after'`, the write still reaches the inner store.
    */
   failWrite(k: number, point: FaultPoint = 'before', cause: unknown = new Error('injected fault')): void {
     this.#faults.set(this.#writes + k, { kind: 'fail', point, cause });
   }
 
-  /** At the `k`-th write from now on the process is gone: neither it nor any later call settles or reaches the inner store. */
+  /**
+   * Crashes at the `k`-th write from now on. That write never settles, and no later call settles or reaches the inner
+   * store.
+   */
   crashAtWrite(k: number, point: FaultPoint): void {
     this.#faults.set(this.#writes + k, { kind: 'crash', point, cause: undefined });
   }
 
-  /** The process is gone now: no call settles any more, and none reaches the inner store. */
+  /** Simulates a process crash: from now on, no call settles or reaches the inner store. */
   crash(): void {
     this.#crashed = true;
     for (const resolve of this.#onCrash.splice(0)) resolve();
   }
 
-  /** Resolves when a crash has struck. */
+  /** Resolves once the store has crashed. */
   whenCrashed(): Promise<void> {
     return this.#crashed ? Promise.resolve() : new Promise((resolve) => this.#onCrash.push(resolve));
   }
 
   /**
-   * From now on each write stops at the point until it is released: a slow disk, or one that hangs. Held `'after'`, the
-   * bytes are safe and only the completion is late.
+   * From now on, each write blocks at `point` until it is released, as on a slow or hanging disk. With `'after'`, the
+   * data is durable and only the completion is delayed.
    */
   hold(point: FaultPoint = 'after'): void {
     this.#gates[point].shut();
   }
 
-  /** Lets held writes go, the oldest first; the next ones are held again. */
+  /** Releases held writes, oldest first. Later writes are still held. */
   release(count = Number.POSITIVE_INFINITY): void {
     for (const gate of [this.#gates.after, this.#gates.before]) {
       const going = Math.min(count, gate.held);
@@ -153,7 +157,7 @@ export class FaultyStorage implements RaftStorage {
     });
   }
 
-  /** Releases what is held, waits for it, and closes the inner store. */
+  /** Releases a held write, waits for it, and closes the inner store. */
   async close(): Promise<void> {
     if (this.#crashed) return never();
     this.#closed = true;

@@ -3,13 +3,13 @@ interface Waiter {
   readonly resolve: () => void;
 }
 
-/** Holds callers while shut; counts them, lets some or all of them go, in order. */
+/** Blocks callers while it is shut, and releases them in order. */
 export class Gate {
   #shut = false;
   readonly #held: (() => void)[] = [];
   readonly #watchers = new Set<Waiter>();
 
-  /** Callers that wait now. */
+  /** The number of blocked callers. */
   get held(): number {
     return this.#held.length;
   }
@@ -24,7 +24,7 @@ export class Gate {
     for (const go of this.#held.splice(0, count)) go();
   }
 
-  /** Lets everybody go, now and later. */
+  /** Releases all callers and stops blocking. */
   open(): void {
     this.#shut = false;
     this.release(this.#held.length);

@@ -2,7 +2,7 @@ import { explainWindow, widthOf } from './explain.js';
 import { layOut, type Bar } from './layout.js';
 import type { ViolationWindow } from './window.js';
 
-/** Pixels. A column is a little wider than a character of the font, so that text fits where the layout says it does. */
+/** Sizes in pixels. A column is slightly wider than a character of the font, so that text always fits its columns. */
 const COLUMN = 8.5;
 const LANE = 34;
 const BAR = 24;
@@ -30,14 +30,14 @@ function escaped(text: string): string {
   return text.replace(/[&<>"]/g, (character) => ESCAPES[character] ?? '');
 }
 
-/** At most two decimals, so that no engine prints it otherwise. */
+/** Rounds to two decimals, so that all engines print the same text. */
 function px(value: number): string {
   return String(Math.round(value * 100) / 100);
 }
 
 function drawBar({ operation, text, from, to, runsOn }: Bar, left: number, top: number): string[] {
   const [x, right, y] = [left + from * COLUMN, left + (runsOn ? to + 1 : to) * COLUMN, top + (LANE - BAR) / 2];
-  // What runs on has a point instead of an end.
+  // A bar that continues past the window ends in an arrowhead.
   const edge = runsOn
     ? `H${px(right - BAR / 2)} L${px(right)} ${px(y + BAR / 2)} L${px(right - BAR / 2)} ${px(y + BAR)}`
     : `H${px(right)} V${px(y + BAR)}`;
@@ -48,7 +48,7 @@ function drawBar({ operation, text, from, to, runsOn }: Bar, left: number, top: 
   ];
 }
 
-/** Words on lines of at most so many characters. */
+/** Wraps text into lines of at most `limit` characters. */
 function wrapped(text: string, limit: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
@@ -59,7 +59,7 @@ function wrapped(text: string, limit: number): string[] {
   return lines;
 }
 
-/** The window as a self-contained SVG document: what contradicts is red, what may have taken effect or not is grey. */
+/** Draws the window as a self-contained SVG document. Contradicting operations are red, optional ones grey. */
 export function drawSvg(window: ViolationWindow): string {
   const { lanes, columns, ticks, legend } = layOut(window, COLUMNS);
   const longest = Math.max(0, ...lanes.map(({ process }) => widthOf(process)));

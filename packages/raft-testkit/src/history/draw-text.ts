@@ -12,7 +12,7 @@ function drawBar({ operation, text, from, to, runsOn }: Bar): string {
   return `${left}${line.repeat(before)} ${text} ${line.repeat(room - before)}${runsOn ? '▷' : right}`;
 }
 
-/** A row with texts at columns; one that would run into the one before is left out. */
+/** Builds a row with each text at its column. Omits a text that would overlap the previous one. */
 function row(texts: readonly { readonly column: number; readonly text: string }[]): string {
   let line = '';
   let length = 0;
@@ -25,8 +25,8 @@ function row(texts: readonly { readonly column: number; readonly text: string }[
 }
 
 /**
- * The window as lines of text: a timeline with one row or more for each process, and a sentence that explains it.
- * @param options.width columns to fill; labels that have no room become numbers with a legend. Default: 100.
+ * Draws the window as text: a timeline with one or more rows per process, and a sentence that explains it.
+ * @param options.width Columns to fill. Labels that do not fit become numbers with a legend. Default: 100.
  */
 export function drawText(window: ViolationWindow, options: { readonly width?: number } = {}): string {
   const names = window.operations.map(({ process }) => process);

@@ -8,7 +8,7 @@ export function widthOf(text: string): number {
   return Array.from(text).length;
 }
 
-/** One line without control characters, so that what a client wrote cannot break a drawing. */
+/** Escapes control characters and truncates, so that client data cannot break a drawing. */
 export function printable(text: string, limit = MAX_LABEL): string {
   const safe = text.replace(
     /[\p{C}\p{Zl}\p{Zp}]/gu,
@@ -37,7 +37,7 @@ function describeStart({ state, done }: WindowStart, operations: readonly Window
   return `${printable(state)} (after ${before})`;
 }
 
-/** What the window begins with, as in "1 or 2". */
+/** Describes the window's possible initial states, such as "1 or 2". */
 export function describeStarts({ starts, operations }: ViolationWindow): string {
   return listed(
     starts.map((start) => describeStart(start, operations)),
@@ -45,7 +45,7 @@ export function describeStarts({ starts, operations }: ViolationWindow): string 
   );
 }
 
-/** The window in a sentence. */
+/** Explains the violation in one sentence. */
 export function explainWindow(window: ViolationWindow): string {
   const needed = window.operations.filter((operation) => operation.needed).map((operation) => nameOf(operation));
   const [only] = needed;

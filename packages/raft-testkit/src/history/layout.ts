@@ -1,19 +1,19 @@
 import { printable, widthOf } from './explain.js';
 import type { ViolationWindow, WindowOperation } from './window.js';
 
-/** An operation as a bar of whole columns. */
+/** An operation drawn as a bar over a range of columns. */
 export interface Bar {
   readonly operation: WindowOperation;
   readonly text: string;
   /** First and last column. */
   readonly from: number;
   readonly to: number;
-  /** Whether it goes on beyond the end of the window. */
+  /** Whether the operation continues past the end of the window. */
   readonly runsOn: boolean;
 }
 
 export interface Lane {
-  /** Empty where it is one more lane of the process above. */
+  /** Empty for an additional lane of the process above. */
   readonly process: string;
   readonly bars: readonly Bar[];
 }
@@ -23,7 +23,7 @@ export interface Layout {
   readonly columns: number;
   /** Times of calls and returns, and their columns. */
   readonly ticks: readonly { readonly column: number; readonly text: string }[];
-  /** What the numbers in the bars stand for, where the labels have no room there. */
+  /** The labels, if they did not fit and the bars show numbers instead. */
   readonly legend: readonly string[];
 }
 
@@ -32,8 +32,8 @@ const GAP = 2;
 const AROUND = 4;
 
 /**
- * Places the operations on lanes, one or more for each process, and their times on columns: in order, with room for
- * the labels, and to scale as far as there is room left. Labels that do not fit become numbers.
+ * Assigns operations to lanes, one or more per process, and times to columns. Columns keep the order of the times and
+ * leave space for the labels. Spare width is distributed to scale. Labels that do not fit become numbers.
  */
 export function layOut(window: ViolationWindow, width: number): Layout {
   const labels = window.operations.map(({ label }) => printable(label));
@@ -50,7 +50,7 @@ function place(window: ViolationWindow, texts: readonly string[], width: number)
   const times = [...new Set([...operations.map(({ called }) => called), ...ends])].sort((a, b) => a - b);
   const room = (i: number): number => widthOf(texts[i] ?? '') + AROUND;
 
-  // The least column of each time: behind the time before, and with room for each bar that ends there.
+  // The minimum column of each time: after the previous time, and wide enough for each bar that ends there.
   const least = new Map<number, number>();
   let column = -GAP;
   for (const time of times) {

@@ -1,21 +1,22 @@
 import type { Model, Operation } from './model.js';
 import { Search } from './search.js';
 
-/** `steps`: how much was tried. `key`: the part of the object that the verdict is about, if the model has parts. */
+/** `steps` counts the search steps. `key` is the key that the result concerns, if the model has keys. */
 export type Verdict =
   | { readonly type: 'linearizable'; readonly steps: number }
   /**
-   * `stuck` is the longest prefix of the operations of this key that returned, in the order of their returns, that can be
-   * explained; the history is wrong right behind it. It may be less if that is hard to tell. `violationWindow` tells more.
+   * `stuck` is the length of the longest linearizable prefix of this key's completed operations, ordered by return
+   * time. The violation follows that prefix. It may be an underestimate if the exact value is expensive to find.
+   * `violationWindow` gives details.
    */
   | { readonly type: 'violation'; readonly steps: number; readonly key: string | undefined; readonly stuck: number }
-  /** More steps would have been needed than `bound` allows; every other key is linearizable, or undecided too. */
+  /** The search exceeded `bound`. Every other key is linearizable, or undecided too. */
   | { readonly type: 'undecided'; readonly steps: number; readonly key: string | undefined };
 
-/** Steps that are enough for thousands of operations of one key, and taken within a second or two. */
+/** Enough steps for thousands of operations on one key. Takes at most a second or two. */
 export const DEFAULT_BOUND = 2_000_000;
 
-/** The operations of each part of the object; of the whole, under undefined, where the model knows no parts. */
+/** Groups operations by key. If the model has no keys, all are under `undefined`. */
 export function byKey<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -33,9 +34,9 @@ export function byKey<State extends string | number, Input, Output>(
 }
 
 /**
- * Whether one order of the operations explains all answers, each operation taking effect between its call and its return
- * (Herlihy and Wing 1990).
- * @param bound steps of the search for each key; a step tries one operation in one state.
+ * Checks whether one order of the operations explains all outputs, with each operation taking effect between its call
+ * and its return (Herlihy and Wing 1990).
+ * @param bound Maximum search steps per key. A step tries one operation in one state.
  */
 export function checkLinearizability<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,

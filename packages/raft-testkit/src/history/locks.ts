@@ -1,31 +1,31 @@
 import { perKey, type Model } from './model.js';
 
 export type LockInput =
-  /** Waits until it has the lock; one that gave up without it (`done: false`) tells nothing. */
+  /** Waits for the lock. An acquire that gave up (`done: false`) does not constrain the state. */
   | { readonly type: 'acquire'; readonly holder: string }
   /** Takes the lock if it is free, and does not wait. */
   | { readonly type: 'try'; readonly holder: string }
   | { readonly type: 'release'; readonly holder: string }
-  /** Who has it? */
+  /** Reads the current owner. */
   | { readonly type: 'owner' };
 
 export interface LockOutput {
-  /** Whether the holder got, or gave back, the lock. */
+  /** Whether the holder acquired or released the lock. */
   readonly done?: boolean;
-  /** Who had the lock before the operation took effect; null: nobody. */
+  /** The owner before the operation took effect, or null if the lock was free. */
   readonly owner?: string | null;
-  /** The fencing token of the grant: of this one, or for `owner` of the last. A safe integer, larger at each grant. */
+  /** The fencing token of this grant or, for `owner`, of the last one. A safe integer that grows with each grant. */
   readonly token?: number;
 }
 
 interface LockState {
   readonly owner: string | null;
-  /** The fencing token of the last grant where it `isKnown`, else the least that it can be. */
+  /** The fencing token of the last grant if `isKnown`, otherwise a lower bound. */
   readonly token: number;
   readonly isKnown: boolean;
 }
 
-/** Nobody has been granted the lock yet; tokens are larger than this. */
+/** The state before the first grant. All tokens are larger than this one. */
 const NEVER: LockState = { owner: null, token: -1, isKnown: true };
 
 const encode = ({ owner, token, isKnown }: LockState): string => JSON.stringify([owner, token, isKnown]);
@@ -70,9 +70,8 @@ function describe(input: LockInput, output: LockOutput | undefined): string {
 }
 
 /**
- * A lock that one holder has at a time and that is not reentrant, with fencing tokens that grow with each grant. A lock
- * that expires is one whose holder released it at a time that nobody knows: record a `release` of unknown outcome, called
- * when it may have expired at the earliest.
+ * A non-reentrant mutex with fencing tokens that grow with each grant. To model expiry, record a `release` of unknown
+ * outcome, called at the earliest time at which the lock may have expired.
  */
 export function lockModel(): Model<string, LockInput, LockOutput> {
   return {
@@ -81,7 +80,7 @@ export function lockModel(): Model<string, LockInput, LockOutput> {
       const next = step(decode(state), input, output);
       return next === undefined ? undefined : encode(next);
     },
-    // A token tells more about the last grant than was known, and that is part of the state.
+    // An `owner` query that returns a token is not a pure read: the known token is part of the state.
     isRead: ({ type }, { done, token }) => (type === 'owner' ? token === undefined : done === false),
     alike: (input) => (input.type === 'owner' ? input.type : `${input.type} ${input.holder}`),
     describe,
@@ -93,7 +92,7 @@ export function lockModel(): Model<string, LockInput, LockOutput> {
   };
 }
 
-/** Many locks, told apart by `key`. */
+/** Independent locks, identified by `key`. */
 export function locksModel(): Model<string, LockInput & { readonly key: string }, LockOutput> {
   return perKey(lockModel());
 }

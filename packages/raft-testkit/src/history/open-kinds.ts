@@ -1,45 +1,44 @@
 import type { Effect, Model, Operation } from './model.js';
 
 /**
- * Open operations that do the same to every state. Only their number counts, so the earliest called goes first: it can
- * take effect whenever another of them can.
+ * A class of open operations that have the same effect on every state. They are interchangeable, so the search uses
+ * the earliest first: it can take effect whenever a later one can.
  */
 export interface Kind {
   readonly id: number;
-  /** In the order of their calls. */
+  /** Indexes of the operations, in call order. */
   readonly members: readonly number[];
-  /** When each of them was called. */
+  /** The call time of each member. */
   readonly called: readonly number[];
 }
 
-/** What a few operations ask of the state. */
+/** The preconditions that a set of operations has on the state. */
 export interface Needs<State> {
-  /** Open operations that lead to a state which is asked for, by the state that they need themselves. */
+  /** Open operations that lead to a required state, keyed by the state that they require themselves. */
   readonly from: ReadonlyMap<State | undefined, readonly Kind[]>;
-  /** States that one of the operations cannot be answered in. */
+  /** States in which the output of one of the operations is impossible. */
   readonly unless: ReadonlySet<State>;
 }
 
 /**
- * The open operations of a history, and which of them are worth a try.
+ * Indexes the open operations of a history, and selects those that are worth trying.
  *
- * If there is an explanation, take one with the fewest open operations, and with these as late as possible. Then the
- * operation behind an open one could not have gone the same way without it: else the open one could be left out, or
- * change places with it. So an open operation leads to the very state that the next one needs, or away from the state in
- * which the next one is impossible. All others are left out. Without the `effects` of a model, nobody knows what is
- * needed, and all are tried.
+ * If a linearization exists, take one with the fewest open operations, each as late as possible. The operation after
+ * an open one must then depend on it: otherwise the open one could be omitted, or the two swapped. So an open
+ * operation leads either to the state that the next one requires, or away from a state in which the next one is
+ * impossible. All others are pruned. If the model has no `effects`, the preconditions are unknown and all are tried.
  */
 export class OpenKinds<State extends string | number, Input, Output> {
   readonly kinds: readonly Kind[];
   readonly #hasEffects: boolean;
   readonly #byResult = new Map<State, { readonly kind: Kind; readonly effect: Effect<State> }[]>();
   readonly #writes = new Map<State, Kind>();
-  /** All others, by the state that they need. */
+  /** Conditional operations, keyed by the state that they require. */
   readonly #swaps = new Map<State | undefined, Kind[]>();
 
   /**
-   * @param open places in `operations`, in the order of their calls.
-   * @param effectsOf undefined if the model does not tell.
+   * @param open Indexes into `operations`, in call order.
+   * @param effectsOf Undefined if the model has no `effects`.
    */
   constructor(
     model: Model<State, Input, Output>,
@@ -69,7 +68,7 @@ export class OpenKinds<State extends string | number, Input, Output> {
     });
   }
 
-  /** Those that take effect in every state, by what they write. */
+  /** Unconditional writes, keyed by the state that they write. */
   get writes(): ReadonlyMap<State, Kind> {
     return this.#writes;
   }
@@ -85,8 +84,8 @@ export class OpenKinds<State extends string | number, Input, Output> {
   }
 
   /**
-   * @param effects of the operations that may come next.
-   * @param isFree whether any number of these writes can be had now.
+   * @param effects The effects of the operations that may come next.
+   * @param isFree Whether writes of this kind are currently available without limit.
    */
   needsOf(effects: readonly Effect<State>[], isFree: (kind: Kind, to: State) => boolean): Needs<State> {
     const from = new Map<State | undefined, Kind[]>();
@@ -97,7 +96,7 @@ export class OpenKinds<State extends string | number, Input, Output> {
       if (effect.unless !== undefined) unless.add(effect.unless);
     };
     effects.forEach(ask);
-    // An open operation that is needed has needs of its own. A set visits what is added meanwhile.
+    // A required open operation has preconditions of its own. The loop also visits states that it adds to the set.
     for (const state of wanted) {
       const write = this.#writes.get(state);
       if (write !== undefined && isFree(write, state)) {
@@ -114,8 +113,8 @@ export class OpenKinds<State extends string | number, Input, Output> {
   }
 
   /**
-   * The operations that lead to a state which is needed, or away from one in which something is impossible.
-   * @param writesAway chooses among the writes for the latter.
+   * The operations that lead to a required state, or away from one in which an output is impossible.
+   * @param writesAway Selects the writes for the second case.
    */
   worthTrying(state: State, needs: Needs<State>, writesAway: () => readonly Kind[]): readonly Kind[] {
     if (!this.#hasEffects) return this.kinds;

@@ -1,13 +1,13 @@
 import { perKey, takeEffect, type Effect, type Model } from './model.js';
 
-/** What can be asked of a place that holds one value. */
+/** An operation on a cell that holds one value. */
 export type CellInput<Value> =
   | { readonly type: 'get' }
   | { readonly type: 'put'; readonly value: Value }
   | { readonly type: 'cas'; readonly expected: Value; readonly value: Value };
 
 export interface CellOutput<Value> {
-  /** What the operation found, before it took effect; where a put or cas does not say, anything goes. */
+  /** The value before the operation took effect. If absent, any value matches. */
   readonly value?: Value;
   /** Whether a cas took effect. */
   readonly done?: boolean;

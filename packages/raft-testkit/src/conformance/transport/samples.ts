@@ -20,7 +20,7 @@ import {
 } from '@lolraft/raft-core';
 import { pattern } from '../../aids/bytes.js';
 
-/** An append of one entry with a payload of this many bytes, as the entry `index` of its log. */
+/** An append request with one entry, at log index `index`. */
 export function append(index: number, payload: Uint8Array): AppendRequest {
   const proposal = { kind: EntryKind.Command, session: 0, sequence: 0, payload };
   const entries = EntryBatch.pack(index, 3, 1000, [proposal]);
@@ -31,10 +31,10 @@ export function heartbeat(round: number): Heartbeat {
   return { type: 'heartbeat', term: 3, commit: 7, round };
 }
 
-/** The tag of a snapshot, in bytes of its own each time. */
+/** A snapshot tag, in a new buffer on each call. */
 const tag = (): Uint8Array => pattern(20, 5);
 
-/** A chunk of a snapshot, which begins at this byte of it. */
+/** A snapshot chunk that starts at byte `offset`. */
 export function chunk(offset: number, bytes: Uint8Array): SnapshotChunk {
   return { type: 'snapshotChunk', tag: tag(), offset, bytes, checksum: crc32c(bytes) };
 }

@@ -5,13 +5,13 @@ export async function rejection(what: string, promise: Promise<unknown>): Promis
   try {
     await promise;
   } catch (error) {
-    check(error instanceof Error, `${what}: it was rejected with what is no Error`);
+    check(error instanceof Error, `${what}: it was rejected with a value that is not an Error`);
     return error;
   }
   throw new Error(`${what}: it was not rejected`);
 }
 
-/** For a promise that is awaited only later: if it fails before, it is not an unhandled rejection. */
+/** Marks a promise that is awaited later as handled, so that an early failure is no unhandled rejection. */
 export function later<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined);
   return promise;

@@ -40,7 +40,7 @@ export interface Arrival {
   readonly envelope: ReceivedEnvelope;
 }
 
-/** A started transport that writes down whatever it reports. */
+/** Wraps a transport and records all its events. */
 export class TestNode implements TransportHandlers {
   readonly id: NodeId;
   readonly transport: Transport;
@@ -54,9 +54,9 @@ export class TestNode implements TransportHandlers {
   readonly #up = new Map<NodeId, PeerIdentity>();
   readonly #dropped = new Map<NodeId, number>();
   readonly #settings: NodeSettings;
-  /** Whoever wants to react to an arrival at once. */
+  /** Called synchronously for each message that arrives. */
   onArrival: ((arrival: Arrival) => void) | undefined;
-  /** What the transport reported although it must not: empty in a sound one. */
+  /** Violations of the `Transport` contract. Empty if the transport is correct. */
   readonly faults: string[] = [];
   #sending = false;
   #closed = false;
@@ -92,7 +92,7 @@ export class TestNode implements TransportHandlers {
     return this.transport.address;
   }
 
-  /** Keeps connections to these nodes, or to what answers at these addresses. */
+  /** Sets the peers, each as a node or as a pair of id and address. */
   setPeers(...peers: readonly (TestNode | readonly [NodeId, string])[]): void {
     this.transport.setPeers(new Map(peers.map((peer) => (peer instanceof TestNode ? [peer.id, peer.address] : peer))));
   }
@@ -121,7 +121,7 @@ export class TestNode implements TransportHandlers {
     return this.#dropped.get(peer) ?? 0;
   }
 
-  /** Those that were understood. */
+  /** The messages received from `peer`, except `notUnderstood`. */
   messagesFrom(peer: TestNode): PeerMessage[] {
     return this.arrived.flatMap(({ from, envelope: { message } }) =>
       from.node === peer.id && message.type !== 'notUnderstood' ? [message] : [],
@@ -201,7 +201,7 @@ export function envelope(message: PeerMessage, group = 'main'): PeerEnvelope {
 
 const DEFAULT_PATIENCE = 60_000;
 
-/** Everything that a case has started, so that it ends whether the case passes or not. */
+/** Tracks the nodes and connections of a test case, so that they are closed even if it fails. */
 export class World {
   readonly #factory: TransportFactory;
   readonly #patience: number;
@@ -213,16 +213,16 @@ export class World {
     this.#patience = factory.patience ?? DEFAULT_PATIENCE;
   }
 
-  /** Resolves once the condition holds. Polls: the suite knows no event that every transport has. */
+  /** Resolves once the condition holds. Polls, because no suitable event is common to all transports. */
   async until(what: string, condition: () => boolean): Promise<void> {
     const end = performance.now() + this.#patience;
     while (!condition()) {
-      check(performance.now() < end, `waited ${this.#patience} ms in vain until ${what}`);
+      check(performance.now() < end, `waited ${this.#patience} ms and timed out, expecting that ${what}`);
       await new Promise((resolve) => setTimeout(resolve, 2));
     }
   }
 
-  /** Fails where the promise has not settled in time. */
+  /** Rejects if the promise does not settle in time. */
   async settled<T>(what: string, promise: Promise<T>): Promise<T> {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const late = new Promise<never>((_resolve, reject) => {
@@ -276,7 +276,7 @@ export class World {
   }
 }
 
-/** Runs a case in a world of its own, ends that world, and demands that no transport in it broke the port's promises. */
+/** Runs a case in a new `World`, closes it, and checks that no transport violated its contract. */
 export async function inWorld(factory: TransportFactory, body: (world: World) => Promise<void>): Promise<void> {
   const world = new World(factory);
   try {

@@ -1,4 +1,4 @@
-/** A line of a file that is not as documented. */
+/** A malformed line in a history file. */
 export class FormatError extends Error {
   readonly code = 'FORMAT';
   readonly line: number;
@@ -10,7 +10,7 @@ export class FormatError extends Error {
   }
 }
 
-/** The members of a JSON object, taken by name and type; what nobody has taken is an error, so that no misspelt name is passed by. */
+/** Reads the members of a JSON object by name and type. `end` rejects unread members, which catches misspelt names. */
 export class Fields {
   readonly #line: number;
   readonly #what: string;
@@ -28,7 +28,7 @@ export class Fields {
     throw new FormatError(this.#line, message);
   }
 
-  /** The value, or undefined where the member is absent. */
+  /** Consumes a member. Returns undefined if it is absent. */
   take(name: string): unknown {
     const value = this.#left.get(name);
     this.#left.delete(name);
@@ -43,13 +43,13 @@ export class Fields {
     return new Fields(this.#line, `"${name}"`, this.take(name));
   }
 
-  /** @param isOne what the member must be, for which `kind` is the word. */
+  /** @param isOne Checks the member's type, which `kind` describes for the error message. */
   required<T>(name: string, isOne: (value: unknown) => value is T, kind: string): T {
     const value = this.take(name);
     return isOne(value) ? value : this.fail(`${this.#what} has no "${name}" that is ${kind}`);
   }
 
-  /** An object with the member, or without it where it is absent. */
+  /** Returns an object with only this member, or an empty object if it is absent. */
   optional<Name extends string, T>(
     name: Name,
     isOne: (value: unknown) => value is T,

@@ -9,7 +9,7 @@ const isBoolean = (value: unknown): value is boolean => typeof value === 'boolea
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 const isTime = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value);
 
-/** How the operations of a model are written. */
+/** Parsers for the JSON form of a model's operations. */
 export interface Notation<Input, Output> {
   readonly input: (fields: Fields) => Input;
   readonly output: (fields: Fields) => Output;
@@ -47,7 +47,10 @@ export const lockNotation: Notation<LockInput & { readonly key: string }, LockOu
   }),
 };
 
-/** One line, counted from 1. @throws {FormatError} */
+/**
+ * Parses one line. `line` counts from 1.
+ * @throws {FormatError}
+ */
 function parseLine<Input, Output>(
   notation: Notation<Input, Output>,
   text: string,
@@ -66,7 +69,7 @@ function parseLine<Input, Output>(
   const called = fields.required('called', isTime, 'a number');
   const process = fields.optional('process', isText, 'a string');
   if (!fields.has('output')) {
-    // When a client gave up tells nothing about when its operation takes effect.
+    // The time at which a client gave up says nothing about when its operation takes effect.
     fields.take('returned');
     fields.end();
     return { input, output: undefined, called, returned: Infinity, ...process };
@@ -80,7 +83,10 @@ function parseLine<Input, Output>(
   return { input, output, called, returned, ...process };
 }
 
-/** All operations of a file of JSON lines; empty lines are none. @throws {FormatError} */
+/**
+ * Parses a file of JSON lines, skipping empty ones.
+ * @throws {FormatError}
+ */
 export function parseHistory<Input, Output>(
   notation: Notation<Input, Output>,
   text: string,

@@ -6,12 +6,12 @@ import { testCase, type ConformanceGroup } from '../../case.js';
 import type { TransportFactory } from '../suite.js';
 import { inWorld, type TestNode, type World } from '../world.js';
 
-/** Both can send to each other. */
+/** Checks that both nodes can send to each other. */
 export async function talk(world: World, a: TestNode, b: TestNode): Promise<void> {
   const before = [a.arrived.length, b.arrived.length] as const;
   check(a.send(b, heartbeat(1)), `${a.id} has no connection to ${b.id}`);
   check(b.send(a, heartbeat(2)), `${b.id} has no connection to ${a.id}`);
-  await world.until('both hear each other', () => a.arrived.length > before[0] && b.arrived.length > before[1]);
+  await world.until('both have received a message', () => a.arrived.length > before[0] && b.arrived.length > before[1]);
 }
 
 export function connectionCases(factory: TransportFactory): ConformanceGroup {
@@ -26,7 +26,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             [a.ups, b],
           ] as const) {
             const { cluster: _, ...identity } = of.identity;
-            // A transport may say more than it must.
+            // A transport may also report the peer's cluster.
             equal(
               seen.map((each) => ({ ...each, cluster: undefined })),
               [identity],
@@ -63,7 +63,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             const dialled = await world.node(second);
             dialler.setPeers(dialled);
             await world.connected(dialler, dialled);
-            // The dialled one answers although it was told of no peer: a voter answers whoever asks.
+            // The dialled node can send although it has no configured peers: a voter must respond to any candidate.
             await talk(world, dialled, dialler);
           }
         }),
@@ -76,7 +76,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           await former.close();
           const a = await world.node('a');
           a.setPeers([former.id, address]);
-          await world.until('a has tried in vain', () => a.refused.length > 0);
+          await world.until('a dial has failed', () => a.refused.length > 0);
           const b = await world.node('b', {}, { address });
           await world.connected(a, b);
           await talk(world, a, b);
@@ -123,7 +123,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             'what went down',
           );
           check(a.send(restarted, heartbeat(9)), 'a has no connection');
-          await world.until('the new one hears a', () => restarted.arrived.length === 1);
+          await world.until('the new node receives a message', () => restarted.arrived.length === 1);
           equal(restarted.refusedAsCopy, [], 'peers that took it for a copy');
         }),
       ),
@@ -145,7 +145,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
               }
               await world.connected(a, b);
               await talk(world, a, b);
-              // Whatever else was under way when both were up has come to its end after a few exchanges.
+              // A few exchanges give any handshake that was still in flight time to finish.
               for (let i = 0; i < 5; i++) await talk(world, a, b);
               for (const node of [a, b]) {
                 equal([node.ups.length, node.downs.length], [1, 0], `ups and downs of ${node.id}`);
@@ -282,7 +282,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             'what went down',
           );
           await talk(world, a, moved);
-          equal(former.arrived.length, 0, 'what the former one has heard');
+          equal(former.arrived.length, 0, 'messages that the old node received');
         }),
       ),
 
@@ -294,7 +294,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           a.setPeers(former);
           const moved = await world.node('b', { incarnation: 2 });
           a.setPeers(moved);
-          // The former one dials on: who has it then is not asked here.
+          // The old node keeps dialling. This case does not check which of the two stays connected.
           await world.until('a has the new one', () => moved.isUp(a) && a.ups.at(-1)?.incarnation === 2);
           equal([moved.ups.length, moved.downs.length], [1, 0], 'ups and downs of the new one');
         }),

@@ -19,7 +19,7 @@ type OnDuplex = NonNullable<NodeSettings['onDuplex']>;
 type Messages = AsyncIterable<Uint8Array>;
 
 const TALK: InvokeDuplexRequest = { type: 'invokeDuplex', service: 'lol.test.v1.Chat', method: 'Talk' };
-/** What a transport may keep of a stream that nobody reads: windows, sockets, and what waits between them. */
+/** The most bytes that a transport may buffer for an unread stream, in flow control windows, sockets and queues. */
 const MOST_UNREAD = 8 * 1024 * 1024;
 const PIECE = 64 * 1024;
 
@@ -39,18 +39,18 @@ async function read(answers: AsyncIterator<InvokeItem>): Promise<Uint8Array[]> {
   }
 }
 
-/** Says these, and ends. */
+/** Yields the messages, then ends. */
 async function* say(...messages: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void, undefined> {
   yield* messages;
 }
 
 const nothing = (): Messages => say();
 
-/** Says what it is told to, and knows whether it was put away. */
+/** A message source that counts the messages pulled from it and the calls of `return`. */
 class Speaker implements AsyncIterableIterator<Uint8Array> {
   asked = 0;
   returned = 0;
-  /** How many messages it has; it is silent after them. */
+  /** Messages left to yield. After the last one, `next` never settles. */
   left: number;
   readonly #size: number;
 
@@ -79,11 +79,11 @@ const echo: OnDuplex = async function* (_request, messages) {
   for await (const bytes of messages) yield item(bytes);
 };
 
-/** A method that waits for its caller for ever, and writes down how it ends. */
+/** A handler that reads the caller's messages until they end, and records how they ended. */
 class Listener {
   readonly contexts: CallContext[] = [];
   readonly heard: Uint8Array[] = [];
-  /** What the messages threw; `undefined` where they ended. */
+  /** Per call, the error that the message stream threw, or `undefined` if it ended normally. */
   readonly ends: unknown[] = [];
 
   readonly onDuplex: OnDuplex = (_request, messages, context) => this.#listen(messages, context);
@@ -100,7 +100,7 @@ class Listener {
     }
   }
 
-  /** Whether the method of the only call knows that nobody is there any more. */
+  /** Whether the handler of the only call has seen its cancellation. */
   get isAlone(): boolean {
     return this.contexts.length === 1 && this.contexts[0]?.signal.aborted === true && this.ends[0] instanceof Error;
   }
@@ -111,7 +111,7 @@ function failure(what: string, error: Error, code: string, outcome = 'unknown'):
   equal([error.code, error.outcome], [code, outcome], what);
 }
 
-/** Both sides send when they like, neither holds up the other nor anybody else, and an end frees everything. */
+/** Both sides send independently, a slow side blocks no other call, and ending a call frees its resources. */
 export function duplexCases(factory: TransportFactory): ConformanceGroup {
   return {
     title: 'calls that stream both ways',
@@ -164,7 +164,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
             onDuplex: async function* (_request, messages) {
               let count = 0;
               for await (const _ of messages) count++;
-              // The caller has ended, and is still answered.
+              // The handler can still respond after the caller has half-closed.
               for (let i = 0; i < count; i++) yield item(pattern(5, i));
               end++;
             },
@@ -185,7 +185,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           const speaker = new Speaker(3);
           const brief = await world.settled('the brief call', read(open(await world.connect(b), speaker)));
           equal(brief, [pattern(1, 0)], 'the one answer');
-          await world.until('the caller’s messages are put away', () => speaker.returned === 1);
+          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
         }),
       ),
 
@@ -201,12 +201,12 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           const speaker = new Speaker(1);
           const answers = open(await world.connect(a), speaker);
           for (let i = 0; i < 3; i++)
-            equal((await world.settled('an answer', answers.next())).value, item(pattern(4, i)), 'an answer');
+            equal((await world.settled('a response', answers.next())).value, item(pattern(4, i)), 'a response');
           const error = await world.settled('the end', rejection('the end', answers.next()));
           check(error instanceof AppError, () => `expected an AppError, got ${String(error.stack)}`);
           equal([error.appCode, error.message, error.details], ['ROOM_CLOSED', expected.message, pattern(9)], 'it');
           equal((await answers.next()).done, true, 'after the end');
-          await world.until('the caller’s messages are put away', () => speaker.returned === 1);
+          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
         }),
       ),
 
@@ -231,13 +231,13 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           const connection = await world.connect(await world.node('a', listener));
           const speaker = new Speaker(2);
           const answers = open(connection, speaker);
-          await world.settled('an answer', answers.next());
-          await world.until('the method hears', () => listener.heard.length === 2);
+          await world.settled('a response', answers.next());
+          await world.until('the handler has received both', () => listener.heard.length === 2);
           const open2 = answers.next();
           await world.settled('the leaving', Promise.resolve(answers.return?.()));
           equal((await world.settled('what was asked for', open2)).done, true, 'the end');
-          await world.until('the method is told', () => listener.isAlone);
-          await world.until('the caller’s messages are put away', () => speaker.returned === 1);
+          await world.until('the handler is notified', () => listener.isAlone);
+          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
         }),
       ),
 
@@ -250,12 +250,12 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
             const controller = new AbortController();
             const options = code === 'ABORTED' ? { signal: controller.signal } : { timeout: 500 };
             const answers = open(connection, speaker, options);
-            await world.settled('an answer', answers.next());
+            await world.settled('a response', answers.next());
             const end = rejection(code, answers.next());
             controller.abort();
             failure(code, await world.settled(code, end), code);
-            await world.until('the method is told', () => listener.isAlone);
-            await world.until('the caller’s messages are put away', () => speaker.returned === 1);
+            await world.until('the handler is notified', () => listener.isAlone);
+            await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
           }
         }),
       ),
@@ -272,7 +272,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           };
           const end = rejection('the call', read(open(connection, messages())));
           check((await world.settled('the call', end)) === own, 'it failed with something else');
-          await world.until('the method is told', () => listener.isAlone);
+          await world.until('the handler is notified', () => listener.isAlone);
         }),
       ),
 
@@ -282,20 +282,20 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           const a = await world.node('a', listener);
           const speaker = new Speaker(1);
           const answers = open(await world.connect(a), speaker);
-          await world.settled('an answer', answers.next());
+          await world.settled('a response', answers.next());
           const lost = later(rejection('the call', answers.next()));
           await a.close();
           const error = await world.settled('the call', lost);
           failure('a lost connection', error, 'UNAVAILABLE');
           check(error instanceof RaftError && error.retryable, 'it is not marked as retryable');
-          await world.until('the method is told', () => listener.isAlone);
-          await world.until('the caller’s messages are put away', () => speaker.returned === 1);
+          await world.until('the handler is notified', () => listener.isAlone);
+          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
 
           const second = new Listener();
           const connection = await world.connect(await world.node('b', second));
-          await world.settled('an answer', open(connection, new Speaker(1)).next());
+          await world.settled('a response', open(connection, new Speaker(1)).next());
           await connection.close();
-          await world.until('the method is told that the client has gone', () => second.isAlone);
+          await world.until('the handler is notified that the client has gone', () => second.isAlone);
           const late = await world.settled('it', rejection('it', open(connection, nothing()).next()));
           failure('a closed connection', late, 'CLOSED', 'not_applied');
         }),
@@ -331,7 +331,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           equal(echoed.length, sent.length, 'answers to one that reads');
           const made = loud.asked * PIECE;
           check(made <= MOST_UNREAD, () => `${made} bytes were made for a reader that has taken one piece`);
-          // It goes on where it was.
+          // The stream resumes without losing an item.
           for (let i = 1; i < 300; i++) {
             const next = await world.settled('a later answer', Promise.resolve(flood?.next()));
             equal(next?.value, item(pattern(PIECE, i)), `answer ${i}`);
@@ -377,10 +377,10 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           equal(
             heard.slice(0, 300),
             Array.from({ length: 300 }, (_, i) => pattern(PIECE, i)),
-            'what it heard then',
+            'messages received after resuming',
           );
           await deaf?.return?.();
-          await world.until('the caller’s messages are put away', () => loud.returned === 1);
+          await world.until('the caller’s iterator is closed', () => loud.returned === 1);
         }),
       ),
 

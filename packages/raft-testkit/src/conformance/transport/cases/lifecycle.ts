@@ -56,7 +56,7 @@ export function lifecycleCases(factory: TransportFactory): ConformanceGroup {
           check(!a.send(b, heartbeat(1)), 'a message was taken after close');
           a.setPeers(b);
           await world.until('b has seen it', () => !b.isUp(a));
-          // Time for whatever a might still have to say: others meet.
+          // Connecting two other nodes gives late events of `a` time to show up.
           const c = await world.node('c');
           c.setPeers(b);
           await world.connected(b, c);
@@ -91,7 +91,7 @@ function leakCases(factory: TransportFactory): ConformanceCase[] {
   if (resources === undefined) return [];
   return [
     testCase('close leaves nothing behind, however often', async () => {
-      // From within the same kind of callback each time, which is a resource itself.
+      // Always sampled in a timer callback, because the running callback counts as a resource.
       const snapshot = async (): Promise<string[]> => {
         await new Promise((resolve) => setTimeout(resolve, 1));
         return [...resources()].sort();

@@ -21,7 +21,7 @@ function payloadOf(message: PeerMessage | undefined): Uint8Array {
   return message.entries.entry(message.entries.firstIndex).payload;
 }
 
-/** The arrays of bytes in a message of a snapshot. */
+/** The byte arrays in a snapshot message. */
 function bytesOf(message: PeerMessage): Uint8Array[] {
   switch (message.type) {
     case 'snapshotOffer':
@@ -161,7 +161,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
           const more = (): void => {
             if (!done) check(a.send(b, append(++sent, payload)), `append ${sent} was dropped`);
           };
-          // As much bulk again as arrives: there is never a moment without any.
+          // Sends a new append for each that arrives, so that the bulk queue is never empty.
           b.onArrival = ({ envelope: { message } }) => {
             if (message.type === 'append') more();
             else done = true;
@@ -181,8 +181,8 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
           check(a.send(b, heartbeat(1), append(1, payload), append(2, pattern(10)), heartbeat(2)), 'it was dropped');
           await world.until('all have arrived', () => b.arrived.length === 4);
           const [large, small] = b.messagesFrom(a).filter((message) => message.type === 'append');
-          check(sameBytes(payloadOf(large), payload), 'the large payload is another');
-          check(sameBytes(payloadOf(small), pattern(10)), 'the small payload is another');
+          check(sameBytes(payloadOf(large), payload), 'the large payload differs');
+          check(sameBytes(payloadOf(small), pattern(10)), 'the small payload differs');
         }),
       ),
 
@@ -204,7 +204,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
           let taken = 0;
           for (let i = 1; i <= sent; i++) if (a.send(b, append(i, pattern(2000)))) taken++;
           check(taken > 0 && taken < sent, `${taken} of ${sent} were taken`);
-          // The classes have bounds of their own: a full one leaves room in the other.
+          // Each message class has its own queue limits.
           check(a.send(b, heartbeat(1)), 'a control message was dropped because bulk was full');
           await world.until('what was taken has arrived', () => b.arrived.length === taken + 1);
           await world.until('the drops are reported', () => a.dropped(b.id) === sent - taken);

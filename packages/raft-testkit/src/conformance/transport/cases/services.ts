@@ -24,7 +24,7 @@ const ACQUIRE: InvokeRequest = {
 };
 const WATCH: InvokeStreamRequest = { ...ACQUIRE, type: 'invokeStream', method: 'Watch' };
 
-/** As an app has them: a class of its own. */
+/** An `AppError` subclass, as an app would define it. */
 class SessionGone extends AppError {
   constructor() {
     super('SESSION_GONE', 'session 5 is gone: ü', { details: pattern(4096) });
@@ -55,7 +55,7 @@ async function read(connection: ClientConnection, request = WATCH): Promise<Uint
   return seen;
 }
 
-/** What an app says travels as it is, and its calls may wait for long without being in anybody's way. */
+/** App payloads and errors arrive unchanged, and long-running app calls do not block other calls. */
 export function serviceCases(factory: TransportFactory): ConformanceGroup {
   return {
     title: "services of the app's own",
@@ -128,7 +128,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
               if (request.type === 'invoke' && request.method === 'KeepAlive')
                 return Promise.resolve({ type: 'invoke', value: request.payload });
               waiting.push(context);
-              // It ends by its signal alone, as a call does that waits for a lock.
+              // Only the abort signal ends this call, like one that waits for a lock.
               return new Promise((_, reject) => {
                 context.signal.addEventListener('abort', () => reject(new AppError('GIVEN_UP', 'nobody waits')));
               });

@@ -18,7 +18,7 @@ import { inWorld, type World } from '../world.js';
 
 const WATCH: StreamRequest = { type: 'watchStatus', group: WRITE.group, interval: 1000 };
 
-/** A source of numbered items, and what became of it. */
+/** A source of numbered items that counts the calls of `next` and `return`. */
 class Source {
   asked = 0;
   returned = 0;
@@ -125,11 +125,11 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
           const stream = connection.stream(WATCH)[Symbol.asyncIterator]();
           for (let i = 1; i <= 10; i++) {
             await stream.next();
-            // A transport may fetch a little ahead, but not without end.
+            // A transport may prefetch a bounded number of items.
             check(source.asked <= i + 64, `${source.asked} items were asked for where ${i} were wanted`);
           }
           await stream.return?.();
-          await world.until('the source is put away', () => source.returned === 1);
+          await world.until('the source is closed', () => source.returned === 1);
         }),
       ),
 
@@ -138,7 +138,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
           const source = new Source(Infinity);
           const connection = await world.connect(await world.node('a', source));
           equal(await world.settled('the stream', terms(connection, 3)), upTo(3), 'items');
-          await world.until('the source is put away', () => source.returned === 1);
+          await world.until('the source is closed', () => source.returned === 1);
           check(source.context?.signal.aborted === true, 'the signal has not fired');
         }),
       ),
