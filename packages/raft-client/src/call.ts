@@ -65,7 +65,7 @@ export class Call implements AttemptOwner {
   readonly repeatable: boolean;
   readonly #end: CallEnd;
   readonly #keeper: CallKeeper;
-  /** The position in the tracker's deadline structure. */
+  /** The position in its slot of the tracker's timer wheel. */
   place = 0;
   /** The request that decides whether a stand-in for the leader may receive the call. Default: `request`. */
   routedAs: LeaderRequest;

@@ -13,13 +13,13 @@ import { Deadlines } from './deadlines.js';
 import type { CheckedOptions } from './options.js';
 
 export interface CallerOptions {
-  /** Ends the call early. What became of a write that was sent is then unknown. */
+  /** Aborts the call. The outcome of a write that was already sent is then unknown. */
   readonly signal?: AbortSignal;
-  /** Milliseconds to wait, with all attempts. */
+  /** Milliseconds for all attempts together. */
   readonly timeout?: number;
   /** W3C `traceparent`. */
   readonly traceparent?: string;
-  /** W3C `tracestate`, which goes with it. */
+  /** W3C `tracestate`, sent along with `traceparent`. */
   readonly tracestate?: string;
 }
 
@@ -27,26 +27,25 @@ export type CallSelector = (request: ServiceRequest, end: object) => boolean;
 
 type CallsOptions = Pick<CheckedOptions, 'clock' | 'timeout' | 'maxPending' | 'maxPendingBytes'>;
 
-/** The calls of a client that are not settled: bounded in number and bytes, each ended by its deadline or its signal. */
+/** The pending calls of a client. Limits their number and size, and enforces their deadlines. */
 export class Calls implements CallKeeper {
   readonly #options: CallsOptions;
   readonly #trouble: () => RaftError | undefined;
-  /** All that are not settled. */
   readonly #pending: Deadlines<Call>;
   #bytes = 0;
-  /** Those of them that the client makes for itself. */
+  /** The number of pending calls that the client made for itself. */
   #own = 0;
   #lastNumber = 0;
   #closed = false;
 
-  /** `trouble` says why calls that have not been sent wait, if that is known. */
+  /** @param trouble returns the reason why unsent calls are waiting, if known. */
   constructor(options: CallsOptions, trouble: () => RaftError | undefined) {
     this.#options = options;
     this.#trouble = trouble;
     this.#pending = new Deadlines(options.clock, (call) => call.reject(this.#late(call)));
   }
 
-  /** Makes a call and hands it to `dispatcher`, at once; rejects if it cannot even begin. */
+  /** Creates a call and hands it to `dispatcher` synchronously. Rejects if the call cannot start. */
   make<T extends ServiceRequest>(
     request: T,
     options: CallerOptions,
@@ -56,7 +55,7 @@ export class Calls implements CallKeeper {
     return new Promise((resolve, reject) => this.begin(request, options, repeatable, dispatcher, { resolve, reject }));
   }
 
-  /** As `make`, for a caller who makes a promise of its own. */
+  /** Like `make`, but with callbacks, for a caller that creates its own promise. */
   begin<T extends ServiceRequest>(
     request: T,
     { signal, timeout = this.#options.timeout, traceparent, tracestate }: CallerOptions,
@@ -70,7 +69,7 @@ export class Calls implements CallKeeper {
       return;
     }
     const terms = { repeatable, signal, traceparent, tracestate };
-    // It may wait, and be sent again, while its caller uses the memory for something else.
+    // Copy the request: the caller may reuse its buffer while the call is queued or retried.
     this.#begin(copyRequest(request), timeout, terms, dispatcher, end);
   }
 
@@ -87,7 +86,7 @@ export class Calls implements CallKeeper {
     this.#bytes -= call.bytes;
   }
 
-  /** A call that the client makes for itself: it is bounded by what it is for. */
+  /** Makes an internal call, which is exempt from the limits on pending calls. */
   makeOwn<T extends ServiceRequest>(request: T, timeout: number, dispatcher: Dispatcher): Promise<ResponseTo<T>> {
     if (this.#closed) return Promise.reject(new ClosedError('the client'));
     this.#own++;
@@ -131,7 +130,7 @@ export class Calls implements CallKeeper {
     for (const call of calls.sort((a, b) => a.number - b.number)) call.reject(error);
   }
 
-  /** Settles all of them, and takes no more. */
+  /** Rejects all pending and future calls. */
   close(): void {
     this.#closed = true;
     for (const call of [...this.#pending]) call.reject(new ClosedError('the client', call.outcome));

@@ -1,19 +1,19 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
 
-/** Milliseconds by which a deadline may be late; none is early. */
+/** The width of a slot. A deadline may fire this much late, but never early. */
 const SLOT = 4;
 
 interface Slot<T> {
-  /** Undefined in the place of one that is removed. */
+  /** A removed item leaves `undefined`. */
   readonly items: (T | undefined)[];
-  /** Such places: calls without a deadline share one slot for ever. */
+  /** Positions to reuse. Calls without a deadline share one slot forever, which would otherwise keep growing. */
   readonly free: number[];
   size: number;
 }
 
 /**
- * Items that have deadlines, with one timer for all. Those that fall into the same few milliseconds share a slot, because nearly all
- * are taken out again long before they are due.
+ * Tracks many deadlines with one timer. Deadlines within the same few milliseconds share a slot, because nearly all
+ * are removed long before they are due.
  */
 export class Deadlines<T> {
   readonly #clock: Clock;
@@ -37,7 +37,7 @@ export class Deadlines<T> {
     for (const { items } of this.#slots.values()) for (const item of items) if (item !== undefined) yield item;
   }
 
-  /** `at` in the clock's milliseconds. @returns its place, for `remove`. */
+  /** `at` is in the clock's milliseconds. @returns the item's position, for `remove`. */
   add(item: T, at: number): number {
     const slot = Math.ceil(at / SLOT);
     let due = this.#slots.get(slot);
@@ -53,7 +53,7 @@ export class Deadlines<T> {
     return place;
   }
 
-  /** With the same `at` as it was added. */
+  /** `at` must be the value that was passed to `add`. */
   remove(item: T, at: number, place: number): void {
     const slot = Math.ceil(at / SLOT);
     const due = this.#slots.get(slot);
@@ -73,9 +73,9 @@ export class Deadlines<T> {
   #arm(slot: number): void {
     this.#timer?.cancel();
     this.#timerSlot = slot;
-    // At least one: what rounding leaves of a wait would pass in no time, again and again.
+    // At least 1 ms: a rounding remainder would fire without advancing the clock, in an endless loop.
     this.#timer = this.#clock.setTimer(Math.max(1, slot * SLOT - this.#clock.now()), () => {
-      // What arrived while the loop was blocked is delivered before it is judged late.
+      // Deliver responses that arrived while the event loop was blocked before timing their calls out.
       this.#clock.defer(() => {
         this.#timerSlot = Infinity;
         this.#expire();

@@ -1,6 +1,6 @@
 /**
- * What a caller has to say in a call that streams both ways. It can be said once: so the caller's own iterator is made only when a node asks for
- * the first message, and the client knows whether that has happened.
+ * The caller's messages in a duplex call. They can be consumed only once, so the caller's iterator is created only
+ * when a node requests the first message. Until then the call can be retried.
  */
 export class GivenMessages implements AsyncIterable<Uint8Array> {
   readonly #messages: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -11,12 +11,12 @@ export class GivenMessages implements AsyncIterable<Uint8Array> {
     this.#messages = messages;
   }
 
-  /** Whether a node may have heard something. */
+  /** Whether a node may have received a message. */
   get hasBegun(): boolean {
     return this.#source !== undefined;
   }
 
-  /** What the caller's messages threw, as it was. */
+  /** The error that the caller's iterator threw, unchanged. */
   get failure(): { readonly error: unknown } | undefined {
     return this.#failure;
   }

@@ -11,17 +11,17 @@ import type { LeaderRequest } from './stand-in.js';
 
 type LeaderCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff' | 'maxInFlight'>;
 
-/** Takes calls to the leader: in order, many at a time, and again if that is safe. */
+/** Sends calls to the leader, in order and pipelined, and retries them if that is safe. */
 export class LeaderCalls {
   readonly #options: LeaderCallsOptions;
   readonly #search: LeaderSearch;
   readonly #expired: (call: Call, error: RaftError) => void;
   readonly #queue = new CallQueue();
-  /** Those that nobody can answer in the leader's place, while another node stands in for it. */
+  /** Calls that the stand-in cannot serve, and that wait for the leader itself. */
   readonly #forLeader = new CallQueue();
   #inFlight = 0;
 
-  /** `expired` takes a call whose session is gone. */
+  /** @param expired receives a call whose session has expired. */
   constructor(options: LeaderCallsOptions, search: LeaderSearch, expired: (call: Call, error: RaftError) => void) {
     this.#options = options;
     this.#search = search;
@@ -43,7 +43,7 @@ export class LeaderCalls {
     }
   }
 
-  /** Takes calls to the node that would get `request`: the leader, or its stand-in. */
+  /** A dispatcher to the node that would receive `request`: the leader, or its stand-in. */
   as(request: LeaderRequest): Dispatcher {
     return {
       dispatch: (call) => {
@@ -53,7 +53,7 @@ export class LeaderCalls {
     };
   }
 
-  /** Who takes calls may have changed: sends what waits, as far as somebody does and there is room. */
+  /** Sends queued calls as capacity allows. Call it when the leader or stand-in may have changed. */
   resume(): void {
     if (!this.#forLeader.isEmpty) for (const call of this.#forLeader.drain()) this.#queue.add(call);
     this.#pump();
@@ -79,7 +79,7 @@ export class LeaderCalls {
     }
   }
 
-  /** No node will answer what waits. */
+  /** Fails all queued calls, because no node can serve them. */
   fail(error: RaftError): void {
     for (const call of [...this.#queue.drain(), ...this.#forLeader.drain()]) call.giveUp(error);
   }
@@ -132,7 +132,7 @@ export class LeaderCalls {
   #decide(call: Call, link: Link, error: RaftError): ReturnType<typeof decide> {
     const decision = decide(error, call.repeatable);
     if (decision !== 'elsewhere' || !isOfTheNode(error)) return decision;
-    // One that leads on in spite of its failure fails again.
+    // The node is still the leader despite its failure, so a retry would fail again.
     if (call.failedAt === link.address) return 'fail';
     call.failedAt = link.address;
     return 'elsewhere';
@@ -140,8 +140,8 @@ export class LeaderCalls {
 }
 
 /**
- * Whether the window of its session has become smaller than it was when the write began: it has its turn when those
- * before it are settled.
+ * Whether the write was refused because the session's window has shrunk. If so, adopts the new window. The write can
+ * succeed once earlier writes are settled.
  */
 function isTooFarAhead({ session }: Call, error: RaftError): boolean {
   if (session === undefined || !(error instanceof InvalidArgumentError) || error.sessionWindow === undefined)

@@ -14,12 +14,12 @@ import type { Links } from './links.js';
 import { decide } from './retry.js';
 import { type LeaderRequest, StandIn } from './stand-in.js';
 
-/** Milliseconds after which the leader says its status, whether it has changed or not; and before it is asked to again. */
+/** The interval of the leader's status stream, and the minimum time between attempts to reopen it. */
 const FOLLOW_INTERVAL = 30_000;
-/** Milliseconds before the leader is looked for again, if another node stands in for it. */
+/** The time between searches for the leader while a stand-in is in use. */
 const SEEK_INTERVAL = 30_000;
 
-/** Milliseconds of a search after which each further round is reported. */
+/** Once a search has run this long, each further round calls `onLeaderless`. */
 const LEADERLESS_AFTER = 250;
 
 export interface LeaderSearchOptions {
@@ -28,43 +28,43 @@ export interface LeaderSearchOptions {
   readonly links: Links;
   readonly addresses: AddressBook;
   readonly backoff: BackoffOptions;
-  /** Milliseconds that a node may take to say its status. */
+  /** Milliseconds that a status request may take. */
   readonly patience: number;
-  /** Whether somebody waits for a leader. */
+  /** Whether any call is waiting for a leader. */
   readonly isWanted: () => boolean;
   readonly onFound: () => void;
   /** Calls have waited for a leader for some time. Called again in each round. */
   readonly onLeaderless: () => void;
-  /** No node will ever answer: it is no use to wait. */
+  /** Called when all known addresses have failed with errors that a retry cannot fix. */
   readonly onHopeless: (error: RaftError) => void;
 }
 
 /**
- * Knows who leads. If it does not, it asks all nodes that it knows of for their status, until one says that it leads
- * in the latest term that was heard of. To ask for a status is safe, if a write to find out would not be.
+ * Tracks the leader. If it is unknown, requests the status of all known nodes until one reports that it leads in the
+ * highest term seen. Unlike a trial write, a status request is always safe.
  *
- * An address that was given may lead to another node each time, as that of a service or a balancer does: it is dialled anew if the leader
- * is not to be reached otherwise.
+ * A configured address, such as a load balancer's, may reach a different node each time. It is redialled if the leader
+ * cannot be reached otherwise.
  */
 export class LeaderSearch {
   readonly #options: LeaderSearchOptions;
   #leader: Link | undefined;
-  /** Latest term in which a leader was heard of since the search began. */
+  /** The highest term with a known leader since the search began. */
   #term = 0;
   #cluster: { readonly id: string; readonly address: string } | undefined;
   #running = false;
   #stopped = false;
-  /** Who was found to lead last, while it tells of the members; it may do so for longer than it leads. */
+  /** The membership watch on the last leader found. It may outlast that node's leadership. */
   #followed: { readonly link: Link; readonly end: AbortController } | undefined;
   #followedAt = 0;
   #pause: { readonly timer: Timer; readonly end: () => void } | undefined;
-  /** Addresses whose answers have not come. */
+  /** Addresses with a status request in flight. */
   readonly #asking = new Set<string>();
-  /** Addresses that were asked in this round: nodes that believe in each other must not send us in circles. */
+  /** Addresses probed in this round. Prevents a loop if nodes name each other as the leader. */
   readonly #asked = new Set<string>();
-  /** Those that will never be of use, as far as their last answers go. */
+  /** Addresses whose last error cannot be fixed by a retry. */
   readonly #useless = new Map<string, RaftError>();
-  /** Why the last node that was asked did not help. */
+  /** Why the last unsuccessful probe found no leader. */
   #trouble: RaftError | undefined;
   /** When the last search began. */
   #soughtAt = 0;
@@ -75,7 +75,7 @@ export class LeaderSearch {
     this.#standIn = new StandIn(options.clock);
   }
 
-  /** The connection to the leader, if it is known and in order. */
+  /** The link to the leader, if the leader is known and the link is usable. */
   get leader(): Link | undefined {
     return this.#leader?.isGood === true ? this.#leader : undefined;
   }
@@ -85,28 +85,31 @@ export class LeaderSearch {
     return this.#standIn.exists;
   }
 
-  /** Where a request can go while the leader cannot be reached. */
+  /** The link that can take `request` while the leader is unreachable. */
   standInFor(request: LeaderRequest): Link | undefined {
     return this.#standIn.for(request);
   }
 
-  /** A node knows who leads, and that it is not this one. @returns whether it was only to stand in, so that nothing has failed yet. */
+  /**
+   * Records that a node redirected `request` to the leader.
+   * @returns whether the node is the stand-in, in which case the refusal does not count as a failure.
+   */
   refused(link: Link, request: LeaderRequest): boolean {
     return this.#leader !== link && this.#standIn.refused(link, request);
   }
 
-  /** Why there is no leader, for people. */
+  /** Why no leader is known, for error messages. */
   get trouble(): RaftError | undefined {
     return this.#trouble;
   }
 
-  /** `link` leads no more, or cannot be reached. */
+  /** Records that the node at `link` is no longer the leader, or is unreachable. */
   lost(link: Link): void {
     if (this.#leader === link) this.#leader = undefined;
     this.#standIn.dismiss(link);
   }
 
-  /** Finds out who leads, if that is not known. `hint` is an address to ask at once. */
+  /** Searches for the leader unless it is known. `hint` is an address to probe at once. */
   seek(hint?: string): void {
     if (this.#stopped || this.leader !== undefined) return;
     if (hint !== undefined) this.#options.addresses.learn(hint);
@@ -114,7 +117,7 @@ export class LeaderSearch {
     else if (hint !== undefined) void this.#ask(hint);
   }
 
-  /** Asks in rounds, `least` at least. None waits for the nodes that are slow to answer: they may be silent for long. */
+  /** Probes all nodes for at least `least` rounds. A round does not wait for responses, because a node may hang. */
   async #run(least = 0): Promise<void> {
     const { clock, addresses } = this.#options;
     this.#running = true;
@@ -146,7 +149,7 @@ export class LeaderSearch {
     });
   }
 
-  /** Asks a node, unless that is under way, and then the one that it believes in. Never rejects. */
+  /** Probes a node, unless a probe is in flight, and then the leader that it names. Never rejects. */
   async #ask(address: string): Promise<void> {
     if (this.#asking.has(address)) return;
     this.#asking.add(address);
@@ -161,7 +164,7 @@ export class LeaderSearch {
       this.#failed(address, asRaftError(error));
     }
     this.#asking.delete(address);
-    // The search goes on at its pace: each connection that is made anew may bring another one.
+    // Do not cut the backoff short: each redial may produce another stand-in.
     if (this.leader === undefined && this.#standIn.choose()) this.#options.onFound();
     if (believed === undefined || this.leader !== undefined || this.#asked.has(believed)) return;
     await this.#ask(believed);
@@ -179,7 +182,7 @@ export class LeaderSearch {
     }
   }
 
-  /** Whether another node may answer there the next time, and has to: an election alone is no reason to dial anew. */
+  /** Whether to redial a shared address to reach a different node. An election alone is no reason to. */
   #mayLeadElsewhere(address: string): boolean {
     const { links, addresses, clock, patience } = this.#options;
     if (links.get(address) === undefined || !addresses.isShared(address)) return false;
@@ -194,7 +197,7 @@ export class LeaderSearch {
     if (!this.#stopped && addresses.all.every((one) => this.#useless.has(one))) onHopeless(error);
   }
 
-  /** Returns the address of the leader that the node believes in, if that is another. */
+  /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
   #learn(link: Link, status: NodeStatus): string | undefined {
     this.#cluster ??= { id: status.clusterId, address: link.address };
     if (status.clusterId !== this.#cluster.id)
@@ -226,8 +229,8 @@ export class LeaderSearch {
   }
 
   /**
-   * Hears of each change of the members as it is made, until another node leads: by the time that this one is gone, all of those
-   * that were known when it was found may have been replaced. Never rejects.
+   * Watches the membership at this node until another leader is found. Otherwise all known members might have been
+   * replaced by the time this node goes away. Never rejects.
    */
   async #follow(link: Link): Promise<void> {
     this.#followed?.end.abort();
@@ -241,12 +244,14 @@ export class LeaderSearch {
         if (item.type === 'status' && item.status.clusterId === this.#cluster?.id)
           addresses.learnMembers(item.status.membership);
     } catch {
-      // Whoever watches the connection, or the call itself, will tell what is wrong with it.
+      // The link's liveness check or the next call reports a broken connection.
     }
     if (this.#followed === followed) this.#followed = undefined;
   }
 
-  /** Follows the leader again if it would not tell of the members, and looks for it if another node stands in; not all the time. */
+  /**
+   * Reopens the membership watch if it has ended, or searches for the leader if a stand-in is in use. Rate-limited.
+   */
   keepUp(): void {
     const { leader } = this;
     const { clock } = this.#options;

@@ -1,8 +1,8 @@
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 
 /**
- * What a generator yields, for a reader who may leave while an item is still to come. The `return` of a generator waits for that item, which may
- * never come; here, it ends the wait.
+ * Wraps a generator so that `return` cancels a pending `next`. A plain generator's `return` waits for the pending
+ * item, which may never arrive.
  */
 export class Leavable<T> implements AsyncGenerator<T, void, undefined> {
   readonly #items: AsyncGenerator<T, void, undefined>;
@@ -11,8 +11,8 @@ export class Leavable<T> implements AsyncGenerator<T, void, undefined> {
   #hasLeft = false;
 
   /**
-   * @param make Ends its waits when the signal fires, which it does with the reader's own.
-   * @param signal The reader's.
+   * @param make Creates the generator, which must stop waiting when its signal aborts.
+   * @param signal The reader's signal, which also aborts the generator's.
    */
   constructor(make: (signal: AbortSignal) => AsyncGenerator<T, void, undefined>, signal: AbortSignal | undefined) {
     const controller = this.#controller;

@@ -24,11 +24,11 @@ export interface LinkOptions {
   readonly clock: Clock;
   readonly group: GroupId;
   readonly credential: string | undefined;
-  /** Milliseconds without an answer after which the node is suspected, and again after which it is given up. */
+  /** Milliseconds without a response until the node is suspected. After twice that time, the link may be closed. */
   readonly silence: number;
-  /** The node is suspected: calls had better go elsewhere. */
+  /** The node is suspected, so new calls should go elsewhere. */
   readonly onSuspect: (link: Link) => void;
-  /** A suspected node has answered. */
+  /** A suspected node has responded. */
   readonly onCleared: (link: Link) => void;
   /** The connection has ended. */
   readonly onEnd: (link: Link) => void;
@@ -46,30 +46,32 @@ const MAY_BE_LOCAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'UNAVAILABLE',
 ]);
 
-/** How many times the patience with a silent node a suspected one that lives has for its status. */
+/** The timeout of the status probe to a suspected node, as a multiple of `silence`. */
 const PROBE = 30;
 
 /**
- * One connection, and a watch on it. A paused process keeps its connections open and answers nothing: so if a node owes
- * an answer and is silent, it is asked for its status, which every live node gives soon; if it does not, the connection
- * is given up, and with it the calls on it. If the transport has heard of the node meanwhile, it is only busy: to begin anew with all
- * that it has been asked would make it busier, so the connection stays.
+ * A connection with a liveness check. A paused process keeps its connections open but never responds. So if a response
+ * is overdue, the link requests the node's status, which a live node returns quickly. If none arrives, the link closes
+ * and its calls fail.
+ *
+ * If the transport has received any data meanwhile, the node is merely busy. The link then stays open, because
+ * resending all calls would add to the load.
  */
 export class Link implements AttemptLink {
   readonly address: string;
   readonly #connection: ClientConnection;
   readonly #options: LinkOptions;
-  /** Each knows its place. Not a `Set`, for the same reason as in `Session`. */
+  /** Each attempt stores its position here. Not a `Set`, for the same reason as in `Session`. */
   #attempts: Attempt[] = [];
-  /** When the oldest answer fell due that has not come, of those since the node was last heard. */
+  /** Since when a response has been outstanding. Each response resets it. */
   #owedSince: number | undefined;
   #timer: Timer | undefined;
   #suspect = false;
   #isProbing = false;
-  /** Of the connection, when the node was last judged. */
+  /** The connection's `received` counter at the last liveness check. */
   #received: number | undefined;
   #streams = 0;
-  /** Another connection has taken its place. */
+  /** Whether a newer connection has replaced this one. */
   #isRetired = false;
   /** Why the connection has ended; undefined while it is open. */
   #ended: string | undefined;
@@ -84,7 +86,7 @@ export class Link implements AttemptLink {
     );
   }
 
-  /** Whether calls should be sent on it. */
+  /** Whether new calls may use this link. */
   get isGood(): boolean {
     return this.isOpen && !this.#suspect && !this.#isRetired;
   }
@@ -93,7 +95,7 @@ export class Link implements AttemptLink {
     return this.#ended === undefined;
   }
 
-  /** Sends a request. The attempt is told of its end, also if the connection ends first. Never throws. */
+  /** Sends a request. The attempt is notified of the result, even if the connection closes first. Never throws. */
   send(request: ServiceRequest, options: CallOptions, attempt: Attempt): void {
     if (!this.isOpen) {
       attempt.fail(this.#broke('the connection has ended', 'not_applied'));
@@ -114,7 +116,7 @@ export class Link implements AttemptLink {
   }
 
   /**
-   * Asks for the node's status, and waits no longer than `patience` milliseconds, whatever the transport does.
+   * Requests the node's status. Times out after `patience` milliseconds, even if the transport hangs.
    * @throws {RaftError}
    */
   status(patience: number): Promise<StatusResponse> {
@@ -123,11 +125,11 @@ export class Link implements AttemptLink {
         attemptEnded: (response, error) => {
           timer.cancel();
           if (response?.type === 'status') resolve(response);
-          else reject(error ?? new InternalError('a status was asked for, and something else was answered'));
+          else reject(error ?? new InternalError('unexpected response to a status request'));
         },
       });
       const timer = this.#options.clock.setTimer(patience, () => {
-        attempt.fail(new DeadlineExceededError('not_applied', `${this.address} has not said its status`));
+        attempt.fail(new DeadlineExceededError('not_applied', `${this.address} did not report its status in time`));
       });
       this.send({ type: 'status', group: this.#options.group }, { timeout: patience }, attempt);
     });
@@ -160,7 +162,7 @@ export class Link implements AttemptLink {
     }
   }
 
-  /** Gets no new calls, and ends with the last of those that are on it. */
+  /** Takes the link out of use for new calls, and closes it after its last call ends. */
   retire(): void {
     this.#isRetired = true;
     this.#leaveIfIdle();
@@ -168,7 +170,7 @@ export class Link implements AttemptLink {
 
   #leaveIfIdle(): void {
     if (this.#isRetired && this.#attempts.length === 0 && this.#streams === 0)
-      this.#end('another one has taken its place');
+      this.#end('replaced by a new connection');
   }
 
   #withCredential(options: CallOptions): CallOptions {
@@ -176,7 +178,7 @@ export class Link implements AttemptLink {
     return credential === undefined ? options : { ...options, credential };
   }
 
-  /** An attempt that its caller has given up; a late answer still says that the node lives. */
+  /** Stops tracking an attempt. A late response to it still shows that the node is alive. */
   forget(attempt: Attempt): void {
     const { place } = attempt;
     if (this.#attempts[place] === attempt) {
@@ -194,7 +196,7 @@ export class Link implements AttemptLink {
     this.#options.onCleared(this);
   }
 
-  /** Says which connection it was that broke; one that we have ended ourselves fails calls in other words. */
+  /** Adds the address to a connection error. If this link has ended, reports its reason instead of the transport's. */
   #explained(error: RaftError): RaftError {
     if (this.#ended !== undefined && (error.code === 'CLOSED' || error.code === 'UNAVAILABLE')) {
       return this.#broke(this.#ended, error.outcome);
@@ -209,7 +211,7 @@ export class Link implements AttemptLink {
   #watch(delay: number): void {
     const { clock } = this.#options;
     this.#timer = clock.setTimer(delay, () => {
-      // What arrived while the loop was blocked is delivered before it is judged missing.
+      // Deliver responses that arrived while the event loop was blocked before checking liveness.
       clock.defer(() => {
         this.#timer = undefined;
         this.#judge();
@@ -223,7 +225,7 @@ export class Link implements AttemptLink {
     const quiet = clock.now() - this.#owedSince;
     const patience = this.#suspect ? 2 * silence : silence;
     if (quiet < patience) {
-      // At least one: what rounding leaves of a wait would pass in no time, again and again.
+      // At least 1 ms: a rounding remainder would fire without advancing the clock, in an endless loop.
       this.#watch(Math.max(1, patience - quiet));
     } else if (this.#suspect) {
       const { received } = this.#connection;
@@ -243,7 +245,7 @@ export class Link implements AttemptLink {
     }
   }
 
-  /** A node that is busy answers late, and is not suspected any more from then on. */
+  /** Requests the node's status. A busy node responds late, which clears the suspicion. */
   #probe(): void {
     if (this.#isProbing) return;
     this.#isProbing = true;
@@ -258,10 +260,10 @@ export class Link implements AttemptLink {
     if (!this.isOpen) return;
     this.#ended = why;
     this.#timer?.cancel();
-    // Nobody is told of its failure: the connection is over either way.
+    // The connection is unusable whether or not closing succeeds.
     this.#connection.close().catch(ignoreError);
     this.#options.onEnd(this);
-    // The transport knows of each call whether it was sent, so it has the first word.
+    // Let the transport fail the calls first: it knows which of them were sent.
     this.#options.clock.defer(() => {
       const attempts = this.#attempts;
       this.#attempts = [];
@@ -277,10 +279,10 @@ export class Link implements AttemptLink {
 }
 
 function ignoreError(): void {
-  // What failed is known by other ways already.
+  // The failure is reported elsewhere.
 }
 
-/** Whatever a transport throws; what it does not know of may have happened. */
+/** Converts a transport error. An unrecognized error has the outcome `unknown`. */
 export function asRaftError(error: unknown): RaftError {
   return error instanceof RaftError ? error : new InternalError(`the transport failed: ${messageOf(error)}`, error);
 }

@@ -11,19 +11,19 @@ import { asRaftError, Link, type LinkOptions } from './link.js';
 export interface LinksOptions extends LinkOptions {
   readonly transport: ClientTransport;
   readonly clock: Clock;
-  /** Milliseconds that a connection may take. */
+  /** Milliseconds that connecting may take. */
   readonly connectTimeout: number;
   readonly maxDials: number;
 }
 
-/** At most one connection for each address, made when it is needed; few are made at once. */
+/** A pool with one current connection per address. It connects on demand, and limits concurrent dials. */
 export class Links {
   readonly #options: LinksOptions;
   readonly #links = new Map<string, Link>();
-  /** With those that end once nothing is on them any more. */
+  /** All open links, including retired ones that are still draining. */
   readonly #open = new Set<Link>();
   readonly #dials = new Map<string, Promise<Link>>();
-  /** Dials that wait for their turn. */
+  /** Dials queued because of `maxDials`. */
   readonly #waiting: (() => void)[] = [];
   readonly #abort = new AbortController();
   #dialing = 0;
@@ -32,7 +32,7 @@ export class Links {
     this.#options = options;
   }
 
-  /** The connection to an address, if there is one that is in order. */
+  /** The link to an address, if there is a usable one. */
   get(address: string): Link | undefined {
     const link = this.#links.get(address);
     return link?.isGood === true ? link : undefined;
@@ -43,7 +43,7 @@ export class Links {
   }
 
   /**
-   * The connection to an address, made if need be; a suspected one too.
+   * Returns the open link to an address, even a suspected one, or dials a new one.
    * @throws {RaftError} `not_applied`
    */
   connect(address: string): Promise<Link> {
@@ -52,8 +52,7 @@ export class Links {
   }
 
   /**
-   * A new connection to an address that may lead to another node this time. Once it is there, the former one gets no more calls,
-   * and ends with the last that it has.
+   * Dials a new connection, which may reach a different node. Once it is established, the previous link is retired.
    * @throws {RaftError} `not_applied`
    */
   renew(address: string): Promise<Link> {
@@ -90,7 +89,7 @@ export class Links {
     }
   }
 
-  /** Gives up in time, whatever the transport does; a connection that comes too late is closed. */
+  /** Times out even if the transport hangs. A connection that is established too late is closed. */
   #dial(address: string): Promise<ClientConnection> {
     const { transport, clock, connectTimeout } = this.#options;
     const controller = new AbortController();
@@ -127,14 +126,14 @@ export class Links {
     });
   }
 
-  /** Ends all connections, and those that are being made. */
+  /** Closes all connections and aborts all dials. */
   async close(): Promise<void> {
     this.#abort.abort();
     await Promise.all([...this.#open].map((link) => link.close()));
   }
 }
 
-/** Nothing was sent on a connection that was not made. */
+/** A failed dial has sent nothing, so its outcome is `not_applied`. */
 function notApplied(error: RaftError): RaftError {
   if (error.outcome === 'not_applied') return error;
   return new RaftError(error.code, error.message, { retryable: error.retryable, cause: error });

@@ -10,32 +10,32 @@ import { send } from './send.js';
 
 type NodeCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff'>;
 
-/** A node that does not have what is asked for says nothing of the others. */
+/** Errors that concern only one host: another may have the group or method. */
 const OF_THE_HOST: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND']);
 
-/** So many calls go to one node before the next one has its turn: what is asked together goes on its way together. */
+/** The number of consecutive calls that go to the same node, so that calls made together are sent together. */
 const RUN = 32;
 
 const NOBODY: readonly string[] = [];
 
-/** One way through the nodes, for one call. */
+/** One call's pass over the nodes. */
 interface Search {
   readonly call: Call;
   readonly onAnswer: ((link: Link) => void) | undefined;
-  /** The node whose turn it is; counted on and on. */
+  /** The position of the first node to try, modulo the number of addresses. */
   readonly from: number;
-  /** Those that have failed. */
+  /** The addresses that have failed. */
   asked: readonly string[];
-  /** No node that was asked can ever answer it. */
+  /** Whether all errors so far were non-retryable. */
   onlyHopeless: boolean;
 }
 
-/** Takes calls to nodes that need not lead. */
+/** Sends calls that any node can serve. */
 export class NodeCalls {
   readonly #options: NodeCallsOptions;
   readonly #links: Links;
   readonly #addresses: AddressBook;
-  /** Counts calls: nodes share the work. */
+  /** Counts calls, for round-robin load balancing. */
   #turn = 0;
 
   constructor(options: NodeCallsOptions, links: Links, addresses: AddressBook) {
@@ -44,12 +44,11 @@ export class NodeCalls {
     this.#addresses = addresses;
   }
 
-  /** Takes a call to any node. */
   dispatch(call: Call): void {
     this.askAnybody(call);
   }
 
-  /** Asks one node, once. */
+  /** Sends a call to one node, without retries. */
   askOnce(call: Call, address: string): void {
     this.#ask(call, address, (_call, _link, error) => {
       if (error !== undefined) call.reject(error);
@@ -57,8 +56,8 @@ export class NodeCalls {
   }
 
   /**
-   * Asks one node after the other, until one answers; those that are connected first.
-   * @param onAnswer is told which.
+   * Tries the nodes in turn, connected ones first, until one responds.
+   * @param onAnswer receives the link of that node.
    */
   askAnybody(call: Call, onAnswer?: (link: Link) => void): void {
     this.#askNext({ call, onAnswer, from: Math.floor(this.#turn++ / RUN), asked: NOBODY, onlyHopeless: true });
@@ -86,7 +85,7 @@ export class NodeCalls {
     this.#askNext(search);
   }
 
-  /** Undefined once all are asked. */
+  /** The next address to try. Undefined once all have been tried. */
   #nextOf({ from, asked }: Search): string | undefined {
     const { all } = this.#addresses;
     let other: string | undefined;
@@ -99,7 +98,7 @@ export class NodeCalls {
     return other;
   }
 
-  /** All have failed: they are asked again after a while, if that may help. */
+  /** After all nodes have failed, backs off and starts over, unless no error was retryable. */
   #pause({ call, onAnswer, onlyHopeless }: Search): void {
     const { clock } = this.#options;
     if (onlyHopeless && call.lastError !== undefined) {

@@ -26,25 +26,25 @@ export interface RaftClientOptions {
   /** Time to connect: 2,000. */
   readonly connectTimeout?: number;
   /**
-   * If a node owes answers and sends nothing for this long, the client asks other nodes who leads. After the same time
-   * again it gives the connection up: 1,000.
+   * If a node with outstanding calls sends nothing for this long, the client looks for the leader at other nodes.
+   * After the same time again it closes the connection: 1,000.
    */
   readonly silence?: number;
   /**
    * Shortest and longest pause before the client looks for the leader again, or repeats a refused call: 20 to 1,000.
    */
   readonly backoff?: Partial<BackoffOptions>;
-  /** Connections that may be in the making at once: 4. */
+  /** Concurrent connection attempts: 4. */
   readonly maxDials?: number;
-  /** Calls that may be with nodes at once: 4,096. Others wait for their turn. */
+  /** Calls in flight at once: 4,096. Further calls are queued. */
   readonly maxInFlight?: number;
   /**
-   * Service calls that may wait (`ServiceCallOptions.waits`), and streams, at once: 1,024. More of them fail at once.
+   * Concurrent streams and long-running service calls (`ServiceCallOptions.waits`): 1,024. Further ones fail at once.
    */
   readonly maxWaiting?: number;
-  /** Open calls: 65,536. More of them fail at once with `OverloadedError`. */
+  /** Pending calls: 65,536. Further calls fail at once with `OverloadedError`. */
   readonly maxPending?: number;
-  /** Bytes in the payloads of open calls: 256 MiB. The same happens beyond it. */
+  /** Payload bytes of pending calls: 256 MiB. Further calls fail at once with `OverloadedError`. */
   readonly maxPendingBytes?: number;
   /**
    * Whether writes go through a session, so that each is applied once, however often it is sent: true. Without a
@@ -121,7 +121,7 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
   return checked;
 }
 
-/** One that nobody can dial does no harm beside others. */
+/** Throws only if all endpoints are invalid: one valid endpoint is enough. */
 function checkAddresses(transport: ClientTransport, endpoints: readonly string[]): void {
   const problems: unknown[] = [];
   for (const endpoint of endpoints) {

@@ -1,30 +1,30 @@
 import { type Clock, ProtocolError, type Timer } from '@lolraft/raft-core';
 
-/** A lease of this client, as far as its signs of life are concerned. */
+/** What `KeepAlive` needs of a lease. */
 export interface KeptLease {
-  /** Milliseconds that it lives after a sign of life. */
+  /** Milliseconds that the lease lives after a keep-alive. */
   readonly ttl: number;
-  /** It lives for `ttl` milliseconds after `sentAt`. */
+  /** Extends the lease to `ttl` milliseconds after `sentAt`. */
   prolong(sentAt: number, ttl: number): void;
-  /** There is no such lease any more. */
+  /** Called when the cluster reports that the lease no longer exists. */
   gone(): void;
-  /** Its sign of life has failed. */
+  /** Called when a keep-alive fails. */
   failed(error: unknown): void;
-  /** Looks at the clock, and ends if the lease may be over. */
+  /** Checks the clock, and ends the lease if it may have expired. */
   check(): boolean;
 }
 
-/** How the cluster is told. */
+/** Sends keep-alives to the cluster. */
 export interface SignsOfLife<L> {
-  /** Resolves with how long each of the leases lives, in milliseconds; 0: it is gone. */
+  /** Resolves with the TTL of each lease in milliseconds, or 0 if the lease no longer exists. */
   send(leases: readonly L[], timeout: number): Promise<readonly number[]>;
-  /** Leases that one call names at most. */
+  /** The maximum number of leases in one call. */
   readonly most: number;
 }
 
 interface Place<L> {
   readonly lease: L;
-  /** A third of its time to live. */
+  /** A third of the lease's TTL. */
   readonly interval: number;
   due: number;
 }
@@ -32,8 +32,8 @@ interface Place<L> {
 const MAX_RETRY_PAUSE = 1_000;
 
 /**
- * Gives signs of life of all leases of a client: of each after a third of its time to live, in one call with those that are due soon. One
- * that fails is followed by another, until the lease ends.
+ * Renews each lease of a client after a third of its TTL, batched with the leases that are due soon. A failed
+ * keep-alive is retried until the lease ends.
  */
 export class KeepAlive<L extends KeptLease> {
   readonly #clock: Clock;
@@ -50,7 +50,7 @@ export class KeepAlive<L extends KeptLease> {
     return this.#places.size;
   }
 
-  /** `sentAt`: when the lease's first sign of life was sent. */
+  /** @param sentAt when the lease's first keep-alive was sent. */
   add(lease: L, sentAt: number): void {
     const interval = lease.ttl / 3;
     this.#places.set(lease, { lease, interval, due: sentAt + interval });
@@ -62,7 +62,7 @@ export class KeepAlive<L extends KeptLease> {
     if (this.#places.size === 0) this.#stop();
   }
 
-  /** Asks at once whether it lives. */
+  /** Sends the lease's next keep-alive immediately. */
   hurry(lease: L): void {
     const place = this.#places.get(lease);
     if (place === undefined) return;
@@ -89,7 +89,7 @@ export class KeepAlive<L extends KeptLease> {
   }
 
   #fire(): void {
-    // After a pause this timer may come before those of the leases: what is over is said before anything else.
+    // After a process pause this timer may fire before the leases' own timers. Report expired leases first.
     for (const { lease } of [...this.#places.values()]) lease.check();
     const now = this.#clock.now();
     const due = [...this.#places.values()].filter((place) => place.due <= now);
@@ -113,7 +113,7 @@ export class KeepAlive<L extends KeptLease> {
         timeout,
       );
       if (ttls.length !== places.length)
-        throw new ProtocolError(`signs of life of ${places.length} leases were answered for ${ttls.length}`);
+        throw new ProtocolError(`a keep-alive for ${places.length} leases returned ${ttls.length} results`);
       for (const [i, { lease }] of places.entries()) {
         const ttl = ttls[i] ?? 0;
         if (ttl === 0) lease.gone();

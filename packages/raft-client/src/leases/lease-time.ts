@@ -1,28 +1,27 @@
 /**
- * Of a lease's time to live, the part that its client does not use: the leader counts by a clock of its own, and the two may differ in
- * rate by this much.
+ * The fraction of a lease's TTL that the client leaves unused, to allow for drift between its clock and the leader's.
  */
 export const DRIFT_MARGIN = 1 / 50;
 
 /**
- * Until when a lease may be taken for alive, by the monotonic clock of its client. The leader counts from when it heard of the client, and the
- * client from when it began to say so, which was earlier: so it is over here first.
+ * How long a lease can be relied on, by the client's monotonic clock. The client counts from sending a keep-alive and
+ * the leader from receiving it, so the lease expires on the client first.
  */
 export class LeaseTime {
   #until: number;
 
-  /** `ttl` milliseconds were granted to what was sent at `sentAt`. */
+  /** The request sent at `sentAt` was granted `ttl` milliseconds. */
   constructor(sentAt: number, ttl: number) {
     this.#until = endOf(sentAt, ttl);
   }
 
-  /** When it is over: from then on, nothing that depends on it may be taken for granted. */
+  /** The expiry time. From then on, nothing may rely on the lease. */
   get until(): number {
     return this.#until;
   }
 
   extend(sentAt: number, ttl: number): void {
-    // Answers may come out of order.
+    // Responses may arrive out of order.
     this.#until = Math.max(this.#until, endOf(sentAt, ttl));
   }
 
