@@ -43,21 +43,25 @@ import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from
 import { Sessions } from './sessions.js';
 import { wholeSnapshot } from './whole-snapshot.js';
 
-/** Milliseconds between two looks whether a follower has caught up. */
+/** The polling interval while waiting for a follower to catch up. */
 const CATCH_UP_POLL = 20;
 
 export interface WriteOptions extends CallerOptions {
   /**
-   * It does no harm to apply this command twice. So it needs no session, and is sent again even if an attempt may have
-   * been applied.
+   * The command is safe to apply twice. It then needs no session, and is retried even if an attempt may have been
+   * applied.
    */
   readonly idempotent?: boolean;
 }
 
-/** The write has its number in a session that you have opened by `operateSession`. However often you send it, it is applied once. */
+/**
+ * Numbers the write in a session that you opened with `operateSession`. It is applied once, however often you send it.
+ */
 export type NumberedOptions = CallerOptions & { readonly place: SessionNumber };
 
-/** A command of a session. Numbers begin at 1, and the next command comes after the answer to the one before. */
+/**
+ * Identifies a command in a session. Sequences start at 1. Send a command only after the response to the previous one.
+ */
 export interface SessionNumber {
   readonly session: number;
   readonly sequence: number;
@@ -76,7 +80,7 @@ export interface WatchOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The write is done once it is committed. There is no answer of the app. */
+/** Resolves the write once it is committed, without the app's response. */
 export type CommitOptions = WriteOptions & { readonly acknowledge: 'commit' };
 
 /** A committed write. It may not be applied yet. */
@@ -85,25 +89,25 @@ export interface Committed {
   readonly value: undefined;
 }
 
-/** An answer of the app, and the index in the log at which it was applied or read. */
+/** The app's response, and the log index at which the command was applied or the query was read. */
 export interface Answer {
   readonly index: number;
   readonly value: Uint8Array;
 }
 
-/** Who hears of the end of a write or a read. */
+/** Receives the result of a write or a read. */
 export type AnswerEnd = CallEnd<Answer, { readonly payload: Uint8Array }>;
 
 /**
- * Calls a Raft group. It finds the leader and follows it. Every call settles: with its answer, or with an error whose
- * `outcome` says whether a write may have been applied.
+ * A client of one Raft group. It finds the leader and follows leader changes. Every call settles: with its response,
+ * or with an error whose `outcome` says whether a write may have been applied.
  *
- * Until its deadline, a call is tried again if it had no effect, and a read after any failure. Writes go through a
- * session, so they are tried again too, and each is applied once. Without a session (`session: false`), a write that
- * may have been applied is not sent again, unless you mark it as idempotent.
+ * Until its deadline, a call is retried if it had no effect, and a read after any transient failure. Writes go through
+ * a session, so they are retried too, and each is applied once. Without a session (`session: false`), a write that may
+ * have been applied is not retried, unless you mark it as idempotent.
  *
- * Calls are sent in the order in which you make them, many at a time, over one connection to the leader. Calls of one
- * turn of the event loop are sent together.
+ * Calls are pipelined over one connection to the leader, in the order in which you make them. Calls made in one turn
+ * of the event loop are sent together.
  */
 export class RaftClient implements AsyncDisposable {
   readonly #options: CheckedOptions;
@@ -114,11 +118,14 @@ export class RaftClient implements AsyncDisposable {
   readonly #leader: LeaderCalls;
   readonly #nodes: NodeCalls;
   readonly #sessions: Sessions;
-  /** Calls to the leader that may wait there. */
+  /** Long-running calls to the leader, which have their own concurrency limit. */
   readonly #patient: LeaderCalls;
   readonly #services: ServiceCalls;
   #closing: Promise<void> | undefined;
-  /** @internal Called repeatedly while calls wait for a leader. A layer above may know another way: see `withdraw`. */
+  /**
+   * @internal Called repeatedly while calls wait for a leader, so that a higher layer can reroute them with
+   * `withdraw`.
+   */
   onLeaderless: (() => void) | undefined;
 
   /**
@@ -172,7 +179,7 @@ export class RaftClient implements AsyncDisposable {
     });
   }
 
-  /** Addresses of nodes: first those that you gave, then those that the client has learned. */
+  /** The node addresses: first the configured ones, then those that the client has learned. */
   get addresses(): readonly string[] {
     return this.#addresses.all;
   }
@@ -188,9 +195,9 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Writes a command, and resolves with the answer of the app. With `acknowledge: 'commit'` it resolves earlier, with
-   * the index alone. To see such a write, make a `local` read with this index as `minIndex`. The payload is copied
-   * before this returns.
+   * Writes a command, and resolves with the app's response. With `acknowledge: 'commit'` it resolves earlier, with the
+   * index alone. To see such a write, make a `local` read with this index as `minIndex`. The payload is copied before
+   * this returns.
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
   write(payload: Uint8Array, options?: WriteOptions & { readonly acknowledge?: 'apply' }): Promise<Answer>;
@@ -206,7 +213,7 @@ export class RaftClient implements AsyncDisposable {
     });
   }
 
-  /** As `write`, for a layer above that makes a promise of its own: one is enough for a call. */
+  /** Like `write`, but with callbacks. Saves a promise for a wrapper that creates its own. */
   writeThen(payload: Uint8Array, options: AnyWriteOptions = {}, end: AnswerEnd): void {
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'apply', place);
@@ -214,17 +221,17 @@ export class RaftClient implements AsyncDisposable {
     const inSession = this.#options.session && !repeatable;
     this.#search.keepUp();
     const dispatcher = inSession ? this.#sessions : this.#leader;
-    // A write that is applied has a value, or is misanswered.
+    // The cast is safe: `Call` rejects the response to an applied write if it has no value.
     const applied = end as CallEnd<WriteResponse, WriteRequest>;
     this.#calls.begin<WriteRequest>(request, options, inSession || repeatable, dispatcher, applied);
   }
 
-  /** Without a session: that one of its commands is committed does not say yet that it will be applied. */
+  /** Bypasses the client's session: a session command that is committed may still be rejected when it is applied. */
   async #commit(payload: Uint8Array, options: AnyWriteOptions): Promise<Committed> {
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'commit', place);
     const response = await this.#toLeader(request, options, idempotent || place !== undefined);
-    // A node that does not know of commits answers what it has applied.
+    // A node that does not support `acknowledge: 'commit'` also returns a value. Drop it.
     return { index: response.index, value: undefined };
   }
 
@@ -235,9 +242,9 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Opens, keeps or closes a session for a caller who numbers commands itself, and may send them again from elsewhere. For all others, `write` has a
-   * session of its own.
-   * @throws {SessionExpiredError} if it is gone.
+   * Opens, keeps alive or closes a session, for a caller that numbers its own commands and may resend them from
+   * elsewhere. Other callers do not need this: `write` manages its own session.
+   * @throws {SessionExpiredError} if the session no longer exists.
    */
   async operateSession(operation: SessionOperation, session = 0, options: CallerOptions = {}): Promise<SessionTerms> {
     const request = { type: 'session', group: this.#options.group, operation, session, acknowledged: 0 } as const;
@@ -256,7 +263,7 @@ export class RaftClient implements AsyncDisposable {
     );
   }
 
-  /** As `read`, and otherwise as `writeThen`. */
+  /** Like `read`, but with callbacks. See `writeThen`. */
   readThen(payload: Uint8Array, options: ReadOptions = {}, end: AnswerEnd): void {
     const given = options.level ?? 'linearizable';
     const level: ReadLevel =
@@ -280,8 +287,8 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Calls a method that answers with a stream. The stream comes from one node. It ends with an error if that node fails
-   * or does not lead any more; call again to go on. The client itself tries again only until the first item has come.
+   * Calls a server-streaming method. The stream comes from one node, and ends with an error if that node fails or
+   * loses leadership. Call again to continue. The client itself retries only until the first item has arrived.
    * @throws as `call`.
    */
   stream(
@@ -290,18 +297,18 @@ export class RaftClient implements AsyncDisposable {
     payload: Uint8Array,
     options: ServiceStreamOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    // It begins when it is read.
+    // Copy now: the stream starts only when it is first read.
     return this.#services.stream(copyRequest({ type: 'invokeStream', service, method, payload }), options);
   }
 
   /**
-   * Calls a method that streams both ways: sends `messages`, and brings the answers. Both go on at the same time, and either may end first. The
-   * call begins when its answers are read. It comes from one node, like a stream. The client itself tries again only until the node has taken the
-   * first message.
+   * Calls a duplex method: sends `messages` and yields the responses. Both directions run concurrently, and either may
+   * end first. The call starts when its responses are first read, and stays with one node. The client itself retries
+   * only until the node has requested the first message.
    *
-   * If you leave the loop, the call ends on both sides, and `messages` are put away. `messages` are asked for the next one only if the node has room
-   * for it. What they throw ends the call, and is thrown here.
-   * @throws as `call`. `MethodNotFoundError` also if the node's build is older than such calls.
+   * Leaving the loop ends the call on both sides and closes the iterator of `messages`. That iterator is subject to
+   * the node's backpressure. If it throws, the call ends and the error is rethrown here.
+   * @throws as `call`. Also `MethodNotFoundError` if the node's version predates duplex calls.
    */
   duplex(
     service: string,
@@ -313,8 +320,8 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * The status of the node at `endpoint`, or of the leader if you name none. A node that you name is asked once.
-   * @throws {RaftError} `UnavailableError` if it does not answer.
+   * The status of the node at `endpoint`, by default the leader. A request to an explicit endpoint is not retried.
+   * @throws {RaftError} `UnavailableError` if the node does not respond.
    */
   async status(endpoint?: string, options: CallerOptions = {}): Promise<NodeStatus> {
     const request = { type: 'status', group: this.#options.group } as const;
@@ -376,7 +383,7 @@ export class RaftClient implements AsyncDisposable {
     const isOfGroup = [...settings.keys()].some((name) => name.startsWith(GROUP_PREFIX));
     const wanted = { type: 'tune', group: this.#options.group, settings } as const;
     const request = expected === undefined ? wanted : { ...wanted, expected };
-    // What a leader was asked is not asked of the next one, which was not meant, or may find it done already.
+    // Do not repeat a change at the next leader: it is not the intended node, or the change may already be made.
     const response =
       (node === undefined || isOfGroup) && settings.size > 0
         ? await this.#toLeader(request, options, false)
@@ -430,9 +437,9 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Makes the node at `endpoint` take a snapshot of all that it has applied. Without `endpoint`: the leader. Resolves
-   * when the snapshot is stored. A large state takes long, so give a `timeout` to match. If you give up, the node goes
-   * on. To ask again does no harm.
+   * Makes the node at `endpoint`, by default the leader, take a snapshot of its applied state. Resolves when the
+   * snapshot is stored. A large state takes long, so set `timeout` to match. The node continues if you abort. Safe to
+   * retry.
    * @throws {RaftError}
    */
   async takeSnapshot(endpoint?: string, options: CallerOptions = {}): Promise<TakenSnapshot> {
@@ -442,9 +449,9 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * The newest snapshot of the node at `endpoint`, as the bytes of a file that a new cluster can start from. If the
-   * connection breaks, this throws. Begin again then: it may be another snapshot.
-   * @throws {RaftError} `ProtocolError` if the parts are not one whole snapshot.
+   * Streams the newest snapshot of the node at `endpoint`, as a file that a new cluster can start from. Throws if the
+   * connection breaks. Restart from the beginning then, because the newest snapshot may have changed.
+   * @throws {RaftError} `ProtocolError` if the parts do not form one complete snapshot.
    */
   async *readSnapshot(
     endpoint: string,
@@ -466,7 +473,7 @@ export class RaftClient implements AsyncDisposable {
     yield* link.stream(request, signal === undefined ? {} : { signal });
   }
 
-  /** A call that may be repeated: once to the node at `endpoint`, or to whoever leads. */
+  /** Sends an idempotent request: once to `endpoint`, or with retries to the leader if there is no endpoint. */
   #toNode<T extends ServiceRequest>(
     request: T,
     endpoint: string | undefined,

@@ -1,10 +1,10 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
 
 /**
- * What to do after an attempt has failed:
- * - `fail`: tell the caller.
- * - `again`: the same node can take it after a moment.
- * - `elsewhere`: find out who leads, and send it there.
+ * What to do after a failed attempt:
+ * - `fail`: report the error to the caller.
+ * - `again`: retry at the same node after a backoff.
+ * - `elsewhere`: find the leader, and retry there.
  */
 export type Decision = 'fail' | 'again' | 'elsewhere';
 
@@ -17,8 +17,7 @@ const AGAIN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * May go better another time, and whether to try is for people to say: each attempt costs the cluster something, and what an
- * attempt has done already stays done.
+ * Errors whose retry is left to the operator: each attempt is costly for the cluster, and its partial effects remain.
  */
 const FOR_PEOPLE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['LEARNER_BEHIND', 'TRANSFER_FAILED']);
 
@@ -45,7 +44,7 @@ export function decide(error: RaftError, repeatable: boolean): Decision {
   if (error.outcome === 'unknown' && !repeatable) return 'fail';
   if (FOR_PEOPLE.has(error.code)) return 'fail';
   if (AGAIN.has(error.code)) return 'again';
-  // Of whoever leads on: an app that does not says so as `NotLeaderError`.
+  // The node is still the leader: otherwise the app would have thrown `NotLeaderError`.
   if (error.code === 'APP_ERROR') return error.retryable ? 'again' : 'fail';
   return error.retryable || isOfTheNode(error) ? 'elsewhere' : 'fail';
 }

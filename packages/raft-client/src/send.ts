@@ -17,9 +17,8 @@ function callOptions(
   { clock, attemptTimeout }: { readonly clock: Clock; readonly attemptTimeout: number },
 ): CallOptions {
   const remaining = Math.max(1, deadline - clock.now());
-  // A snapshot is taken once, and takes what it takes: to ask again would not make it faster.
-  // Nor would a method of the app: how long that takes is its own affair.
-  // Nor is a write in a session: it is sent again if its connection breaks or its leader is gone, and only there.
+  // `attemptTimeout` does not apply to snapshots and service methods, which may take long and gain nothing from a
+  // retry. Nor does it apply to session writes, which are resent if the connection or the leader is lost.
   const isQuick = repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
   const timeout = isQuick ? Math.min(remaining, attemptTimeout) : remaining;
   if (signal === undefined && traceparent === undefined) return { timeout };

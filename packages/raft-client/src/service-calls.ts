@@ -31,24 +31,24 @@ import type { LeaderRequest } from './stand-in.js';
 /** The node that a service call goes to, and how often it is tried. */
 export interface ServiceCallOptions extends CallerOptions {
   /**
-   * True (default): ask the leader, or a node that is connected with it if the leader cannot be dialled. False: ask one
-   * node after the other until one answers.
+   * True (default): call the leader or, if it cannot be dialled, a node that is connected to it. False: try the nodes
+   * in turn until one responds.
    */
   readonly leader?: boolean;
-  /** Address of the one node to ask. It is asked once, whether it leads or not. */
+  /** The address of the one node to call, leader or not. The call is not retried. */
   readonly node?: string;
-  /**
-   * It does no harm to do this twice, so it is tried again even if an attempt may have had an effect. Default: false.
-   */
+  /** The call is safe to repeat, so it is retried even if an attempt may have had an effect. Default: false. */
   readonly idempotent?: boolean;
   /**
-   * The answer may take very long, such as that to a request for a lock. Such calls do not count against `maxInFlight`,
-   * so they do not hold up others. `maxWaiting` limits them. Default: false.
+   * The call may block for a long time, as when acquiring a lock. Such calls count against `maxWaiting` instead of
+   * `maxInFlight`, so they do not hold up others. Default: false.
    */
   readonly waits?: boolean;
 }
 
-/** `timeout` is for the whole stream; by default it has none. Its first item has as much time as a call. */
+/**
+ * `timeout` covers the entire stream, and is unlimited by default. Finding a node is limited by the client's timeout.
+ */
 export type ServiceStreamOptions = Omit<ServiceCallOptions, 'waits'>;
 
 interface Opening {
@@ -63,9 +63,9 @@ interface Parts {
   readonly addresses: AddressBook;
   readonly nodes: NodeCalls;
   readonly calls: Calls;
-  /** Takes calls to the leader that are answered soon. */
+  /** Sends ordinary calls to the leader. */
   readonly prompt: LeaderCalls;
-  /** Those that may wait there. */
+  /** Sends long-running calls to the leader. */
   readonly patient: LeaderCalls;
 }
 
@@ -77,7 +77,7 @@ type ServiceCallsOptions = Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' 
 export class ServiceCalls {
   readonly #options: ServiceCallsOptions;
   readonly #parts: Parts;
-  /** Calls that may wait, and streams. */
+  /** The number of open streams and long-running calls. */
   #waiting = 0;
   #closed = false;
   readonly #pauses = new Set<() => void>();
@@ -102,7 +102,7 @@ export class ServiceCalls {
     }
   }
 
-  /** @returns what gives the place back. */
+  /** Takes one of the `maxWaiting` slots. @returns a function that releases it. */
   #enter(): () => void {
     const { maxWaiting } = this.#options;
     if (this.#waiting >= maxWaiting)
@@ -145,8 +145,8 @@ export class ServiceCalls {
   }
 
   /**
-   * One that has not brought anything yet begins again elsewhere, unless some of what its caller gave is gone; after that it is its reader's to say
-   * where it goes on.
+   * Retries only until the first item has arrived or the first outgoing message was consumed. After that, only the
+   * reader knows where to resume.
    */
   async *#stream(
     { request, begin }: Opening,
@@ -164,7 +164,7 @@ export class ServiceCalls {
       try {
         const left = end === Infinity ? undefined : { timeout: end - clock.now() };
         for await (const item of begin(link, { ...caller, ...left })) {
-          if (item.type !== 'invokeItem') throw new InternalError('a stream of a service brought something else');
+          if (item.type !== 'invokeItem') throw new InternalError('unexpected item in a service stream');
           hasBegun = true;
           yield item.bytes;
         }
@@ -190,7 +190,7 @@ export class ServiceCalls {
     if (hint !== undefined) addresses.learn(hint);
   }
 
-  /** Where a stream is to come from. @param ofLeader its method, if it is meant for the leader. */
+  /** Finds the link for a stream. @param ofLeader the stream's method, if it must go to the leader. */
   async #link(node: string | undefined, ofLeader: LeaderRequest | undefined, caller: CallerOptions): Promise<Link> {
     const { calls, links, nodes, search, prompt } = this.#parts;
     if (caller.signal?.aborted === true) throw new AbortedError('not_applied', caller.signal.reason);
@@ -204,7 +204,7 @@ export class ServiceCalls {
       if (answered !== undefined) return answered;
     } else {
       search.keepUp();
-      // Whoever answers this leads, or stands in for the leader.
+      // The node that responds is the leader or its stand-in.
       await calls.make(request, caller, true, prompt.as(ofLeader));
       const link = search.leader ?? search.standInFor(ofLeader);
       if (link !== undefined) return link;

@@ -2,24 +2,24 @@ import type { SessionTerms, WriteRequest } from '@lolraft/raft-core';
 
 const TIDY_AT_LEAST = 1024;
 
-/** A write that has a place in a session. */
+/** A write that holds a sequence number in a session. */
 interface SessionCall {
-  /** Ends a pause before its next attempt, if it is in one. */
+  /** Cuts short the backoff before the next attempt, if any. */
   hurry(): void;
 }
 
 /**
- * One session with the cluster, as its client keeps count of it: which sequence numbers are under way. The oldest of them tells the
- * cluster what it may forget, so each attempt tells it anew.
+ * The client's side of a session: tracks the pending sequence numbers. Every attempt reports the oldest of them, so
+ * that the cluster can discard earlier responses.
  */
 export class Session {
   readonly id: number;
   #terms: Pick<SessionTerms, 'ttl' | 'window'>;
-  /** No number below it is under way. */
+  /** No lower sequence number is pending. */
   #oldest = 1;
   /**
-   * Those under way, from the oldest on, behind `#gone` places that are not used any more. Not a `Map`, whose old tables keep each other in
-   * memory, with their calls, if entries come and go all the time.
+   * The pending writes, oldest first, starting at position `#gone`. Not a `Map`: under constant churn its old hash
+   * tables keep each other, and their calls, in memory.
    */
   #open: (SessionCall | undefined)[] = [];
   #gone = 0;
@@ -33,17 +33,17 @@ export class Session {
     this.#onEnd = onEnd;
   }
 
-  /** Milliseconds of log time that it lasts in silence. */
+  /** Milliseconds of log time after which an idle session expires. */
   get ttl(): number {
     return this.#terms.ttl;
   }
 
-  /** As the cluster said last. */
+  /** Adopts the limits that the cluster last reported. */
   set terms(terms: Pick<SessionTerms, 'ttl' | 'window'>) {
     this.#terms = terms;
   }
 
-  /** The cluster has refused a write because of its window, which is another one by now. */
+  /** Adopts the window that the cluster reported when it refused a write. */
   set window(window: number) {
     this.#terms = { ...this.#terms, window };
   }
@@ -58,20 +58,20 @@ export class Session {
     return this.#oldest - 1;
   }
 
-  /** Whether any write began since this was asked last. */
+  /** Whether any write began since the last call of this method. */
   takeUsed(): boolean {
     const isUsed = this.#isUsed;
     this.#isUsed = false;
     return isUsed;
   }
 
-  /** @returns the number of the write. */
+  /** @returns the write's sequence number. */
   begin(call: SessionCall): number {
     this.#isUsed = true;
     return this.#oldest + this.#open.push(call) - 1 - this.#gone;
   }
 
-  /** Whatever became of it, its writer does not ask again. */
+  /** Releases a sequence number. Whatever its outcome, the write is not sent again under that number. */
   end(sequence: number): void {
     this.#open[sequence - this.#oldest + this.#gone] = undefined;
     if (sequence === this.#oldest) {
@@ -79,7 +79,7 @@ export class Session {
         this.#gone++;
         this.#oldest++;
       }
-      // The cluster takes the oldest one however crowded it is, and all others wait for it.
+      // The cluster accepts the oldest write even when it is short of capacity, and all others wait for it.
       this.#open[this.#gone]?.hurry();
       if (this.#gone >= TIDY_AT_LEAST && 2 * this.#gone >= this.#open.length) {
         this.#open = this.#open.slice(this.#gone);
@@ -89,7 +89,7 @@ export class Session {
     this.#onEnd();
   }
 
-  /** The write as it is sent now. */
+  /** Adds the session id, the sequence number and the current window to a write. */
   stamp({ type, group, payload, acknowledge = 'apply' }: WriteRequest, sequence: number): WriteRequest {
     return { type, group, session: this.id, sequence, window: sequence - this.floor, payload, acknowledge };
   }

@@ -15,21 +15,21 @@ import type { LeaderCalls } from './leader-calls.js';
 import { asRaftError, type Link } from './link.js';
 import { Session } from './session.js';
 
-/** Milliseconds that the end of a client waits for the end of its session: if nobody answers, it expires. */
+/** How long a closing client waits for its session to close. Without a response, the session is left to expire. */
 const PARTING_TIME = 500;
-/** A session is kept when nothing was written for this part of its time. */
+/** A keep-alive is sent after this fraction of the session's TTL without a write. */
 const KEEP_PART = 1 / 3;
 
 export interface SessionsOptions {
   readonly clock: Clock;
   readonly group: GroupId;
-  /** Milliseconds that one attempt to open a session takes at most, with all its tries. */
+  /** Milliseconds that one call to open a session may take, including retries. */
   readonly timeout: number;
 }
 
 /**
- * Gives each write a place in a session, so that it is applied once however often it is sent. A session is opened with the first write, shared by
- * all, kept while the client lives, and replaced by another if it is gone.
+ * Gives each write a sequence number in a session, so that it is applied once however often it is sent. All writes
+ * share one session. It is opened on the first write, kept alive until the client closes, and replaced if it expires.
  */
 export class Sessions {
   readonly #options: SessionsOptions;
@@ -40,7 +40,7 @@ export class Sessions {
   #opening: Call | undefined;
   #isOpening = false;
   #keeping: Timer | undefined;
-  /** Writes had to wait for the window since the session was kept last: it may be larger by now. */
+  /** Whether the window has filled up since the last keep-alive. The next one then checks whether it has grown. */
   #wasFull = false;
   #stopped = false;
 
@@ -50,12 +50,12 @@ export class Sessions {
     this.#leader = leader;
   }
 
-  /** Why no session is open, if one is wanted and that is known. */
+  /** The last error of the pending call to open a session. */
   get trouble(): RaftError | undefined {
     return this.#opening?.lastError;
   }
 
-  /** Takes a write. */
+  /** Queues a write. */
   dispatch(call: Call): void {
     this.#queue.add(call);
     this.#pump();
@@ -80,8 +80,8 @@ export class Sessions {
   }
 
   /**
-   * The session of a call is gone. A call of which no earlier attempt can have been applied goes on in another session; what has become of the
-   * others, nobody knows.
+   * Handles a call whose session has expired. The call moves to a new session, unless an earlier attempt may have been
+   * applied. In that case it fails, and its outcome is unknown.
    */
   expired(call: Call, error: RaftError): void {
     if (call.session === this.#current) this.#lose();
@@ -117,7 +117,7 @@ export class Sessions {
         const error = asRaftError(thrown);
         this.#isOpening = false;
         this.#opening = undefined;
-        // Those that wait have deadlines of their own.
+        // Try again: the queued writes have their own deadlines.
         if (error.code === 'DEADLINE_EXCEEDED') this.#pump();
         else for (const call of this.#queue.drain()) call.reject(notSent(error));
       },
@@ -160,13 +160,15 @@ export class Sessions {
       },
       (thrown: unknown) => {
         const error = asRaftError(thrown);
-        // Anything else is tried again when its time comes.
+        // After any other error, the next keep-alive is the retry.
         if (error.code === 'SESSION_EXPIRED' && session === this.#current) this.#lose();
       },
     );
   }
 
-  /** Ends the session at `leader`, if there are both; waits for that a little. Nothing is dispatched after it. */
+  /**
+   * Stops dispatching. If there is a session and a `leader`, closes the session and waits briefly for the response.
+   */
   close(leader: Link | undefined): Promise<void> {
     this.#stopped = true;
     const session = this.#current;
@@ -185,7 +187,7 @@ export class Sessions {
   }
 }
 
-/** The same failure for a write that was never sent. */
+/** Converts an error to `not_applied`, for a write that was never sent. */
 function notSent(error: RaftError): RaftError {
   if (error.outcome === 'not_applied') return error;
   const { code, message, retryable } = error;

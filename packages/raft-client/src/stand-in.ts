@@ -1,7 +1,7 @@
 import type { Clock, InvokeRequest, NodeStatus, ServiceRequest } from '@lolraft/raft-core';
 import type { Link } from './link.js';
 
-/** What a node passes on to the leader, if it is told to (`forward`). */
+/** The request types that a node with the `forward` option forwards to the leader. */
 const PASSED_ON: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequest['type']>([
   'write',
   'session',
@@ -10,10 +10,10 @@ const PASSED_ON: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequest['t
 ]);
 /** Stands for all types of `PASSED_ON`: a node forwards all of them or none. */
 const FORWARDED = '';
-/** Milliseconds until somebody is asked again to pass calls on, after a node has refused to. */
+/** How long after a refusal a kind of request is not sent to a stand-in. */
 const REFUSAL_TIME = 3_000;
 
-/** As much of a request as decides whether the stand-in may get it. */
+/** The parts of a request that decide whether the stand-in may receive it. */
 export type LeaderRequest = Pick<InvokeRequest, 'type' | 'service' | 'method'> | { readonly type: OtherType };
 type OtherType = Exclude<ServiceRequest['type'], 'invoke'>;
 
@@ -24,17 +24,17 @@ function kindOf(request: LeaderRequest): string | undefined {
 }
 
 /**
- * The node that takes calls in place of a leader whose own address is out of reach, as names of a cluster are outside of it: one that
- * is connected with the leader. It answers reads by itself, and passes writes on if it is told to.
- * Each method of a service is tried there too: the node may serve it, forward it, or refuse it.
+ * Chooses a stand-in: a node that is connected to the leader, and takes calls while the client cannot dial the
+ * leader's address, such as a cluster-internal name. The stand-in serves reads itself, and forwards writes if
+ * configured to. Service methods are tried there too: the node may serve, forward or refuse each.
  */
 export class StandIn {
   readonly #clock: Clock;
   /** Addresses that could not be dialled the last time. */
   readonly #outOfReach = new Set<string>();
-  /** Nodes that are connected with the leader, and its address, as far as this search knows. */
+  /** Maps the nodes that this search found connected to the leader to the leader's address. */
   readonly #candidates = new Map<Link, string>();
-  /** When a node refused each kind of request: the others are set up alike. */
+  /** When each kind of request was last refused. All nodes are assumed to be configured alike. */
   readonly #refusedAt = new Map<string, number>();
   #link: Link | undefined;
 
@@ -46,12 +46,12 @@ export class StandIn {
     return this.#link?.isGood === true;
   }
 
-  /** Whether somebody is connected with a leader that cannot be dialled from here. */
+  /** Whether some node is connected to a leader that this client cannot dial. */
   get isNeeded(): boolean {
     return [...this.#candidates.values()].some((leader) => this.#outOfReach.has(leader));
   }
 
-  /** Where a request can go that is meant for the leader. */
+  /** The stand-in's link, if it can take `request`. */
   for(request: LeaderRequest): Link | undefined {
     const link = this.#link;
     if (link?.isGood !== true) return undefined;
@@ -60,7 +60,7 @@ export class StandIn {
     return kind === undefined || this.#refusedAt.has(kind) ? undefined : link;
   }
 
-  /** A node knows who leads, and did not pass a call on. @returns whether it was asked to as the stand-in. */
+  /** Records that a node redirected a request instead of forwarding it. @returns whether the node is the stand-in. */
   refused(link: Link, request: LeaderRequest): boolean {
     const kind = kindOf(request);
     if (link !== this.#link || kind === undefined) return false;
@@ -68,7 +68,7 @@ export class StandIn {
     return true;
   }
 
-  /** A search begins, at these addresses. */
+  /** Resets the candidates for a new search over these addresses. */
   begin(addresses: readonly string[]): void {
     this.#candidates.clear();
     for (const address of this.#outOfReach) if (!addresses.includes(address)) this.#outOfReach.delete(address);
@@ -79,7 +79,7 @@ export class StandIn {
     else this.#outOfReach.add(address);
   }
 
-  /** What a node says that does not lead. */
+  /** Records the status of a node that is not the leader. */
   heard(link: Link, { leader, leaderAddress, peers }: NodeStatus): void {
     const isConnected = peers.some(({ id, connected }) => id === leader && connected);
     if (isConnected && leaderAddress !== undefined) this.#candidates.set(link, leaderAddress);
@@ -95,7 +95,7 @@ export class StandIn {
     return this.#link !== undefined;
   }
 
-  /** The leader is known, or this node is of no use any more. */
+  /** Stops using the stand-in, because the leader was found or `link` has failed. */
   dismiss(link = this.#link): void {
     if (this.#link === link) this.#link = undefined;
   }

@@ -1,9 +1,9 @@
 import { ProtocolError, type SnapshotPart, type StreamItem } from '@lolraft/raft-core';
 
 /**
- * Passes on the parts of one snapshot, and sees to it that they are all of it: somebody will keep them as a backup, and learn
- * only when it is needed what is missing.
- * @throws {ProtocolError} on a gap, a part of another snapshot, or an end that comes too early.
+ * Yields the parts of a snapshot and checks that they are complete. Otherwise a truncated backup would go unnoticed
+ * until it is needed.
+ * @throws {ProtocolError} on a gap, a part of another snapshot, or a premature end.
  */
 export async function* wholeSnapshot(
   items: AsyncIterable<StreamItem>,

@@ -1,9 +1,9 @@
 import { AbortedError } from '../model/errors.js';
 
 /**
- * The items of `source`, until `signal` fires. A step of the source that hangs is not waited for then, and the source is left as soon
- * as it comes to itself.
- * @param errorOf What is thrown then, for the signal's reason.
+ * Yields the items of `source` until `signal` aborts. On abort it closes the source without waiting for a pending
+ * `next`.
+ * @param errorOf Builds the error to throw from the abort reason.
  * @throws {AbortedError} by default.
  */
 export async function* abortable<T>(
@@ -13,9 +13,9 @@ export async function* abortable<T>(
 ): AsyncGenerator<T, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
   let isWaiting = false;
-  /** Ends the wait for the step that is under way. */
+  /** Rejects the wait for the pending `next`. */
   let leave = (): void => undefined;
-  // One for all steps: a listener costs more than most steps do.
+  // One listener for all items: adding a listener costs more than most items do.
   const onAbort = (): void => {
     leave();
   };

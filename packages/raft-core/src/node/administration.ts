@@ -11,13 +11,13 @@ import type { CallerOptions } from './call-options.js';
 import type { HostServices } from './host-services.js';
 
 export interface ChangeOptions extends CallerOptions {
-  /** Only if the configuration is still that of this index (see `NodeStatus.membership`). */
+  /** Makes the change only if the configuration still has this index (see `NodeStatus.membership`). */
   readonly expected?: number | undefined;
-  /** Takes a learner as soon as it knows that it is one, and takes no notice of voters that are not reached. By default false. */
+  /** Promotes a learner as soon as it knows that it is one, and ignores unreachable voters. Default: false. */
   readonly force?: boolean;
 }
 
-/** For what the members agree on. */
+/** Options for changing replicated group settings. */
 export type TuneOptions = Omit<ChangeOptions, 'force'>;
 
 /** The configuration of `index` is committed. */
@@ -40,10 +40,10 @@ interface PendingTransfer {
   target: NodeId | undefined;
 }
 
-/** A transfer whose caller names no timeout waits for so many of the longest election timeouts. */
+/** The default timeout of a transfer, as a multiple of the maximum election timeout. */
 const TRANSFER_TIMEOUTS = 5;
 
-/** Where members are to be from now on. */
+/** The member addresses that the changes introduce. */
 function addressesOf(changes: readonly ConfigurationChange[]): string[] {
   return changes.flatMap((change) => {
     if (change.type === 'replace') return change.by.address;
@@ -51,14 +51,14 @@ function addressesOf(changes: readonly ConfigurationChange[]): string[] {
   });
 }
 
-/** What a group gives to it. */
+/** What `Administration` needs of its group. */
 export interface AdministrationSite {
   readonly host: Pick<HostServices, 'clock' | 'checkAddress'>;
   readonly consensus: Consensus;
   step(input: Input): void;
 }
 
-/** Calls of administrators that one group has not settled: changes of membership and transfers of leadership. */
+/** A group's pending membership changes and leadership transfers. */
 export class Administration {
   readonly #site: AdministrationSite;
   /** The changes whose callers still wait. */
@@ -70,7 +70,7 @@ export class Administration {
     this.#site = site;
   }
 
-  /** A change of the configuration: of its members, or of what they agree on. */
+  /** Changes the configuration: its members or its replicated settings. */
   change(
     changes: readonly ConfigurationChange[],
     { expected, force = false, ...caller }: ChangeOptions,
@@ -78,7 +78,7 @@ export class Administration {
     const ended = endedBefore(caller);
     if (ended !== undefined) return Promise.reject(ended);
     return new Promise((resolve, reject) => {
-      // An id is spent once a member has had it, be it one that nobody ever reached.
+      // Check first: a member's id cannot be reused, even if the member was never reachable.
       for (const address of addressesOf(changes)) this.#site.host.checkAddress(address);
       const id = ++this.#calls;
       const { clock } = this.#site.host;
@@ -94,7 +94,7 @@ export class Administration {
     });
   }
 
-  /** Without a timeout of the caller's, it has one of its own: what has become of it is told by the next leader, and there may be none. */
+  /** Always has a timeout: the result is known only once there is a new leader, and there may never be one. */
   transfer(named: NodeId | undefined, { signal, timeout }: CallerOptions): Promise<TransferredLeadership> {
     const target = named && resolveMember(membersOf(this.#site.consensus.state.configuration), named);
     const caller = {
@@ -136,7 +136,7 @@ export class Administration {
     return call;
   }
 
-  /** Who leads now decides what has become of a transfer, be it this node again. */
+  /** Settles pending transfers by whether the new leader, which may be this node again, is their target. */
   leaderChanged(leader: NodeId | undefined, term: number): void {
     if (leader === undefined) return;
     for (const [id, { target, settle }] of [...this.#transfers]) {
@@ -146,7 +146,7 @@ export class Administration {
     }
   }
 
-  /** The group stops. */
+  /** Fails all pending calls when the group stops. */
   failAll(error: RaftError): void {
     for (const settle of this.#changes.values()) settle.reject(unknownOutcome(error));
     for (const { settle } of this.#transfers.values()) settle.reject(notApplied(error));

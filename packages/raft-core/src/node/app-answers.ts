@@ -4,8 +4,8 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
- * What an answer begins with that is an error: no UTF-8, so no JSON, and no protobuf message either. The rest is the code, a line
- * feed and the message.
+ * The prefix of an error response. It is not valid UTF-8, JSON or protobuf. The code, a line feed and the message
+ * follow.
  */
 const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app error\n')]);
 
@@ -15,7 +15,7 @@ const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app error\n')]);
  */
 const UNKNOWN_OUTCOME = '\uFEFF';
 
-/** An error of the app as the answer to a command: the same bytes on every replica. */
+/** Encodes an app error as a command's response. The bytes are the same on every replica. */
 export function encodeError({ appCode, message, outcome }: AppError): Uint8Array {
   const text = encoder.encode(`${outcome === 'unknown' ? UNKNOWN_OUTCOME : ''}${appCode}\n${message}`);
   const bytes = new Uint8Array(MARK.length + text.length);
@@ -24,7 +24,9 @@ export function encodeError({ appCode, message, outcome }: AppError): Uint8Array
   return bytes;
 }
 
-/** How many bytes of a response replicas compare. The message of an error is left out, because it may quote the engine. */
+/**
+ * The number of response bytes that replicas compare. Excludes an error's message, which may depend on the JS engine.
+ */
 export function comparedLength(response: Uint8Array): number {
   if (!isError(response)) return response.length;
   const codeEnd = response.indexOf(0x0a, MARK.length);
@@ -35,7 +37,7 @@ export function isError(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && MARK.every((byte, i) => bytes[i] === byte);
 }
 
-/** The answer to a command as it is. @throws {AppError} where it is one. */
+/** Returns a command's response unchanged. @throws {AppError} if the response encodes an error. */
 export function readAnswer(bytes: Uint8Array): Uint8Array {
   if (!isError(bytes)) return bytes;
   const [code = '', ...message] = decoder.decode(bytes.subarray(MARK.length)).split('\n');

@@ -7,13 +7,13 @@ import type { Applied, SessionTable } from '../sessions/session-table.js';
 import { judgeBatch, type JudgedBatch } from './judge-batch.js';
 import { SLICE_MS, stepUntil } from './steps.js';
 
-/** What the comparison of replicas sees of applying, and how it limits it. */
+/** The hooks by which replica comparison observes and limits the applier. */
 export interface ApplyObserver {
   /** While true, no batch is begun. The observer wakes the group when that ends. */
   readonly blocksApply: boolean;
   /** The part of a batch to apply at once. */
   limit(batch: EntryBatch): EntryBatch;
-  /** Steps that follow those of an app that works in steps, and take long work off `applied`. */
+  /** Extra steps after those of `applyInSteps`, which do slow work ahead of `applied`. */
   prepare(responses: readonly Uint8Array[]): Iterable<undefined>;
   /** Called while the app is idle, before any caller has its response. */
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void;
@@ -24,18 +24,18 @@ export interface ApplierSource {
   readonly clock: Clock;
   readonly maxApplyBytes: number;
   readonly comparison?: ApplyObserver;
-  /** Committed entries from `from` to at most `to`: at once where they are cached, otherwise from storage. */
+  /** Committed entries from `from` to at most `to`. Synchronous if they are cached, otherwise read from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
-  /** The entries from `firstIndex` on were applied; one of `ends` is undefined where nobody can have asked for its entry. */
+  /** Reports the results of the entries from `firstIndex` on. An entry that cannot have a caller has `undefined`. */
   onApplied(firstIndex: number, ends: readonly (Applied | undefined)[]): void;
-  /** A batch was applied, and the app's state is at rest. */
+  /** Called after each batch, while the app is idle. */
   onBatch(batch: EntryBatch, commands: number, milliseconds: number): void;
-  /** Applying goes on when `run` is called again. */
+  /** Schedules another call of `run`. */
   again(): void;
   onFailed(error: AnyRaftError): void;
 }
 
-/** A batch that the app is in the middle of. */
+/** A partly applied batch. */
 interface Unfinished {
   readonly steps: Steps<readonly Uint8Array[]>;
   readonly firstCommand: number;
@@ -43,8 +43,8 @@ interface Unfinished {
 }
 
 /**
- * Feeds the app: committed entries in order, in batches, one at a time. An app that throws is not asked again: its group
- * stops with the entry's index.
+ * Applies committed entries to the app in order, one batch at a time. If the app throws, the group stops with the
+ * entry's index and the app is not called again.
  */
 export class Applier {
   readonly #source: ApplierSource;
@@ -52,7 +52,7 @@ export class Applier {
   #committed: number;
   /** Log time of the entry at `#applied`. */
   #time: number;
-  /** As of `#applied`, except while a batch is with the app. */
+  /** The sessions as of `#applied`, except while a batch is being applied. */
   #sessions: SessionTable;
   #busy = false;
   #held = false;
@@ -81,7 +81,7 @@ export class Applier {
     return this.#time;
   }
 
-  /** Whether the app is in the middle of a batch, or without a state, so that no query may look. */
+  /** Whether queries must wait, because a batch is in progress or the state is being replaced. */
   get busy(): boolean {
     return this.#busy || this.#replacing;
   }
@@ -94,7 +94,7 @@ export class Applier {
     return this.#held;
   }
 
-  /** Applies nothing more until `release`; resolves when the app is at rest, or its group has stopped. */
+  /** Pauses applying until `release`. Resolves when the app is idle or the group has stopped. */
   hold(): Promise<void> {
     this.#held = true;
     return this.idle();
@@ -109,7 +109,7 @@ export class Applier {
       : Promise.resolve();
   }
 
-  /** Whether it is held, and nothing is under way. */
+  /** Whether the applier is paused with no batch in progress. */
   get isAtRest(): boolean {
     return this.#held && !this.#busy;
   }
@@ -119,12 +119,12 @@ export class Applier {
     this.#source.again();
   }
 
-  /** The app has no state from here on, until `replaced` or for ever. Only while held and at rest. */
+  /** Marks the app's state as invalid until `replaced` is called, if ever. The applier must be paused and idle. */
   replace(): void {
     this.#replacing = true;
   }
 
-  /** The app has the state up to `index`, with these sessions, and applying goes on from there. */
+  /** Resumes applying after the app's state was replaced with the state at `index`. */
   replaced(index: number, time: number, sessions: SessionTable): void {
     this.#replacing = false;
     this.#sessions = sessions;
@@ -139,7 +139,7 @@ export class Applier {
     for (const resolve of this.#atRest.splice(0)) resolve();
   }
 
-  /** As last told. */
+  /** The last index passed to `committed`. */
   get committedIndex(): number {
     return this.#committed;
   }
@@ -183,7 +183,7 @@ export class Applier {
     }
   }
 
-  /** Goes on with the batch that the app is in the middle of, if there is one. */
+  /** Continues the partly applied batch, if any. */
   #goOn(end: number): void {
     const unfinished = this.#unfinished;
     if (unfinished === undefined) return;
@@ -240,7 +240,7 @@ export class Applier {
     const begun = this.#source.clock.now();
     try {
       const batch = this.#source.comparison?.limit(entries) ?? entries;
-      // Paired with the check at receive and load: what reaches the app is what was proposed (rule 16).
+      // With the checks on receive and load, this ensures that the app gets exactly the proposed bytes (rule 16).
       batch.verify();
       const judged = judgeBatch(this.#sessions, batch);
       const { commands } = judged;
@@ -307,7 +307,7 @@ export class Applier {
     }
     this.#applied = batch.lastIndex;
     this.#time = batch.time(batch.lastIndex);
-    // All of it first: whoever is answered finds the table at rest.
+    // Settle the entire batch first, so that callers see a consistent session table when they are notified.
     const ends: (Applied | undefined)[] = [];
     const entry = new EntryCursor(batch);
     let next = 0;
@@ -328,7 +328,7 @@ export class Applier {
   }
 }
 
-/** Whatever an app throws is the app's failure, of whatever class; only the app itself can say at which entry of a batch. */
+/** Wraps any error of the app. Blames the batch's first command, unless the app has named an entry itself. */
 function appFailure(first: number, error: unknown): AppFailedError {
   return error instanceof AppFailedError ? error : new AppFailedError(first, error);
 }

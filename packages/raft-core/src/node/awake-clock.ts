@@ -1,7 +1,6 @@
 /**
- * A slow tick, and the time that it has seen. Everything that judges silence does so by this time: it stands still
- * while our own event loop is blocked or the process is stopped, so that what others sent meanwhile is read before
- * they are held to be dead. For transports, and whoever else waits for another process.
+ * A coarse clock that stands still while the event loop is blocked or the process is suspended. Use it for idle
+ * timeouts, as transports do, so that data sent during a local stall is read before the sender is declared dead.
  */
 export class AwakeClock {
   readonly #period: number;

@@ -1,20 +1,20 @@
 import { AbortedError, DeadlineExceededError, type Outcome, type RaftError } from '../model/errors.js';
 import type { Clock } from '../ports/clock.js';
 
-/** How a call ends. */
+/** The callbacks that settle a call. */
 export interface Settle<T> {
   resolve(value: T): void;
   reject(error: RaftError): void;
 }
 
-/** What ends a call early. */
+/** The options that end a call early. */
 interface CallBounds {
   readonly signal?: AbortSignal | undefined;
   /** Milliseconds. */
   readonly timeout?: number | undefined;
 }
 
-/** Why a call need not begin: it is ended before. */
+/** The error for a call that is already aborted or timed out before it starts. */
 export function endedBefore({ signal, timeout }: CallBounds): RaftError | undefined {
   if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
   if (timeout !== undefined && timeout <= 0) return new DeadlineExceededError('not_applied');
@@ -22,8 +22,8 @@ export function endedBefore({ signal, timeout }: CallBounds): RaftError | undefi
 }
 
 /**
- * Adds what ends a call early: its signal and its timeout in milliseconds, with the outcome that the caller is told then. Whatever
- * comes first ends it, once. Costs nothing where neither is given.
+ * Wraps `settle` so that the call also fails, with `outcome`, on abort or after `timeout` milliseconds. The call
+ * settles once. Returns `settle` itself if there is neither a signal nor a timeout.
  */
 export function bounded<T>(
   clock: Clock,
@@ -43,7 +43,7 @@ export function bounded<T>(
     end(() => settle.reject(new AbortedError(outcome, signal?.reason)));
   };
   signal?.addEventListener('abort', onAbort, { once: true });
-  /** What comes after the end is nobody's business any more: it is not counted as another one. */
+  /** Ignores all results but the first, so that a call is not counted twice. */
   const end = (tell: () => void): void => {
     if (isOver) return;
     isOver = true;
