@@ -156,7 +156,7 @@ for (const server of servers()) {
       const rest = [limited.delete(SNAPSHOT_OWNER, tag), limited.list(SNAPSHOT_OWNER)[Symbol.asyncIterator]().next()];
       const limits = [...calls(limited), ...rest].map((call) => refusal(call, 'SNAPSHOT_STORE'));
       for (const { message, retryable } of await Promise.all(limits)) {
-        expect(message).to.match(/no answer within 200 ms/);
+        expect(message).to.match(/no response within 200 ms/);
         expect(retryable).to.equal(true);
       }
       const controller = new AbortController();

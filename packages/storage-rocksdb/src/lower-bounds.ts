@@ -3,17 +3,17 @@ import type { HardStateFile, SlotChange } from './files/hard-state-file.js';
 import type { GroupLog, WritePlan } from './log/group-log.js';
 
 /**
- * Keeps the lower bounds of the logs close below their ends: lowered before a truncation by the write itself, raised here, a
- * while after writes, so that no append waits for it. See `Slot.bound`.
+ * Keeps each log's lower bound close to its end. A truncating write lowers the bound first. A timer raises it shortly
+ * after writes, so that no append waits for that. See `Slot.bound`.
  */
 export class LowerBounds {
   readonly #hardStates: HardStateFile;
   readonly #groups: ReadonlyMap<GroupId, GroupLog>;
   readonly #interval: number;
   readonly #onFailure: (error: unknown) => void;
-  /** Groups whose log is being cut: what is held now will not be held soon. */
+  /** Logs that are being truncated. Their current last entry must not become a bound. */
   readonly #cutting = new Set<GroupLog>();
-  /** What the groups have committed, as far as this was said. */
+  /** The last reported commit index of each group. */
   readonly #commits = new Map<GroupId, number>();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
@@ -30,19 +30,22 @@ export class LowerBounds {
     this.#onFailure = onFailure;
   }
 
-  /** What a write that cuts its log, or has a hard state, changes in the group's slot; nothing for any other. */
+  /**
+   * The slot change for a write that truncates below the bound, or changes the hard state or notes. Otherwise
+   * undefined.
+   */
   changeFor({ log, next, cut, hasNewHardState }: WritePlan): SlotChange | undefined {
     const { group } = log;
     const bound = this.#hardStates.get(group)?.bound;
     const lower = cut !== undefined && bound !== undefined && cut.index < bound.index;
-    // A hard state is written anyway, so the bound rides along: nothing up to the cut is touched by this write.
+    // The slot is written anyway, so update the bound too. This write does not touch entries up to `cut`.
     const notes = next.notes === log.state?.notes ? undefined : { notes: Buffer.from(next.notes ?? []) };
     return hasNewHardState || lower || notes !== undefined
       ? { group, hardState: next.hardState, bound: cut ?? log.last, ...notes }
       : undefined;
   }
 
-  /** From the first change on until the write is done, the groups that it cuts are left alone. */
+  /** Stops raising the bounds of the logs that these plans truncate, until the write is done. */
   beginCut(plans: readonly WritePlan[]): void {
     for (const { cut, log } of plans) if (cut !== undefined) this.#cutting.add(log);
   }
@@ -51,7 +54,7 @@ export class LowerBounds {
     this.#cutting.clear();
   }
 
-  /** Raises the bounds after the interval, unless that is to happen already. Does not keep the process alive. */
+  /** Raises the bounds after the interval, unless that is already scheduled. Does not keep the process alive. */
   schedule(): void {
     if (this.#timer !== undefined) return;
     this.#timer = setTimeout(() => {
@@ -77,7 +80,7 @@ export class LowerBounds {
     this.cancel();
   }
 
-  /** Lets the hard state file say how far the logs reach by the time that it is written. */
+  /** Raises each bound to the end of its log, as of the time that the hard state file is written. */
   raise(): Promise<void> {
     return this.#hardStates.commitInTurn(() => this.#risen());
   }

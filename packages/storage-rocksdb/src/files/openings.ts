@@ -2,18 +2,18 @@ import { open, readFile, type FileHandle } from 'node:fs/promises';
 import { crc32c } from '@lolraft/raft-core';
 import { readUpTo, writeFully } from './positioned.js';
 
-/** The unit that a disk writes or loses as a whole: two copies never share one. */
+/** The unit that a disk writes or loses at once. Two copies never share a page. */
 export const PAGE_BYTES = 4096;
-/** Each of the first pages of the hard state file holds its header, and behind it the two fields of this file. */
+/** Each header page of the hard state file holds the header, then the open count and the boot id. */
 export const HEADER_PAGES = 2;
-/** How often the store was opened. */
+/** Offset of the open count. */
 export const OPENINGS_AT = 64;
-/** The boot of the system in which it was opened last. */
+/** Offset of the system's boot id at the last open. */
 const BOOT_AT = 72;
 const BOOT_BYTES = 16;
 const CHECKSUM_BYTES = 4;
 
-/** Counts an opening of the store, durably, and notes in which boot of the system it is; returns how many there were with it. */
+/** Durably increments the open count and records the current boot id. Returns the new count. */
 export async function countOpening(hardStates: FileHandle): Promise<number> {
   const counts = (await readCopies(hardStates, OPENINGS_AT, 4)).map((bytes) => bytes.readUInt32LE(0));
   const opened = Math.max(0, ...counts) + 1;
@@ -25,7 +25,7 @@ export async function countOpening(hardStates: FileHandle): Promise<number> {
   return opened;
 }
 
-/** Both fields. Zeros say that the boot is unknown. */
+/** Encodes the open count and the boot id. A boot id of zeros means unknown. */
 export function encodeOpenings(opened: number, boot: Buffer = Buffer.alloc(BOOT_BYTES)): Buffer {
   const count = Buffer.alloc(4);
   count.writeUInt32LE(opened);
@@ -33,8 +33,8 @@ export function encodeOpenings(opened: number, boot: Buffer = Buffer.alloc(BOOT_
 }
 
 /**
- * Whether the system is known to run since the store was opened last: then everything is there that its process wrote, synced
- * or not. Never true on systems other than Linux, which do not say so.
+ * Whether the system is known not to have rebooted since the store was last opened. If so, all earlier writes are
+ * still readable, synced or not. Always false outside Linux, which alone provides a boot id.
  *
  * @param file The hard state file, which may be damaged or missing.
  */
@@ -45,7 +45,7 @@ export async function isSameBoot(file: string): Promise<boolean> {
   try {
     handle = await open(file, 'r');
   } catch {
-    return false; // whoever needs the file will say what is wrong with it
+    return false; // `HardStateFile.open` reports the error later.
   }
   try {
     const copies = await readCopies(handle, BOOT_AT, BOOT_BYTES);
@@ -55,14 +55,14 @@ export async function isSameBoot(file: string): Promise<boolean> {
   }
 }
 
-/** Undefined if the system does not tell. */
+/** Undefined if the system has no boot id. */
 async function currentBoot(): Promise<Buffer | undefined> {
   const text = await readFile('/proc/sys/kernel/random/boot_id', 'latin1').catch(() => '');
   const boot = Buffer.from(text.replaceAll('-', '').trim(), 'hex');
   return boot.length === BOOT_BYTES ? boot : undefined;
 }
 
-/** The copies of a field that are sound. */
+/** The copies of a field that have a valid checksum. */
 async function readCopies(handle: FileHandle, at: number, length: number): Promise<Buffer[]> {
   const copies: Buffer[] = [];
   for (let page = 0; page < HEADER_PAGES; page++) {

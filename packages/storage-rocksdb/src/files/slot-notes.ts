@@ -1,16 +1,16 @@
 import { crc32c, type GroupId } from '@lolraft/raft-core';
 
-/** Bytes of a slot. Its notes, where there are any, follow behind them in the same page. */
+/** Size of a slot. Its notes, if any, follow in the same page. */
 export const SLOT_BYTES = 256;
 /** CRC-32C, then the length. */
 const HEADER_BYTES = 8;
 
-/** Of the group's name too: a slot that another group had before may have that one's notes behind it. */
+/** Covers the group's name too, because a reused slot may still be followed by the previous group's notes. */
 function checksum(group: GroupId, notes: Uint8Array): number {
   return crc32c(notes, 0, notes.length, crc32c(Buffer.from(group, 'latin1')));
 }
 
-/** Also where there are none: a former group of this name may have had some. */
+/** Encodes an empty header if there are no notes, to overwrite those of an earlier group with this name. */
 export function encodeSlotNotes(group: GroupId, notes: Uint8Array | undefined): Buffer {
   if (notes === undefined) return Buffer.alloc(HEADER_BYTES);
   const bytes = Buffer.alloc(HEADER_BYTES + notes.length);
@@ -20,7 +20,10 @@ export function encodeSlotNotes(group: GroupId, notes: Uint8Array | undefined): 
   return bytes;
 }
 
-/** Undefined where there are none of this group, or damaged ones: they are a help, and no promise rests on them alone. */
+/**
+ * Undefined if the notes are absent, damaged or another group's. They are advisory: no guarantee depends on them
+ * alone.
+ */
 export function decodeSlotNotes(group: GroupId, page: Buffer): Buffer | undefined {
   const at = SLOT_BYTES + HEADER_BYTES;
   if (page.length < at) return undefined;

@@ -4,32 +4,32 @@ import { ByteReader, ByteWriter } from './bytes.js';
 import { decodeSlotNotes, encodeSlotNotes, SLOT_BYTES } from './slot-notes.js';
 
 /**
- * - `creating`: the group's first write is under way; whether it happened, the database says.
+ * - `creating`: the group's first write has started. The database shows whether it completed.
  * - `live`: the database holds the group.
- * - `removing`: the group was removed, for ever; what a crash has left of it goes at the next start.
- * - `free`: for another group.
+ * - `removing`: the group was removed permanently. The next start deletes any keys that a crash left.
+ * - `free`: available for another group.
  */
 export const SLOT_STATES = ['free', 'creating', 'live', 'removing'] as const;
 export type SlotState = (typeof SLOT_STATES)[number];
 
-/** What the hard state file keeps of a group. */
+/** A group's record in the hard state file. */
 export interface Slot {
   readonly state: SlotState;
-  /** Grows with each writing. */
+  /** Incremented by each write. */
   readonly sequence: number;
   readonly group: GroupId;
   readonly hardState: HardState;
-  /** The log holds at least this entry, or a snapshot that covers it; or it has lost what was acknowledged. */
+  /** The log must hold this entry, or a snapshot that covers it. Otherwise it has lost acknowledged entries. */
   readonly bound: LogPosition;
-  /** Everything up to here is committed; 0 where that is not known. */
+  /** A known commit index, or 0. */
   readonly commitIndex: number;
-  /** What the core remembers beside its promises; undefined: nothing yet. */
+  /** The core's local metadata for the group, if any. */
   readonly notes: Buffer | undefined;
 }
 
 const VERSION = 1;
 
-/** `place` is the slot's position in the file: a slot that turns up elsewhere is found out. */
+/** `place` is encoded too, so that a slot at the wrong position in the file is detected. */
 export function encodeSlot(place: number, slot: Slot): Buffer {
   const body = new ByteWriter()
     .u8(VERSION)
@@ -41,7 +41,7 @@ export function encodeSlot(place: number, slot: Slot): Buffer {
     .u64(slot.bound.index)
     .u64(slot.bound.term)
     .text(slot.group)
-    // Builds that do not know of it do not read so far, and write zeros here.
+    // Older builds ignore this field and write zeros.
     .u64(slot.commitIndex)
     .finish();
   const bytes = Buffer.alloc(SLOT_BYTES);
@@ -51,7 +51,7 @@ export function encodeSlot(place: number, slot: Slot): Buffer {
 }
 
 /**
- * @returns `'blank'` for a slot that was never written, `'damaged'` for one that was not written as it is.
+ * @returns `'blank'` for a slot that was never written, `'damaged'` for one that fails validation.
  * @throws {StorageFormatError} for a slot of a newer build.
  */
 export function decodeSlot(place: number, page: Buffer): Slot | 'blank' | 'damaged' {

@@ -3,14 +3,14 @@ import { statfs } from 'node:fs/promises';
 import { StorageFullError } from '@lolraft/raft-core';
 
 const REFRESH_MS = 1000;
-/** What a byte of entries takes before old bytes are given back: in the write-ahead log, in a table, in its merged successor. */
+/** Peak disk use per byte of entries: one copy each in the write-ahead log, a table, and the merged table. */
 const AMPLIFICATION = 3;
 
 const inMiB = (bytes: number): string => `${Math.max(0, Math.floor(bytes / 1_048_576))} MiB`;
 
 /**
- * Refuses entries while space is still left for everything else: compaction, truncation and the database's own work
- * (rule 17 of docs/safety.md). Asks the file system about once a second, and counts what was written meanwhile.
+ * Rejects entries while there is still space for compaction, truncation and the database's own work (rule 17 of
+ * docs/safety.md). Queries the file system about once a second, and counts the bytes written in between.
  */
 export class SpaceGuard {
   readonly #path: string;
@@ -32,7 +32,8 @@ export class SpaceGuard {
   }
 
   /**
-   * Nothing where there is surely room, which is the usual case; otherwise a promise.
+   * Returns undefined in the usual case that there is known to be space. Otherwise returns a promise for a fresh
+   * check.
    * @throws {StorageFullError}
    */
   admit(bytes: number): Promise<void> | undefined {

@@ -16,7 +16,7 @@ import { replaceFile } from './durable.js';
 export const STORE_FORMAT = 1;
 const MAX_BYTES = 4096;
 
-/** What the store file says: two lines of text, a JSON object and the CRC-32C of the first line in hexadecimal. */
+/** The store file has two lines: a JSON object, and the CRC-32C of the first line in hexadecimal. */
 export interface StoreFile {
   readonly store: StoreId;
   readonly identity: StoreIdentity | undefined;
@@ -28,8 +28,8 @@ export async function writeStoreFile(file: string, { store, identity }: StoreFil
 }
 
 /**
- * @throws {CorruptionError} where the file is damaged.
- * @throws {StorageFormatError} where a newer build formatted the directory.
+ * @throws {CorruptionError} if the file is damaged.
+ * @throws {StorageFormatError} if a newer build formatted the directory.
  */
 export async function readStoreFile(file: string): Promise<StoreFile> {
   const { size } = await stat(file);

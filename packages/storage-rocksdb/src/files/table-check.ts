@@ -6,18 +6,18 @@ import { errorCode } from './durable.js';
 import { unmasked } from './masked-crc.js';
 
 /**
- * RocksDB's table files, their data blocks verified before RocksDB iterates over them: the iterators of the package do not
- * look at checksums, and a damaged key can end the process in an assertion instead of an error.
+ * Verifies the data blocks of RocksDB's table files before RocksDB iterates over them. The package's iterators skip
+ * checksums, and a damaged key can crash the process with an assertion failure.
  *
- * At the end of a file is a footer of 53 bytes: checksum type (1), the places of two blocks, of which the second is the
- * index, padding, version of the format (4), magic number (8). Each block is followed by its type (1) and the masked CRC-32C
- * of block and type (4). The index lists the data blocks, which lie side by side from the beginning of the file.
+ * A file ends with a 53-byte footer: checksum type (1), two block handles, of which the second is the index, padding,
+ * format version (4), magic number (8). Each block is followed by its type (1) and the masked CRC-32C of block and
+ * type (4). The index lists the data blocks, which are contiguous from the start of the file.
  */
 const FOOTER_BYTES = 53;
 const TRAILER_BYTES = 5;
 const MAGIC = '88e241b785f4cff7';
 const CRC_32C = 1;
-/** In the formats 4 and 5 an index entry has no length of its value. Others are left to RocksDB. */
+/** In formats 4 and 5, an index entry has no value length. Other formats are not checked. */
 const FORMATS = new Set([4, 5]);
 const READ_BYTES = 1024 * 1024;
 
@@ -27,7 +27,7 @@ interface Extent {
   readonly size: number;
 }
 
-/** @throws {CorruptionError} where a data block of a table of the database fails its checksum. */
+/** @throws {CorruptionError} if a data block of a table fails its checksum. */
 export async function checkTables(database: string): Promise<void> {
   const names = (await readdir(database)).filter((name) => /^\d+\.sst$/.test(name));
   for (const name of names) {
@@ -48,7 +48,7 @@ export async function checkTables(database: string): Promise<void> {
 
 async function checkTable(file: string, handle: FileHandle): Promise<void> {
   const { size } = await handle.stat();
-  // Without a footer it is being written now, or is none: RocksDB refuses a table that it needs and that has no footer.
+  // A file without a footer is still being written, or is not a table. RocksDB rejects it if it needs that table.
   if (size < FOOTER_BYTES) return;
   const footer = new Varints(await readAt(handle, size - FOOTER_BYTES, FOOTER_BYTES));
   const { bytes } = footer;
@@ -70,7 +70,7 @@ async function checkTable(file: string, handle: FileHandle): Promise<void> {
   }
 }
 
-/** Blocks that lie side by side. */
+/** The blocks must be contiguous. */
 async function checkBlocks(file: string, handle: FileHandle, blocks: readonly Extent[]): Promise<void> {
   const start = blocks[0]?.offset ?? 0;
   const length = blocks.reduce((sum, block) => sum + block.size + TRAILER_BYTES, 0);
@@ -83,9 +83,11 @@ async function checkBlocks(file: string, handle: FileHandle, blocks: readonly Ex
   }
 }
 
-/** An entry: bytes of the key shared with the one before, bytes not shared, those bytes, the place of a block. */
+/**
+ * An index entry has: length of the key prefix shared with the previous entry, suffix length, suffix, block handle.
+ */
 function dataBlocks(index: Buffer): Extent[] {
-  // The upmost bit says something about the way of searching.
+  // The top bit is the index type.
   const restarts = index.readUInt32LE(index.length - 4) & 0x7fff_ffff;
   const entries = new Varints(index.subarray(0, index.length - 4 - 4 * restarts));
   const blocks: Extent[] = [];
@@ -96,7 +98,7 @@ function dataBlocks(index: Buffer): Extent[] {
     if (shared === 0 || before === undefined) {
       blocks.push(entries.extent());
     } else {
-      // Relative to the block before, and zigzag: the lowest bit is the sign.
+      // The size is a zigzag-encoded delta from the previous block's: the lowest bit is the sign.
       const coded = entries.next();
       const difference = coded % 2 === 0 ? coded / 2 : -(coded + 1) / 2;
       blocks.push({ offset: before.offset + before.size + TRAILER_BYTES, size: before.size + difference });

@@ -6,26 +6,26 @@ import { BLOCK_BYTES, Scan } from './wal-scan.js';
 
 const READ_BLOCKS = 32;
 
-/** The end of a log that cannot be read: RocksDB cuts it off. */
+/** The unreadable tail of a write-ahead log, which RocksDB discards. */
 export interface TornEnd {
   readonly file: string;
-  /** Where it begins, in bytes. */
+  /** The byte offset at which the tail starts. */
   readonly offset: number;
 }
 
 /**
- * Reads RocksDB's write-ahead logs before RocksDB does. If a record is damaged, RocksDB takes it for the end of the log, opens
- * without an error, and deletes what came after. That is right for the last record, which a crash may have torn, and which nobody
- * was told about; it is wrong for any other. Each write here is one record, and is synced before the next one begins, so these
- * rules tell them apart. A damaged record was acknowledged
+ * Checks RocksDB's write-ahead logs before RocksDB reads them. RocksDB treats a damaged record as the end of the log,
+ * opens without an error, and deletes everything after it. That is correct only for a last record that a crash tore
+ * before it was acknowledged. Each write here is one record and is synced before the next starts, so a damaged record
+ * was acknowledged:
  *
- * - if another one stands behind it, in the same log or in a newer one;
- * - if the system has not been started anew since the store was opened last. What a process wrote then is still there, byte for
- *   byte, however the process ended. Only a write that was stopped in its middle is incomplete, and it shows how.
+ * - if another record follows it, in the same log or a newer one;
+ * - if the system has not rebooted since the store was last opened. Every byte that the process wrote is then intact,
+ *   however it exited. The one exception is an interrupted write, which is recognizable.
  *
- * @param isSameBoot Whether the system is known to run since the store was opened last.
- * @returns What RocksDB will cut off; undefined if it is nothing.
- * @throws {CorruptionError} if a log has lost what was acknowledged.
+ * @param isSameBoot Whether the system is known not to have rebooted since the store was last opened.
+ * @returns The tail that RocksDB will discard, if any.
+ * @throws {CorruptionError} if a log has lost an acknowledged write.
  */
 export async function checkWriteAheadLogs(database: string, isSameBoot: boolean): Promise<TornEnd | undefined> {
   let torn: TornEnd | undefined;
@@ -46,7 +46,7 @@ function acknowledged({ file, offset }: TornEnd): Error {
   return damage(`${file} is damaged at byte ${offset}, and what it held there was acknowledged`);
 }
 
-/** Up to the first damage that is not at the end; undefined where there is no such file any more. */
+/** Scans a log, stopping at damage that is followed by a record. Undefined if the file no longer exists. */
 async function readLog(file: string): Promise<Scan | undefined> {
   let handle: FileHandle;
   try {

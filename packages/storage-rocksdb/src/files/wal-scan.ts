@@ -8,24 +8,24 @@ const FULL = 1;
 const FIRST = 2;
 /** Beyond FULL, FIRST, MIDDLE and LAST, recycled logs and newer versions have types up to 11. */
 const LAST_TYPE = 11;
-/** A system that is told to end a process stops its write between two pages of the file. */
+/** If a process is killed during a write, the kernel stops the write at a page boundary. */
 const PAGE_BYTES = 4096;
 
 /**
- * Finds where a write-ahead log of RocksDB ends, and whether that end can be read. The log is a row of blocks of 32 KiB. A
- * record is one fragment, or one for each block that it spans: masked CRC-32C of type and payload (4 bytes), length of the
- * payload (2), type (1), payload. It begins with its sequence number (8 bytes) and the number of its operations (4).
+ * Finds the end of a RocksDB write-ahead log, and whether it is readable. The log is a sequence of 32 KiB blocks. A
+ * record has one fragment per block that it spans: masked CRC-32C of type and payload (4 bytes), payload length (2),
+ * type (1), payload. A record starts with its sequence number (8 bytes) and its operation count (4).
  */
 export class Scan {
-  /** Offset of the first damage, or of the zeros behind the end. */
+  /** Offset of the first damage, or of the zeros after the end. */
   damage: number | undefined;
-  /** Offset of the first bytes that are neither zero nor a sound fragment. */
+  /** Offset of the first bytes that are neither zeros nor a valid fragment. */
   torn: number | undefined;
-  /** Whether a record that begins behind the damage was found. */
+  /** Whether a record starts after the damage. */
   isDamagedBeforeEnd = false;
   /** Whether there is a record that changes anything: RocksDB writes an empty one when it opens. */
   hasOperations = false;
-  /** Whether the damage is what a write leaves that was stopped in its middle. */
+  /** Whether the damage looks like an interrupted write. */
   isStoppedWrite = false;
   /** The lowest sequence number that the next record can have. */
   #nextSequence = 0;
@@ -51,14 +51,14 @@ export class Scan {
       this.#advance(block, at, length);
       at += HEADER_BYTES + length;
     }
-    // Behind the last fragment of a full block there is no room for a header; anywhere else, a part of one was torn.
+    // A full block may end with padding too short for a header. In any other block, such bytes are a torn header.
     if (block.length === BLOCK_BYTES || at >= block.length || this.damage !== undefined) return;
     this.damage = offset + at;
     this.isStoppedWrite = isStopped(block, at);
     if (!isZero(block, at)) this.torn = offset + at;
   }
 
-  /** The next offset at which a whole record begins; the lengths before it may be wrong, so every offset is tried. */
+  /** The next offset at which a valid record starts. Tries every offset, because earlier lengths may be wrong. */
   #nextRecord(block: Buffer, from: number): number {
     for (let at = from; block.length - at >= HEADER_BYTES + BATCH_HEADER_BYTES; at++) {
       if (this.#isRecord(block, at) && fragmentAt(block, at) !== undefined) return at;
@@ -66,7 +66,7 @@ export class Scan {
     return block.length;
   }
 
-  /** Whether a record, rather than a further fragment of one, can begin here: judged by its type and its sequence number. */
+  /** Whether the type and sequence number here fit the start of a record, rather than a later fragment. */
   #isRecord(block: Buffer, at: number): boolean {
     const type = block[at + 6];
     if ((type !== FULL && type !== FIRST) || block.readUInt16LE(at + 4) < BATCH_HEADER_BYTES) return false;
@@ -82,7 +82,7 @@ export class Scan {
   }
 }
 
-/** The length of the payload of a sound fragment. */
+/** The payload length of the fragment, or undefined if the fragment is invalid. */
 function fragmentAt(block: Buffer, at: number): number | undefined {
   const length = block.readUInt16LE(at + 4);
   const type = block[at + 6] ?? 0;
@@ -92,9 +92,9 @@ function fragmentAt(block: Buffer, at: number): number | undefined {
 }
 
 /**
- * Whether the end of the log, from `at` in its last block on, can be the beginning of a fragment that was being written when its
- * process ended: it goes on behind the end, which lies between two pages, or between the header and the payload, for RocksDB
- * may write those apart.
+ * Whether the last block, from `at` on, can be a fragment that was being written when the process died. The fragment
+ * must extend past the end of the file. That end must be at a page boundary, or between the header and the payload,
+ * which RocksDB may write separately.
  */
 function isStopped(block: Buffer, at: number): boolean {
   const held = block.length - at;

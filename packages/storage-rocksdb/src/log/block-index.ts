@@ -12,8 +12,8 @@ export interface Block {
 const FIELDS = 4;
 
 /**
- * Where the entries of a group lie: its blocks in order, without gaps. Kept flat, at 32 bytes a block, since a log of single
- * appends has one block for each entry. Positions count from the oldest block that is held.
+ * Index of a group's blocks, in order and without gaps. A flat array with 32 bytes per block, because single appends
+ * create one block per entry. Position 0 is the oldest retained block.
  */
 export class BlockIndex {
   #cells = new Float64Array(16 * FIELDS);
@@ -52,7 +52,7 @@ export class BlockIndex {
     return (position === 0 ? this.#base : this.last(position - 1)) + 1;
   }
 
-  /** The position of the block that holds `index`, or of the next block where none does; `length` behind all. */
+  /** The position of the first block that ends at or after `index`, or `length` if there is none. */
   find(index: number): number {
     let low = 0;
     let high = this.length;
@@ -82,7 +82,7 @@ export class BlockIndex {
     this.#start += position;
   }
 
-  /** Forgets every block; the next one begins right behind `base`. */
+  /** Forgets every block. The next one starts at `base + 1`. */
   reset(base: number): void {
     this.#base = base;
     this.#start = this.#end;
@@ -93,7 +93,7 @@ export class BlockIndex {
     return this.#cells[(this.#start + position) * FIELDS + field] as number;
   }
 
-  /** Moves the blocks to the front where half the room is free, into twice the room otherwise. */
+  /** Moves the blocks to the front if half of the array is free. Otherwise doubles the array. */
   #makeRoom(): void {
     const held = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
     if (held.length * 2 <= this.#cells.length) {

@@ -1,11 +1,11 @@
 import { blockKey } from './keys.js';
 
 /**
- * Blocks that lie below the first index of their group: compacted, and still to be deleted. A compaction of very many
- * blocks would hold up the event loop if it deleted them all at once, so each write takes some along.
+ * Blocks below their group's first index that are not yet deleted. Deleting very many at once would block the event
+ * loop, so each write deletes some.
  */
 export class Garbage {
-  /** Last index and epoch of each block, in turns. */
+  /** The last index and the epoch of each block, interleaved. */
   #pairs: number[] = [];
   #taken = 0;
 

@@ -13,24 +13,24 @@ import { copySnapshot, encodeGroupRecord } from './group-record.js';
 import { blockKey, groupPrefix, recordKey } from './keys.js';
 import { packBlocks } from './pack.js';
 
-/** A place in a log: an index, and the term of its entry. */
+/** An index in a log, and the term of its entry. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
 
-/** What a write will do to a group: computed first, changing nothing, so that a refusal leaves no trace. */
+/** The effect of a write on a group. Computed before any change, so that a rejected write changes nothing. */
 export interface WritePlan {
   readonly log: GroupLog;
   readonly next: StoredGroup;
   readonly last: LogPosition;
   readonly epoch: number;
-  /** The last entry that the truncation leaves; undefined where the write truncates nothing. */
+  /** The last entry that survives the truncation. Undefined if the write truncates nothing. */
   readonly cut: LogPosition | undefined;
   readonly isNew: boolean;
   readonly hasNewHardState: boolean;
   readonly hasNewRecord: boolean;
-  /** Of the blocks that are stored now: how many go at the front, and where those that go at the end begin. */
+  /** The stored blocks at positions from `dropped` up to, but excluding, `kept` survive the write. */
   readonly dropped: number;
   readonly kept: number;
   readonly added: readonly EntryBatch[];
@@ -38,7 +38,7 @@ export interface WritePlan {
   readonly appendedBytes: number;
 }
 
-/** The log of one group, without its entries: what is known in memory, so that reads and writes look nothing up. */
+/** The in-memory metadata of one group's log, so that reads and writes need no lookups. Holds no entries. */
 export class GroupLog {
   readonly group: GroupId;
   readonly prefix: Buffer;
@@ -47,10 +47,10 @@ export class GroupLog {
   readonly garbage = new Garbage();
   /** Undefined until the group's first write is done. */
   state: StoredGroup | undefined;
-  /** The last entry, or the snapshot where the log is empty. */
+  /** The last entry, or the snapshot if the log is empty. */
   last: LogPosition = { index: 0, term: 0 };
   epoch = 0;
-  /** Grows with each write that is done. */
+  /** Incremented by each completed write. */
   version = 0;
 
   constructor(group: GroupId) {
@@ -59,7 +59,7 @@ export class GroupLog {
     this.recordKey = recordKey(this.prefix);
   }
 
-  /** The position of the block that a truncation cuts in two; undefined where it falls between blocks, or keeps nothing. */
+  /** The position of the block that a truncation splits. Undefined if it falls between blocks or keeps nothing. */
   blockCutBy(truncateFrom: number | undefined): number | undefined {
     const { state, blocks } = this;
     if (truncateFrom === undefined || state === undefined || truncateFrom <= state.firstIndex) return undefined;
@@ -68,8 +68,8 @@ export class GroupLog {
   }
 
   /**
-   * @param cutBlock The block that the truncation cuts in two, where `blockCutBy` names one.
-   * @throws {InvalidArgumentError} where the write contradicts the group.
+   * @param cutBlock The block that the truncation splits, if `blockCutBy` returned one.
+   * @throws {InvalidArgumentError} if the write is inconsistent with the group's state.
    */
   plan(write: GroupWrite, cutBlock: EntryBatch | undefined): WritePlan {
     const { state, blocks } = this;
@@ -107,15 +107,15 @@ export class GroupLog {
       hasNewRecord: cut !== undefined || write.snapshot !== undefined || next.firstIndex !== state?.firstIndex,
       dropped: Math.min(kept, blocks.find(next.firstIndex)),
       kept,
-      // The head of a block that was cut stays a block of its own: it is rewritten as it is.
+      // The surviving part of a split block is rewritten as a separate block.
       appendedBytes: entries.reduce((sum, batch) => sum + batch.byteLength, 0),
       added: [...pieces, ...packBlocks(entries)].filter((block) => block.lastIndex >= next.firstIndex),
     };
   }
 
   /**
-   * What the plan is in the database. Compacted blocks are handed to `garbage`: the caller deletes as many of those as it
-   * sees fit in the same batch. To be called once, for where the batch fails the store is given up.
+   * The database operations for a plan. Moves compacted blocks to `garbage`, and the caller may delete some of them in
+   * the same batch. Call it only once per plan: a failed batch fails the store and is never retried.
    */
   operations(plan: WritePlan): Operation[] {
     const { blocks, prefix, garbage } = this;
@@ -139,7 +139,7 @@ export class GroupLog {
     return operations;
   }
 
-  /** Makes the plan the state, once it is durable. */
+  /** Applies the plan to the in-memory state, once it is durable. */
   apply(plan: WritePlan): void {
     const { blocks } = this;
     const { next, epoch } = plan;

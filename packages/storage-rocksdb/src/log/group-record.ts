@@ -12,8 +12,8 @@ import { seal, unseal } from './sealed.js';
 const VERSION = 1;
 
 /**
- * What the database holds of a group beside its entries. Rewritten by each write that truncates, compacts or has a
- * snapshot record, but not by an append: so `lastIndex` is that of the last rewriting, and the log reaches at least so far.
+ * A group's metadata in the database. Rewritten by each truncation, compaction or snapshot record, but not by an
+ * append. So `lastIndex` is only a lower bound on the end of the log.
  */
 export interface GroupRecord {
   readonly firstIndex: number;
@@ -44,9 +44,9 @@ export function encodeGroupRecord(key: Buffer, record: GroupRecord): Buffer {
 }
 
 /**
- * @throws {CorruptionError} where the bytes are damaged.
- * @throws {StorageFormatError} where a newer build wrote them.
- * @throws {UnknownEntryError} where a newer build wrote the configuration.
+ * @throws {CorruptionError} if the bytes are damaged.
+ * @throws {StorageFormatError} if a newer build wrote them.
+ * @throws {UnknownEntryError} if a newer build wrote the configuration.
  */
 export function decodeGroupRecord(key: Buffer, value: Buffer, what: string): GroupRecord {
   const reader = new ByteReader(unseal(key, VERSION, value, what));
@@ -63,7 +63,7 @@ export function decodeGroupRecord(key: Buffer, value: Buffer, what: string): Gro
       checksum: reader.u32(),
       version: reader.u64(),
     };
-    // Only who joins begins with nobody.
+    // Only the initial record of a joining node has an empty configuration.
     const configuration = decodeConfiguration(reader.bytes(), fields.index === 0 ? 'allowed' : 'refused');
     const tag = reader.u8() === 0 ? undefined : copyBytes(reader.bytes());
     reader.end();
@@ -74,7 +74,7 @@ export function decodeGroupRecord(key: Buffer, value: Buffer, what: string): Gro
   }
 }
 
-/** A copy that shares nothing with its original. */
+/** A deep copy. */
 export function copySnapshot(record: SnapshotRecord): SnapshotRecord {
   const tag = record.tag === undefined ? undefined : copyBytes(record.tag);
   return { ...record, tag, configuration: structuredClone(record.configuration) };

@@ -1,7 +1,7 @@
 import { groupId, type GroupId } from '@lolraft/raft-core';
 
 /**
- * The keys of the database. All numbers are big endian, so that the order of keys is the order of numbers.
+ * The keys of the database. All numbers are big endian, so that keys sort numerically.
  *
  * | key | value |
  * |---|---|
@@ -9,9 +9,9 @@ import { groupId, type GroupId } from '@lolraft/raft-core';
  * | `01` length name `00` | the group's record |
  * | `01` length name `01` last(8) epoch(4) | a block of entries, the last of which has index `last` |
  *
- * The length before the name keeps groups apart where one name is a prefix of another. A block lies under its last index,
- * so the first key at or after an index is the block that holds it. The epoch counts the truncations of the group: a block
- * that a truncation deleted can never be taken for one that was written after it.
+ * The length separates groups if one name is a prefix of another. A block is keyed by its last index, so the first key
+ * at or after an index is the block that holds it. The epoch counts the group's truncations, so a truncated block can
+ * never be mistaken for one written later.
  */
 const STORE = 0x00;
 const GROUP = 0x01;
@@ -28,7 +28,7 @@ export type ParsedKey =
   | { readonly kind: 'record'; readonly group: GroupId }
   | { readonly kind: 'block'; readonly group: GroupId; readonly last: number; readonly epoch: number };
 
-/** What all keys of a group begin with. */
+/** The prefix of all keys of a group. */
 export function groupPrefix(group: GroupId): Buffer {
   const prefix = Buffer.alloc(2 + group.length);
   prefix[0] = GROUP;
@@ -53,7 +53,7 @@ export function blockKey(prefix: Buffer, last: number, epoch: number): Buffer {
   return key;
 }
 
-/** Undefined for what this format has no key for. */
+/** Undefined if the key is not valid in this format. */
 export function parseKey(key: Buffer): ParsedKey | undefined {
   if (key.length === 1 && key[0] === STORE) return { kind: 'store' };
   const length = key[1];

@@ -7,11 +7,11 @@ import { decodeGroupRecord, type GroupRecord } from './group-record.js';
 import { ALL_KEYS, parseKey } from './keys.js';
 
 const INDEX_OFFSET = 12;
-/** What the database holds of a group, verified as far as it can be by itself. */
+/** A group as read from the database: internally consistent, but not yet checked against its slot. */
 export interface LoadedGroup {
   readonly log: GroupLog;
   readonly record: GroupRecord;
-  /** Term of the entry at the slot's bound; undefined where no entry with that index is held. */
+  /** Term of the entry at the slot's bound. Undefined if the log has no such entry. */
   readonly termAtBound: number | undefined;
 }
 
@@ -22,12 +22,12 @@ export interface Loaded {
 }
 
 /**
- * Reads the whole database and verifies every entry (rule 16 of docs/safety.md): checksums, that the log of each group has no
- * gap and no block that does not belong there, and that it reaches as far as its record says.
+ * Reads the entire database and verifies every entry (rule 16 of docs/safety.md). Checks the checksums, that each log
+ * has no gap and no stray block, and that it reaches the last index in its record.
  *
- * @param bounds What each group must reach; see `Slot.bound`.
- * @param removing Groups that are not to be looked at, only to be removed.
- * @throws {CorruptionError} where something is damaged or missing.
+ * @param bounds The position that each group's log must reach. See `Slot.bound`.
+ * @param removing Groups whose keys are only collected for deletion.
+ * @throws {CorruptionError} if data is damaged or missing.
  */
 export async function loadGroups(
   database: Database,
@@ -94,7 +94,8 @@ class GroupLoader {
     const before = isFirst ? undefined : log.blocks.length - 1;
     const expected = isFirst ? record.firstIndex : log.last.index + 1;
     if (batch.firstIndex > expected) throw this.#damage(`entries ${expected}..${batch.firstIndex - 1} are missing`);
-    // A block beyond what the record knows was written after it; any other was deleted and has come back.
+    // A block past the record's last index must have the record's epoch. Otherwise it is a deleted block that
+    // reappeared.
     const wrongEpoch = last > record.lastIndex ? epoch !== record.epoch : epoch > record.epoch;
     const overlaps = before !== undefined && (batch.firstIndex < expected || epoch < log.blocks.epoch(before));
     if (wrongEpoch || overlaps) {
@@ -154,8 +155,8 @@ class GroupLoader {
 }
 
 /**
- * Whether the database holds what the hard state file promises; makes the group ready for work.
- * @throws {CorruptionError} where it holds less.
+ * Checks a loaded group against its slot in the hard state file, and initializes its state.
+ * @throws {CorruptionError} if acknowledged data is missing.
  */
 export function adopt(loaded: LoadedGroup, slot: Slot): GroupLog {
   const { log, record, termAtBound } = loaded;

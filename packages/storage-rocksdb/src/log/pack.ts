@@ -1,12 +1,12 @@
 import { EntryBatch } from '@lolraft/raft-core';
 
 /**
- * Bytes that a stored block of several entries does not exceed, so that a read of a few entries loads little beside them.
- * A single entry may be larger (32 MiB and its header, by the limits of the core) and is a block of its own then.
+ * Maximum size of a block of several entries, so that a small read loads little extra. A larger entry (the core allows
+ * 32 MiB plus its header) gets its own block.
  */
 export const BLOCK_BYTES = 256 * 1024;
 
-/** Cuts and joins consecutive batches into blocks: as few as fit. */
+/** Splits and joins consecutive batches into as few blocks as possible. */
 export function packBlocks(batches: readonly EntryBatch[]): EntryBatch[] {
   const blocks: EntryBatch[] = [];
   let pieces: EntryBatch[] = [];

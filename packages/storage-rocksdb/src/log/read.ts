@@ -3,12 +3,12 @@ import type { Database } from '../native/database.js';
 import type { GroupLog } from './group-log.js';
 import { blockKey } from './keys.js';
 
-/** Up to so many blocks are fetched one by one, side by side; more by one walk over the keys. */
+/** Up to this many blocks are fetched by key, in parallel. More are fetched with one range scan. */
 const BLOCKS_BY_KEY = 4;
 
 /**
  * See `RaftStorage.read`.
- * @throws {CorruptionError} where an entry is damaged, or is not where the log says.
+ * @throws {CorruptionError} if an entry is damaged or missing.
  */
 export async function readEntries(
   database: Database,
@@ -25,7 +25,8 @@ export async function readEntries(
   const { blocks } = log;
   const start = blocks.find(from);
   let end = start + 1;
-  // The first block may hold little from `from` on, so its bytes do not count; `take` is exact.
+  // The first block may have few entries at or after `from`, so its size is not counted. `take` applies the exact
+  // limit.
   for (let bytes = 0; end < blocks.length && blocks.last(end - 1) < to && bytes < maxBytes; end++) {
     bytes += blocks.bytes(end);
   }
@@ -67,7 +68,7 @@ async function fetchBlocks(database: Database, log: GroupLog, start: number, end
   return values.length === keys.length ? values : missing(log);
 }
 
-/** One array for all, which nothing else holds: the batch owns it. */
+/** Joins the values into one array, which the batch will own. */
 function join(values: readonly Buffer[]): Uint8Array {
   const [only] = values;
   if (only !== undefined && values.length === 1) return new Uint8Array(only.buffer, only.byteOffset, only.length);

@@ -4,8 +4,8 @@ import { damage } from '../damage.js';
 const HEADER_BYTES = 5;
 
 /**
- * A value with its CRC-32C (4 bytes, little endian) and the version of its format (1 byte) in front. The checksum covers
- * the key, the version and the value: a value that turns up under another key is found out.
+ * Prefixes a value with its CRC-32C (4 bytes, little endian) and format version (1 byte). The checksum covers the key,
+ * the version and the value, so a value under the wrong key is detected.
  */
 export function seal(key: Uint8Array, version: number, value: Uint8Array): Buffer {
   const sealed = Buffer.allocUnsafe(HEADER_BYTES + value.length);
@@ -17,8 +17,8 @@ export function seal(key: Uint8Array, version: number, value: Uint8Array): Buffe
 
 /**
  * @param what Names the value in errors.
- * @throws {CorruptionError} where the bytes are not those that were sealed.
- * @throws {StorageFormatError} where their version is another than the one this build knows.
+ * @throws {CorruptionError} if the checksum does not match.
+ * @throws {StorageFormatError} if this build does not know the format version.
  */
 export function unseal(key: Uint8Array, version: number, sealed: Buffer, what: string): Buffer {
   if (sealed.length < HEADER_BYTES || sealed.readUInt32LE(0) !== crc32c(sealed, 4, sealed.length, crc32c(key))) {

@@ -1,6 +1,6 @@
 /**
- * The part of the `rocksdb` package that the driver uses, common to the package and to its fork. Nothing else of it may be
- * called: `getMany` gives undefined values without an error, and `clear` is neither atomic nor synced.
+ * The subset of the `rocksdb` package that the driver uses, common to the package and its fork. Call nothing else:
+ * `getMany` returns undefined values without an error, and `clear` is neither atomic nor synced.
  */
 
 export type Callback = (error?: Error | null) => void;
@@ -8,7 +8,7 @@ export type Callback = (error?: Error | null) => void;
 export interface OpenOptions {
   createIfMissing: boolean;
   compression: boolean;
-  /** Bytes of each kind: the memtable, the block cache, a data block. */
+  /** Sizes in bytes of the memtable, the block cache and a data block. */
   writeBufferSize: number;
   cacheSize: number;
   blockSize: number;
@@ -20,7 +20,7 @@ export type Operation = { type: 'put'; key: Buffer; value: Buffer } | { type: 'd
 export interface IteratorOptions {
   gte: Buffer;
   lt: Buffer;
-  /** Bytes that one turn of the thread pool reads ahead. */
+  /** Bytes that one thread pool task reads ahead. */
   highWaterMark: number;
   fillCache: boolean;
 }

@@ -21,9 +21,8 @@ const PAGE_BYTES = 1024 * 1024;
 const PAGE_RECORDS = 1000;
 
 /**
- * The narrow door to RocksDB. The native code may crash the process when it is called before it is open, after it was
- * closed, or on a handle that failed to open; so a handle exists here only while it is open, each call is counted, and
- * `close` waits until none is pending.
+ * A safe wrapper around RocksDB. The native code may crash the process if it is called before open, after close, or
+ * after a failed open. So an instance exists only for an open handle, counts its calls, and waits for them in `close`.
  */
 export class Database {
   readonly #handle: Handle;
@@ -38,8 +37,8 @@ export class Database {
   }
 
   /**
-   * Loads the native code first: importing this package alone never does.
-   * @throws {StorageLockedError} where the database is open already, here or in another process.
+   * Loads the native code on first use. Importing this package does not load it.
+   * @throws {StorageLockedError} if the database is already open, in this or another process.
    */
   static async open(path: string, options: DatabaseOptions): Promise<Database> {
     const handle = (await loadNative())(path);
@@ -50,7 +49,7 @@ export class Database {
         handle.open(
           {
             createIfMissing: options.createIfMissing,
-            // Payloads are the app's own, often packed already, and most of the log is deleted before it is read.
+            // Payloads are often compressed already, and most of the log is deleted without being read.
             compression: false,
             writeBufferSize: options.writeBufferBytes,
             cacheSize: 8 * 1024 * 1024,
@@ -75,7 +74,7 @@ export class Database {
     }
   }
 
-  /** Undefined where there is no such key. */
+  /** Undefined if the key does not exist. */
   async get(key: Buffer): Promise<Buffer | undefined> {
     try {
       return await this.#run<Buffer | undefined>((done) => this.#handle.get(key, { fillCache: true }, done));
@@ -85,7 +84,10 @@ export class Database {
     }
   }
 
-  /** Writes all operations atomically, in order, and resolves once they are synced. Copies the bytes before it returns. */
+  /**
+   * Writes the operations atomically and in order, and resolves once they are synced. Copies the bytes before it
+   * returns.
+   */
   batch(operations: Operation[]): Promise<void> {
     return this.#run((done) => this.#handle.batch(operations, { sync: true }, done));
   }
@@ -112,7 +114,7 @@ export class Database {
     }
   }
 
-  /** Gives back the space of what was deleted in the range; takes as long as rewriting what is left there. */
+  /** Reclaims the space of deleted keys in the range, by rewriting the remaining data. */
   compact(from: Buffer, to: Buffer): Promise<void> {
     return this.#run((done) => this.#handle.compactRange(from, to, done));
   }

@@ -8,7 +8,7 @@ import { StoreInspector } from './store-inspector.js';
 
 const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
-/** Data directories as `RocksStorage` keeps them. */
+/** The data directory format of `RocksStorage`. */
 export const rocksdbFormat: DirectoryFormat = {
   name: 'rocksdb',
   files: ['STORE', 'hardstate', 'db', 'FORMATTING'],
@@ -21,11 +21,11 @@ export const rocksdbFormat: DirectoryFormat = {
   replaceEntry,
 };
 
-/** RocksDB deletes what it cannot read as soon as it is opened, and whatever stands behind it. */
+/** Inspects a copy, because opening RocksDB deletes an unreadable log record and everything after it. */
 async function inspectCopy(directory: string, workplace: string): Promise<StoreInspection> {
   const remove = (): Promise<void> => rm(workplace, { recursive: true, force: true });
   try {
-    // Refuses a directory that is in use, or none.
+    // Throws if the directory is in use or holds no store.
     await (await StoreInspector.open(directory).catch(unlessDamaged))?.close();
     // The copy of a symbolic link would lead RocksDB to the original.
     const filter = (from: string): boolean => from === directory || !/^(snapshots$|LOCK-)/.test(path.basename(from));

@@ -6,11 +6,11 @@ import { closeStore, openStore } from '../open-store.js';
 const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
 /**
- * Puts something else in the place of one entry, in the data directory of a node that does not run. Index, term and time
- * stay. Whoever does so on one member and not on all of them makes their states differ: the log can not tell.
+ * Replaces one entry in the data directory of a stopped node, keeping its index, term and time. Do this on all
+ * members: otherwise their states diverge, and Raft cannot detect it.
  *
- * @param replacement Is given the entry; where it throws, nothing is changed.
- * @throws {InvalidArgumentError} where the log does not hold the entry, or a snapshot covers it: what it did is in that.
+ * @param replacement Receives the old entry. If it throws, nothing changes.
+ * @throws {InvalidArgumentError} if the log lacks the entry, or a snapshot already includes its effect.
  * @throws as `RocksStorage.open` does.
  */
 export async function replaceEntry(
@@ -41,7 +41,7 @@ export async function replaceEntry(
     const pieces = [block.slice(block.firstIndex, index - 1), put, block.slice(index + 1)];
     const { bytes } = EntryBatch.concat(pieces.filter(({ count }) => count > 0));
     const value = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    // The same key: the blocks of a log are told apart by their last index and the truncations before them.
+    // The key stays the same, because it depends only on the block's last index and epoch.
     const key = blockKey(prefix, blocks.last(position), blocks.epoch(position));
     await store.database.batch([{ type: 'put', key, value }]);
   } finally {
