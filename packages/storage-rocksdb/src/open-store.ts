@@ -36,16 +36,16 @@ export interface OpenStore {
   readonly hardStates: HardStateFile;
   readonly groups: Map<GroupId, GroupLog>;
   readonly file: StoreFile;
-  /** How often it was opened, this time included. */
+  /** How many times the store has been opened, including this time. */
   readonly opened: number;
-  /** What was cut off at the end of its log when it was opened. */
+  /** The torn tail that was discarded on open. */
   readonly torn: TornEnd | undefined;
 }
 
 /**
  * Opens the store in a directory and verifies everything in it.
  * @param create Formats a directory that is empty or missing.
- * @param origin What a new store takes over from another one; by default it is one of its own.
+ * @param origin The id and open count that a new store inherits. By default it gets a new id.
  * @throws as `RocksStorage.open` does.
  */
 export async function openStore(
@@ -71,7 +71,7 @@ export async function openStore(
   }
 }
 
-/** Has the error name the node, as far as the directory can still tell which it is. */
+/** Adds the node id to a damage error, if the store file is still readable. */
 export async function forItsNode(directory: DataDirectory, error: unknown): Promise<unknown> {
   if (!(error instanceof DamagedDirectoryError)) return error;
   const file = await readStoreFile(directory.storeFile).catch(() => undefined);
@@ -79,8 +79,8 @@ export async function forItsNode(directory: DataDirectory, error: unknown): Prom
 }
 
 /**
- * A directory that holds a store; changes nothing.
- * @throws {StorageFormatError} where it holds none, or is not there.
+ * Returns the directory of an existing store, without changing it.
+ * @throws {StorageFormatError} if the directory is missing or holds no store.
  */
 export async function existing(path: string): Promise<DataDirectory> {
   const directory = await DataDirectory.existing(path);
@@ -98,14 +98,14 @@ export async function closeStore({ directory, database, hardStates }: OpenStore)
   }
 }
 
-/** The new database; undefined where another process has formatted the directory meanwhile. */
+/** Returns the new database, or undefined if another process has formatted the directory meanwhile. */
 async function format(
   directory: DataDirectory,
   writeBufferBytes: number,
   { store, opened }: StoreOrigin = { store: storeId(randomBytes(16).toString('hex')), opened: 0 },
 ): Promise<Database | undefined> {
   await directory.beginFormatting();
-  // RocksDB's lock is ours: whoever has the database open may change the directory.
+  // RocksDB's lock also guards the directory: only the process that has the database open may change it.
   const database = await Database.open(directory.database, { createIfMissing: true, writeBufferBytes });
   try {
     if ((await directory.inspect()) === 'formatted') {
@@ -125,7 +125,7 @@ async function format(
   }
 }
 
-/** Formatting was interrupted before anything was written, so anything else is not ours to overwrite. */
+/** Interrupted formatting leaves only the store key. Any other key is real data and must not be overwritten. */
 async function refuseContent(directory: DataDirectory, database: Database): Promise<void> {
   for await (const page of database.scan(ALL_KEYS.gte, ALL_KEYS.lt)) {
     if (page.some(({ key }) => !key.equals(STORE_KEY))) {
@@ -138,9 +138,9 @@ async function openDatabase(
   directory: DataDirectory,
   writeBufferBytes: number,
 ): Promise<Pick<OpenStore, 'database' | 'torn'>> {
-  // Its format first: a newer build may keep something else here.
+  // Check the format first: a newer build may use different files.
   await readStoreFile(directory.storeFile);
-  // Before RocksDB sees them: it would delete what it cannot read, and the evidence with it.
+  // Check the logs before RocksDB opens them, because it deletes what it cannot read and so hides the damage.
   const torn = await checkWriteAheadLogs(directory.database, await isSameBoot(directory.hardStateFile));
   return { database: await Database.open(directory.database, { createIfMissing: false, writeBufferBytes }), torn };
 }
@@ -180,7 +180,9 @@ export async function checkStoreRecord(directory: DataDirectory, database: Datab
   throw mixed(`the database in ${directory.database} belongs to store ${found}, and the store file names ${store}`);
 }
 
-/** Compares what the database holds with what the hard state file promises, and ends what a crash interrupted. */
+/**
+ * Checks the database against the hard state file, and resolves group creations and removals that a crash interrupted.
+ */
 async function reconcile(database: Database, hardStates: HardStateFile): Promise<Map<GroupId, GroupLog>> {
   const slots = hardStates.slots();
   const bounds = new Map(slots.filter(({ state }) => state !== 'removing').map(({ group, bound }) => [group, bound]));
@@ -219,7 +221,7 @@ export async function deleteKeys(database: Database, keys: readonly Buffer[]): P
   }
 }
 
-/** What went wrong while opening, as one of the port's errors. */
+/** Converts an error during open to one of the storage port's errors. */
 export function translate(root: string, error: unknown): unknown {
   if (error instanceof RaftError || !(error instanceof Error)) return error;
   const explained = explain(root, error);

@@ -6,18 +6,18 @@ export interface RocksStorageOptions {
   /** Formats a directory that is empty or missing. Otherwise that is a `StorageFormatError`. Default true. */
   readonly create?: boolean;
   /**
-   * Bytes of the disk that are left free: with less, writes with entries are refused with `StorageFullError`, while
-   * compaction goes on. At least a few times `writeBufferBytes`. Default 256 MiB.
+   * Bytes to leave free on the disk. With less, writes with entries fail with `StorageFullError`, but compaction
+   * continues. Should be at least a few times `writeBufferBytes`. Default 256 MiB.
    */
   readonly reserveBytes?: number;
   /**
-   * Bytes that RocksDB gathers in memory before it writes a table. It holds up to two such buffers, its write-ahead logs
-   * hold the same bytes, and opening after a crash replays them. Default 32 MiB.
+   * Bytes that RocksDB buffers in memory before it writes a table. It holds up to two such buffers. Its write-ahead
+   * logs hold the same bytes, and are replayed after a crash. Default 32 MiB.
    */
   readonly writeBufferBytes?: number;
   /**
-   * Milliseconds after a write until the lower bound of its log is raised. A log that lost entries above its bound cannot
-   * be told from one that never had them. Default 200.
+   * Milliseconds from a write until the lower bound of its log is raised. The bound cannot reveal the loss of entries
+   * above it. Default 200.
    */
   readonly boundIntervalMs?: number;
 }

@@ -36,9 +36,9 @@ const DESCRIPTOR_WAIT_MS = 10_000;
 const DESCRIPTOR_RETRY_MS = 20;
 
 /**
- * Hard states, logs and snapshot records of any number of groups in one directory: a RocksDB database for the logs and the
- * records, and beside it a small file for the hard states. What a write acknowledged survives the end of the process and a
- * loss of power; `docs/durability.md` says how, and what no storage on RocksDB can detect.
+ * Stores any number of groups in one directory: logs and snapshot records in a RocksDB database, and hard states in a
+ * small separate file. Acknowledged writes survive a crash or a power loss. `docs/durability.md` explains how, and
+ * which damage no storage on RocksDB can detect.
  */
 export class RocksStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };
@@ -47,7 +47,7 @@ export class RocksStorage implements RaftStorage {
   readonly #space: SpaceKeeper;
   readonly #bounds: LowerBounds;
   #identity: StoreIdentity | undefined;
-  /** The one change that is under way. */
+  /** The change in progress. There is at most one. */
   #change: Promise<void> | undefined;
   #failure: StorageFailedError | undefined;
   #closing: Promise<void> | undefined;
@@ -63,15 +63,16 @@ export class RocksStorage implements RaftStorage {
   }
 
   /**
-   * Opens the store in a directory and verifies everything in it; formats a directory that is empty or missing, unless
-   * `create` forbids it. Takes time in proportion to the log.
+   * Opens the store in a directory and verifies everything in it. Formats an empty or missing directory, unless
+   * `create` is false. Takes time proportional to the size of the log.
    *
-   * @throws {StorageLockedError} where it is open already, in this process or another.
-   * @throws {StorageFormatError} where the path is a file, the directory holds something else, or a newer build formatted it.
-   * @throws {CorruptionError} where acknowledged state is damaged or missing: it never opens with less than it promised.
-   * @throws {StorageFullError} where the disk has no room to open it.
-   * @throws {StorageFailedError} where it cannot be read and written, or the native code of RocksDB does not load.
-   * @throws {InvalidArgumentError} on options out of range.
+   * @throws {StorageLockedError} if the store is already open, in this or another process.
+   * @throws {StorageFormatError} if the path is a file, the directory holds something else, or a newer build formatted
+   * it.
+   * @throws {CorruptionError} if acknowledged state is damaged or missing. The store never opens without it.
+   * @throws {StorageFullError} if the disk is too full to open the store.
+   * @throws {StorageFailedError} if the directory cannot be read and written, or RocksDB's native code does not load.
+   * @throws {InvalidArgumentError} if an option is out of range.
    */
   static async open(path: string, options: RocksStorageOptions = {}): Promise<RocksStorage> {
     const checked = checkOptions(options);
@@ -79,8 +80,8 @@ export class RocksStorage implements RaftStorage {
   }
 
   /**
-   * What was cut off at the end of the log when the store was opened, since it could not be read: a write that a crash had torn, which
-   * nobody was told about, or one that the disk has lost. Undefined where it was nothing.
+   * The unreadable tail of the log that was discarded on open, if any. It is either an unacknowledged write that a
+   * crash tore, or a write that the disk lost.
    */
   get tornEnd(): TornEnd | undefined {
     return this.#store.torn;
@@ -143,7 +144,7 @@ export class RocksStorage implements RaftStorage {
           await setTimeout(DESCRIPTOR_RETRY_MS);
           continue;
         }
-        // A write that ran beside the read may have cut the block in two: then the entries have moved.
+        // A concurrent write may have split the block and so moved the entries. If so, retry.
         if (!(error instanceof CorruptionError)) throw error instanceof RaftError ? error : this.#poison(error);
         await this.#change?.catch(() => undefined);
         if (log.version === version) throw error;
@@ -165,7 +166,7 @@ export class RocksStorage implements RaftStorage {
       const { blocks, garbage, prefix } = log;
       const keys = [log.recordKey, ...garbage.take(prefix, garbage.length)];
       for (let at = 0; at < blocks.length; at++) keys.push(blockKey(prefix, blocks.last(at), blocks.epoch(at)));
-      // From here on a crash ends in removal: the next start goes on with it. The slot stays, for its name.
+      // After this commit, the next start finishes an interrupted removal. The slot stays, to record the removed name.
       await hardStates.commit([{ group, state: 'removing' }]);
       await deleteKeys(database, keys);
     });
@@ -189,7 +190,7 @@ export class RocksStorage implements RaftStorage {
     const founded = plans.filter(({ isNew }) => isNew);
     this.#bounds.beginCut(plans);
     try {
-      // Hard states first (rule 3), and bounds before the entries that they speak of are gone.
+      // Write hard states first (rule 3), and lower the bounds before deleting the entries that they cover.
       const changes = plans.flatMap((plan) => (plan.isNew ? beginning(plan) : (this.#bounds.changeFor(plan) ?? [])));
       if (changes.length > 0) await hardStates.commit(changes);
       const operations = plans.flatMap((plan) => plan.log.operations(plan));
@@ -233,14 +234,14 @@ export class RocksStorage implements RaftStorage {
     }
   }
 
-  /** Runs one change at a time; one that fails for any but a stated reason poisons the store. */
+  /** Runs one change at a time. Any failure other than a refusal (see `isRefusal`) poisons the store. */
   async #exclusively(change: () => Promise<void>): Promise<void> {
     this.#checkUsable();
     if (this.#change !== undefined) throw new InternalError('a second write began before the first one had ended');
     this.#change = change();
     try {
       await this.#change;
-      // What was synced in the background may have failed meanwhile: then nothing is known to be written.
+      // A background sync may have failed meanwhile. The change is then not known to be durable.
       if (this.#failure !== undefined) throw this.#failure;
     } catch (error) {
       throw isRefusal(error) ? error : this.#poison(error);
@@ -275,7 +276,7 @@ function adviceFor(cause: unknown): string {
   return isDiskFull(cause) ? 'Free some space' : 'Check the disk';
 }
 
-/** A copy that shares nothing with the state. */
+/** A deep copy. */
 function copyOf(state: StoredGroup | undefined): StoredGroup | undefined {
   if (state === undefined) return undefined;
   const { hardState, snapshot, notes } = state;
@@ -287,13 +288,13 @@ function copyOf(state: StoredGroup | undefined): StoredGroup | undefined {
   };
 }
 
-/** The slot of a new group, as long as the database may not hold the group. */
+/** The slot of a new group, until the database is known to hold the group. */
 function beginning({ log, next: { hardState, notes } }: WritePlan): SlotChange {
   const kept = notes === undefined ? undefined : Buffer.from(notes);
   return { group: log.group, state: 'creating', hardState, bound: { index: 0, term: 0 }, notes: kept };
 }
 
-/** Reasons to refuse a change before anything of it was written. */
+/** Whether the error rejected a change before any of it was written. */
 function isRefusal(error: unknown): boolean {
   return (
     error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError

@@ -4,11 +4,11 @@ import type { GroupLog, WritePlan } from './log/group-log.js';
 import { blockKey } from './log/keys.js';
 import type { Database, Operation } from './native/database.js';
 
-/** Compacted blocks that one write deletes on the way: usually, and where space is short. */
+/** How many compacted blocks each write deletes: normally, and if space is low. */
 const GARBAGE_PER_WRITE = 1024;
 const GARBAGE_PER_SHORT_WRITE = 65_536;
 
-/** Refuses entries where the reserve is reached, and gives back the space of compacted ones. */
+/** Rejects entries once free space is down to the reserve, and reclaims the space of compacted entries. */
 export class SpaceKeeper {
   readonly #database: Database;
   readonly #guard: SpaceGuard;
@@ -25,7 +25,7 @@ export class SpaceKeeper {
   }
 
   /**
-   * Nothing where there is surely room; otherwise a promise. Only entries and new groups need room.
+   * Returns undefined if there is known to be space, and otherwise a promise. Only entries and new groups need space.
    * @throws {StorageFullError}
    */
   admit(plans: readonly WritePlan[]): Promise<void> | undefined {
@@ -55,8 +55,8 @@ export class SpaceKeeper {
   }
 
   /**
-   * Makes RocksDB give back the space of what was deleted. It does so by itself only as further writes come in, and these
-   * are refused just now.
+   * Makes RocksDB reclaim the space of deleted blocks. On its own it does that only during writes, which are now
+   * rejected.
    */
   #reclaim(): void {
     if (this.#reclaiming || this.#compacted.size === 0) return;

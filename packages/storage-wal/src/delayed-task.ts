@@ -1,6 +1,5 @@
 /**
- * Runs a task a while after it was asked for, once for all who asked meanwhile. Nobody waits for it, and it does not keep the
- * process alive.
+ * Runs a background task after a delay, once for all requests made during the delay. Does not keep the process alive.
  */
 export class DelayedTask {
   readonly #delayMs: number;
@@ -25,7 +24,7 @@ export class DelayedTask {
     this.#timer.unref();
   }
 
-  /** Waits for a run that is under way. None begins any more. */
+  /** Cancels future runs and waits for the current one. */
   async end(): Promise<void> {
     this.#hasEnded = true;
     clearTimeout(this.#timer);

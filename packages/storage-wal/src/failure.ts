@@ -4,8 +4,8 @@ import { LockRemovedError } from './files/directory-lock.js';
 import { isDiskFull } from './files/durable.js';
 
 /**
- * The first write or sync that failed. From then on nothing is written any more, for nobody knows what is on the disk: a sync that
- * is tried again may succeed, and not have brought there what the first one lost (rule 17 of docs/safety.md).
+ * Remembers the first failed write or sync. Nothing is written after it, because the state on disk is unknown: a
+ * retried sync may succeed without writing the data that the first one lost (rule 17 of docs/safety.md).
  */
 export class Failure {
   readonly #path: string;
@@ -19,7 +19,7 @@ export class Failure {
     return this.#error;
   }
 
-  /** Takes note of a failure; returns the first one. */
+  /** Records a failure, and returns the first one recorded. */
   note(cause: unknown): StorageFailedError {
     this.#error ??= new StorageFailedError(
       `${this.#path} has failed, and nothing more is written to it: ${cause instanceof Error ? cause.message : String(cause)}. ` +

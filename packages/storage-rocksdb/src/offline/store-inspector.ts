@@ -24,8 +24,8 @@ import { LogWalk, requireRecord } from './walk-log.js';
 
 export interface InspectorOptions {
   /**
-   * Looks also where that destroys what is left: RocksDB deletes what stands behind a damaged place of its
-   * write-ahead log. Only for a copy of a directory. By default false.
+   * Opens the database even if that destroys data: RocksDB deletes everything after damage in its write-ahead log. Use
+   * it only on a copy of a directory. Default: false.
    */
   readonly isCopy?: boolean;
 }
@@ -34,15 +34,15 @@ const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 const MAX_U32 = 0xffff_ffff;
 
 /**
- * A look into the data directory of a node that does not run, also where it is damaged and could not be started. RocksDB
- * brings its write-ahead log into tables when it is opened, as a start of the node does; nothing else is changed.
+ * Inspects the data directory of a stopped node, even one too damaged to start. Opening RocksDB flushes its
+ * write-ahead log to tables, as a normal start does. No stored state changes.
  */
 export class StoreInspector implements StoreInspection {
   readonly path: string;
   readonly store: StoreId;
   readonly identity: StoreIdentity | undefined;
   readonly groups: readonly InspectedGroup[];
-  /** What is wrong beside the entries, for people. */
+  /** Human-readable problems, other than those of individual entries. */
   readonly problems: readonly string[];
   readonly #database: Database;
   readonly #records: ReadonlyMap<GroupId, GroupRecord>;
@@ -59,9 +59,9 @@ export class StoreInspector implements StoreInspection {
   }
 
   /**
-   * @throws {StorageFormatError} where there is no store, or one of a newer build.
-   * @throws {StorageLockedError} where the node runs.
-   * @throws {CorruptionError} where the damage leaves nothing to look at, or looking would destroy what is left.
+   * @throws {StorageFormatError} if there is no store, or a newer build wrote it.
+   * @throws {StorageLockedError} if the node is running.
+   * @throws {CorruptionError} if nothing is readable, or opening the store would destroy the remaining data.
    */
   static async open(path: string, { isCopy = false }: InspectorOptions = {}): Promise<StoreInspector> {
     const directory = await existing(path);
@@ -87,8 +87,8 @@ export class StoreInspector implements StoreInspection {
   }
 
   /**
-   * The entries of a group from `from` to `to`, in order, sound or not.
-   * @throws {CorruptionError} where the group has no record that says where its log begins.
+   * The entries of a group from `from` to `to`, in order, including damaged ones.
+   * @throws {CorruptionError} if the group's record, which holds its first index, is missing.
    */
   async *entries(group: GroupId, from = 0, to = Infinity): AsyncGenerator<InspectedEntry, void, undefined> {
     const record = requireRecord(this.#records.get(group), group);
@@ -136,15 +136,15 @@ function inspected(group: GroupId, record: GroupRecord | undefined, slot: Slot |
     hardState: slot?.hardState,
     snapshot: record?.snapshot,
     firstIndex: record?.firstIndex ?? 0,
-    // Where the log is empty, the bound is that of the snapshot.
+    // If the log is empty, the bound is the snapshot's position.
     reach: Math.max(record?.lastIndex ?? 0, slot?.bound.index ?? 0),
   };
 }
 
-/** What is wrong, for people; what it is about is looked at no further. */
+/** Collects human-readable problems. The damaged parts are skipped. */
 class Problems {
   readonly found: string[] = [];
-  /** Whether even that is tried which may destroy what is left. */
+  /** Whether to continue even if that may destroy the remaining data. */
   readonly #isCopy: boolean;
 
   constructor(isCopy: boolean) {
@@ -156,7 +156,7 @@ class Problems {
     this.found.push(error instanceof DamagedDirectoryError ? error.what : error.message);
   }
 
-  /** @throws what the part has thrown, where going on would destroy what is left. */
+  /** @throws the error of `part`, unless this is a copy: continuing could destroy the remaining data. */
   async before(part: () => Promise<void>): Promise<void> {
     try {
       await part();

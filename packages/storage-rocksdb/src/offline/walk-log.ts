@@ -4,12 +4,15 @@ import type { KeyValue } from '../native/database.js';
 import type { GroupRecord } from '../log/group-record.js';
 import { parseKey } from '../log/keys.js';
 
-/** The stored entries of one group in order, from `from` on, sound or not, as far as the blocks can be told apart. */
+/**
+ * Walks one group's stored entries in order, starting at `from`. Includes damaged entries if their blocks are
+ * identifiable.
+ */
 export class LogWalk {
   readonly #record: GroupRecord;
   readonly #from: number;
   readonly #entries: StoredEntries;
-  /** Of the last block. */
+  /** Last index and epoch of the previous block. */
   #last: number | undefined;
   #epoch = 0;
 
@@ -41,18 +44,18 @@ export class LogWalk {
     }
   }
 
-  /** What ought to have followed. @param reach How far the log must go. */
+  /** Reports entries missing at the end. @param reach The index that the log must reach. */
   end(reach: number): readonly InspectedEntry[] {
     return this.#entries.missing(reach + 1);
   }
 
-  /** The database gives no more. */
+  /** Reports that the database cannot be read any further. */
   unreadable(why: string): InspectedEntry {
     return this.#entries.unreadable(why);
   }
 }
 
-/** @throws {CorruptionError} where there is nothing to walk along. */
+/** @throws {CorruptionError} if the record is missing. */
 export function requireRecord(record: GroupRecord | undefined, group: string): GroupRecord {
   if (record === undefined) throw damage(`the record of group ${group} is missing or damaged`);
   return record;

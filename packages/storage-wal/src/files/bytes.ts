@@ -1,6 +1,6 @@
 const TWO_32 = 0x1_0000_0000;
 
-/** Writes fields one after the other, little endian, into memory that grows as it needs and is used again. */
+/** Writes fields in sequence, little endian, into a growing, reusable buffer. */
 export class ByteWriter {
   #buffer: Buffer;
   #length = 0;
@@ -37,19 +37,19 @@ export class ByteWriter {
     return this;
   }
 
-  /** Bytes as they are. */
+  /** Bytes without a length prefix. */
   raw(value: Uint8Array): this {
     const at = this.skip(value.length);
     this.#buffer.set(value, at);
     return this;
   }
 
-  /** Bytes behind their length. */
+  /** Length-prefixed bytes. */
   bytes(value: Uint8Array): this {
     return this.u32(value.length).raw(value);
   }
 
-  /** At most 255 ASCII characters, behind their number. */
+  /** A length-prefixed string of at most 255 ASCII characters. */
   name(value: string): this {
     this.u8(value.length);
     const at = this.skip(value.length);
@@ -57,7 +57,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** Leaves room; returns where. What is there is not defined. */
+  /** Reserves uninitialized bytes, and returns their offset. */
   skip(bytes: number): number {
     const at = this.#length;
     this.#length += bytes;
@@ -69,7 +69,7 @@ export class ByteWriter {
     return at;
   }
 
-  /** A view of what was written, as long as nothing more is. */
+  /** A view of the bytes written, valid until the next write. */
   view(from = 0, to = this.#length): Buffer {
     return this.#buffer.subarray(from, to);
   }
@@ -79,7 +79,7 @@ export class ByteWriter {
   }
 }
 
-/** Reads what `ByteWriter` wrote. Throws a `RangeError` beyond the end and on a number that is no safe integer. */
+/** Reads the output of `ByteWriter`. Throws a `RangeError` past the end, or if a number is not a safe integer. */
 export class ByteReader {
   readonly #buffer: Buffer;
   readonly #end: number;
@@ -109,7 +109,7 @@ export class ByteReader {
     return value;
   }
 
-  /** A view. */
+  /** Returns a view, not a copy. */
   bytes(): Buffer {
     const length = this.u32();
     const at = this.skip(length);
@@ -122,7 +122,7 @@ export class ByteReader {
     return this.#buffer.toString('latin1', at, at + length);
   }
 
-  /** Passes over so many bytes; returns where they begin. */
+  /** Skips bytes, and returns their offset. */
   skip(bytes: number): number {
     const at = this.at;
     if (bytes > this.#end - at) throw new RangeError('a field reaches beyond the end');

@@ -22,7 +22,7 @@ import { isOutOfDescriptors } from './descriptors.js';
 import { errorCode } from './durable.js';
 import { canReach, mountOf } from './mount.js';
 
-/** The file system of the directory takes no sockets, so that this storage cannot lock one there. */
+/** The directory's file system does not support sockets, so this storage cannot lock it. */
 export class NoSocketsError extends StorageFailedError {}
 
 /** The socket of a running holder was removed. */
@@ -32,34 +32,36 @@ export class LockRemovedError extends Error {
   }
 }
 
-/** What systems say of a folder that takes files and no sockets. */
+/** Errors from a file system that supports files but not sockets. */
 const NO_SOCKETS: ReadonlySet<string> = new Set(['EPERM', 'EACCES', 'EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
-/** Bytes of a path that every system takes for a socket. */
+/** The longest socket path, in bytes, that every system accepts. */
 const MAX_SOCKET_PATH = 100;
-/** How long a process that is there may take to say whether it holds the directory; one that is paused holds it. */
+/**
+ * How long to wait for another process to report its claim. A silent process may be paused, and counts as the holder.
+ */
 const ANSWER_MS = 2000;
 const AGAIN_MS = 10;
-/** How long a holder goes on writing after it has last seen its socket. A process takes longer than this to start. */
+/** How long a holder keeps writing after it last saw its socket. A process takes longer than this to start. */
 const VERIFIED_MS = 50;
 /** Makes `open` take an exclusive `flock` on macOS. Node has no name for it. */
 const O_EXLOCK = 0x20;
 
 /**
- * `leaving`: it hung up without a word, as one does that gives up, or dies, while it is asked.
- * `unreachable`: the socket was made through another mount, so nothing shows whether its process runs.
+ * - `leaving`: the process closed the connection without a response, because it gave up or died.
+ * - `unreachable`: the socket was created through another mount, so it is unknown whether its process runs.
  */
 type Claim = 'held' | 'wanted' | 'leaving' | 'gone' | 'unreachable';
 
 /**
- * Keeps a directory for one process, without native code. Whoever wants it puts a socket of its own into a folder and listens,
- * and then asks at all other sockets there. The system ends a socket with its process, however that ended, and
- * tells it apart in other containers too; a file with a process number in it could do neither.
+ * Locks a directory for one process, without native code. Each contender listens on its own socket in a folder, then
+ * probes all other sockets there. The kernel closes a socket however its process exits, and sockets work across
+ * containers. A PID file has neither property.
  *
- * Of two that come at once, each has put its socket there before it looks, so that one of them at least sees the other. Where
- * both do, the one whose name is lower waits for the other to leave.
+ * Each contender creates its socket before it probes, so at least one of two concurrent contenders sees the other. If
+ * both do, the one with the lower name waits for the other to give up.
  *
- * The name of a socket says through which mount it was made. A socket that cannot be reached from here counts as held
- * until an administrator removes it. No timeout could tell a dead holder from a paused one.
+ * A socket's name identifies the mount through which it was created. A socket that cannot be reached from here counts
+ * as held until an administrator removes it, because no timeout can distinguish a dead holder from a paused one.
  */
 export class DirectoryLock {
   readonly #folder: string;
@@ -74,16 +76,16 @@ export class DirectoryLock {
   private constructor(folder: string, mount: string, server: Server, shortcut: Shortcut | undefined) {
     this.#folder = folder;
     this.#mount = mount;
-    // At most 23 letters: older builds leave no more room for a name in the path of a socket.
+    // At most 23 characters: older builds reserve no more for the name in a socket path.
     this.#name = `${randomBytes(5).toString('hex')}-${mount}`;
     this.#server = server;
     this.#shortcut = shortcut;
   }
 
   /**
-   * @param folder For the sockets; is made where it is missing.
+   * @param folder The folder for the sockets. Created if it is missing.
    * @param holdsStore Whether the directory holds a store, which another process may still write to.
-   * @throws {StorageLockedError} if another process has it or may have it, or this one has.
+   * @throws {StorageLockedError} if this or another process holds the lock, or may hold it.
    */
   static async acquire(folder: string, holdsStore: boolean): Promise<DirectoryLock> {
     const made = await mkdir(folder, { recursive: true });
@@ -103,7 +105,7 @@ export class DirectoryLock {
       return lock;
     } catch (error) {
       await lock.release();
-      // Another storage may take the directory, if it is as it was.
+      // Restore the directory, so that another storage can use it.
       if (made !== undefined && error instanceof NoSocketsError) await rmdir(folder).catch(ignoreMissing);
       throw error;
     }
@@ -116,7 +118,8 @@ export class DirectoryLock {
   verify(): Promise<void> | undefined {
     const now = performance.now();
     if (now - this.#verifiedAt >= VERIFIED_MS) return this.#refresh().then(() => this.#verifySince(now));
-    // Early, so that a busy store never waits for it. If it fails, it is repeated above when the time is up.
+    // Refresh early, so that a busy store never waits. If this fails, the branch above repeats the check when it is
+    // due.
     if (now - this.#verifiedAt >= VERIFIED_MS / 2 && this.#verifying === undefined)
       this.#refresh().catch(() => undefined);
     return undefined;
@@ -163,7 +166,7 @@ export class DirectoryLock {
     }
   }
 
-  /** The socket has its name only once it listens: with its name it is never taken for one that a process has left. */
+  /** Renames the socket only once it listens, so that it is never mistaken for the stale socket of a dead process. */
   async #listen(): Promise<void> {
     const draft = `${randomBytes(8).toString('hex')}.new`;
     await new Promise<void>((resolve, reject) => {
@@ -178,7 +181,7 @@ export class DirectoryLock {
     await rename(path.join(this.#folder, draft), path.join(this.#folder, this.#name));
   }
 
-  /** Looks at every other socket until none is left. */
+  /** Waits until every other contender is gone, and removes stale sockets. Throws if another process wins. */
   async #outlast(): Promise<void> {
     const names = (await readdir(this.#folder)).filter((name) => name !== this.#name && !name.endsWith('.new'));
     for (const name of names) {
@@ -212,7 +215,7 @@ export class DirectoryLock {
           const code = errorCode(error) ?? '';
           if (code === 'ENOENT') resolve('gone');
           else if (code === 'ECONNREFUSED') resolve(canReach(this.#mount, name.split('-')[1]) ? 'gone' : 'unreachable');
-          // A process with more callers than it takes is there.
+          // The backlog is full, so the process is alive.
           else if (code === 'EAGAIN') resolve('held');
           else if (['ECONNRESET', 'EPIPE'].includes(code)) resolve('leaving');
           else reject(error);
@@ -258,7 +261,7 @@ async function flock(directory: string): Promise<FileHandle | undefined> {
   }
 }
 
-/** Another path of a folder, for sockets, whose paths must be short. */
+/** A short alias for a folder's path, because socket paths are limited in length. */
 interface Shortcut {
   readonly path: string;
   remove(): Promise<void>;
@@ -268,7 +271,7 @@ function isLong(folder: string): boolean {
   return Buffer.byteLength(folder) + 24 > MAX_SOCKET_PATH;
 }
 
-/** Linux has a short path for what is open; elsewhere a link is one. */
+/** Uses `/proc/self/fd` on Linux, and a temporary symbolic link elsewhere. */
 export async function shorten(folder: string, platform: string = process.platform): Promise<Shortcut> {
   if (platform === 'linux') {
     const handle = await open(folder, 'r');

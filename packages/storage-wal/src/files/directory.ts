@@ -11,14 +11,17 @@ const IDENTITY = 'identity';
 const LOG = 'log';
 const MARK = 'mark';
 const LOCK = 'lock';
-/** There while `raftctl convert` puts the files of another storage in the place of ours, or the other way round. */
+/** Exists while `raftctl convert` converts the directory from or to this storage. */
 const CONVERSION = 'conversion';
-/** What may lie in an empty data directory: what a file system has at its root, a node's snapshots, what a crash left of ours. */
+/**
+ * Names that an empty data directory may contain: a file system's `lost+found`, snapshots, notes and leftovers of a
+ * crash.
+ */
 const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, LOCK, `${IDENTITY}.new`]);
 
-/** The data directory: which files it has, and whose it is. */
+/** The data directory: its files and its permissions. */
 export class DataDirectory {
-  /** Without symbolic links, so that it is one name for one directory. */
+  /** The canonical path, with symbolic links resolved. */
   readonly root: string;
   readonly identityFile: string;
   readonly markFile: string;
@@ -34,14 +37,14 @@ export class DataDirectory {
   }
 
   /**
-   * @param create Makes the directory where it is missing, and its parents.
-   * @throws {StorageFormatError} where there is none, and none is to be made.
+   * @param create Creates the directory and its parents if they are missing.
+   * @throws {StorageFormatError} if the directory is missing and `create` is false.
    */
   static async at(directory: string, create: boolean): Promise<DataDirectory> {
     const absolute = path.resolve(directory);
     try {
       const made = create ? await mkdir(absolute, { recursive: true, mode: OWNER_ALONE }) : undefined;
-      // Each new name on the way, up to the directory that was there before.
+      // Sync the parent of each new directory.
       for (let at = absolute; made !== undefined && at !== path.dirname(made); at = path.dirname(at)) {
         await syncDirectory(path.dirname(at));
       }
@@ -54,10 +57,9 @@ export class DataDirectory {
   }
 
   /**
-   * Looks without changing anything.
-   * @returns Whether there is a store, or one that is being formatted.
-   * @throws {StorageFormatError} where it has other files than a store's.
-   * @throws {CorruptionError} where a part of the store is missing.
+   * Whether the directory holds a store, possibly a partly formatted one. Changes nothing.
+   * @throws {StorageFormatError} if it has unrelated files and no store.
+   * @throws {CorruptionError} if a part of the store is missing.
    */
   async holdsStore(): Promise<boolean> {
     let names: Set<string>;
@@ -88,8 +90,8 @@ export class DataDirectory {
   }
 
   /**
-   * Closes the directory to everybody but its owner, where that is this process: the log has all that was ever written. One that
-   * belongs to somebody else, as volumes of containers do, is left as it is.
+   * Restricts the directory to its owner, because the log holds all written data. Leaves a directory of another user
+   * unchanged, such as a container volume.
    */
   async makePrivate(): Promise<void> {
     const { uid, mode } = await stat(this.root);
@@ -103,7 +105,7 @@ export class DataDirectory {
   }
 }
 
-/** An error of the file system, in words that say what to do. */
+/** Converts a file system error to one that states the remedy. */
 export function explain(where: string, error: unknown): unknown {
   switch (errorCode(error)) {
     case 'ENOTDIR':

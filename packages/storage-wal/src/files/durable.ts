@@ -4,7 +4,7 @@ import { retryOpen } from './descriptors.js';
 
 /** Makes the names in a directory durable: files made, renamed and removed there. */
 export async function syncDirectory(directory: string): Promise<void> {
-  // Windows knows no sync of a directory; its file systems journal names themselves.
+  // Windows cannot sync a directory. Its file systems journal directory entries.
   if (process.platform === 'win32') return;
   const handle = await retryOpen(() => open(directory, 'r'));
   try {
@@ -14,7 +14,7 @@ export async function syncDirectory(directory: string): Promise<void> {
   }
 }
 
-/** Replaces a small file as a whole: after a crash there is the old one or the new one. Durable once it resolves. */
+/** Replaces a small file atomically: a crash leaves the old or the new content. Durable once it resolves. */
 export async function replaceFile(file: string, content: Uint8Array): Promise<void> {
   const draft = `${file}.new`;
   const handle = await retryOpen(() => open(draft, 'w'));

@@ -16,11 +16,11 @@ import { replaceFile } from './durable.js';
 const STORE_FORMAT = 1;
 const MAX_BYTES = 4096;
 
-/** What the file says: two lines of text, a JSON object and the CRC-32C of the first line in hexadecimal. */
+/** The identity file has two lines: a JSON object, and the CRC-32C of the first line in hexadecimal. */
 export interface IdentityFile {
   readonly store: StoreId;
   readonly identity: StoreIdentity | undefined;
-  /** The directory is being formatted: what lies beside the file holds nothing yet. */
+  /** The directory is being formatted. The other files hold no data yet. */
   readonly isFormatting: boolean;
 }
 
@@ -31,8 +31,8 @@ export async function writeIdentityFile(file: string, { store, identity, isForma
 }
 
 /**
- * @throws {CorruptionError} where the file is damaged.
- * @throws {StorageFormatError} where a newer build formatted the directory.
+ * @throws {CorruptionError} if the file is damaged.
+ * @throws {StorageFormatError} if a newer build formatted the directory.
  */
 export async function readIdentityFile(file: string): Promise<IdentityFile> {
   const { size } = await stat(file);

@@ -7,9 +7,9 @@ import { ByteWriter } from './bytes.js';
 import { errorCode } from './durable.js';
 import { SyncedFile } from './synced-file.js';
 
-/** The unit that a disk writes or loses as a whole: two copies never share one. */
+/** The unit that a disk writes or loses at once. Two copies never share a page. */
 const PAGE_BYTES = 4096;
-/** CRC-32 begun with the store, number of the write, checksum of its last record, openings of the store. */
+/** CRC-32 seeded with the store id, write number, checksum of the write's last record, open count. */
 export const MARK_BYTES = 4 + 8 + 4 + 8;
 
 interface Mark extends Acknowledged {
@@ -17,8 +17,8 @@ interface Mark extends Acknowledged {
 }
 
 /**
- * A mark beside the log: how far it is known to reach, so that a log that has lost its end is found out. Two copies that
- * take turns, since a crash can tear one. It is written after the writes that it speaks of, and no write waits for it.
+ * A high-water mark, stored outside the log, that reveals a lost tail. Two copies are written alternately, because a
+ * crash can tear one. The mark is written after the writes that it covers, and no write waits for it.
  */
 export class MarkFile {
   readonly #file: SyncedFile;
@@ -33,8 +33,8 @@ export class MarkFile {
   }
 
   /**
-   * Writes a file that knows of no write. Its name is not durable by that.
-   * @param opened How often the store was opened before.
+   * Creates the file with a mark of zero. The caller must sync the directory.
+   * @param opened How many times the store has been opened.
    */
   static async create(path: string, store: StoreId, opened = 0): Promise<void> {
     const marks = new MarkFile(await SyncedFile.open(path, 'create'), store, { write: 0, checksum: 0, opened });
@@ -45,7 +45,7 @@ export class MarkFile {
     }
   }
 
-  /** @throws {CorruptionError} where both copies are damaged. */
+  /** @throws {CorruptionError} if the file is missing or both copies are damaged. */
   static async open(path: string, store: StoreId): Promise<MarkFile> {
     const bytes = await readFile(path).catch((error: unknown) => {
       if (errorCode(error) === 'ENOENT') throw damage(`${path} is missing, which says how far the log reaches`);
@@ -63,13 +63,13 @@ export class MarkFile {
     return this.#mark;
   }
 
-  /** Counts an opening of the store, whose log ends with this write. */
+  /** Increments the open count, and records that the log ends with this write. */
   async countOpening({ write, checksum }: Acknowledged): Promise<void> {
     this.#mark = { write, checksum, opened: this.#mark.opened + 1 };
     await this.#writeBoth();
   }
 
-  /** Says that the log reaches to the end of this write at least. */
+  /** Records that the log contains this write. */
   async advance({ write, checksum }: Acknowledged): Promise<void> {
     this.#mark = { write, checksum, opened: this.#mark.opened };
     this.#turn = 1 - this.#turn;

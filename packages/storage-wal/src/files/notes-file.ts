@@ -3,7 +3,7 @@ import path from 'node:path';
 import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
 import { errorCode, isDiskFull, replaceFile } from './durable.js';
 
-/** Both storages have this file, with the same content, so a conversion leaves it in its place. */
+/** Both storages use this file, in the same format, so a conversion does not touch it. */
 export const NOTES_FILE = 'notes';
 
 /** @throws {StorageFailedError} */
@@ -17,7 +17,7 @@ export async function readNotesFile(directory: string): Promise<{ readonly notes
   }
 }
 
-/** @throws {StorageFullError} if the disk has no room. */
+/** @throws {StorageFullError} if the disk is full. */
 export async function writeNotesFile(directory: string, notes: Uint8Array): Promise<void> {
   const file = path.join(directory, NOTES_FILE);
   try {

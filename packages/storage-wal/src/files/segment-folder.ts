@@ -6,12 +6,12 @@ import { syncDirectory } from './durable.js';
 import { SyncedFile } from './synced-file.js';
 
 const NAME = /^\d{10}\.log$/;
-/** What a segment begins with: a line of text that says whose it is, filled up with blanks. */
+/** A segment starts with a space-padded line of text that names its store and its number. */
 export const PREAMBLE_BYTES = 64;
 const FORMAT = 1;
 const MAX_READ_BYTES = 1024 * 1024 * 1024;
 
-/** The files of the log, numbered in the order of their making. */
+/** The segment files of the log, numbered in order of creation. */
 export class SegmentFolder {
   readonly path: string;
   readonly store: StoreId;
@@ -25,7 +25,7 @@ export class SegmentFolder {
     return path.join(this.path, `${String(segment).padStart(10, '0')}.log`);
   }
 
-  /** In order. */
+  /** The segment numbers, ascending. */
   async list(): Promise<number[]> {
     const names = await readdir(this.path);
     return names
@@ -38,7 +38,7 @@ export class SegmentFolder {
     return Buffer.from(`lol log ${FORMAT} ${this.store} ${segment}`.padEnd(PREAMBLE_BYTES - 1).concat('\n'), 'latin1');
   }
 
-  /** Makes a segment that begins with these bytes. Durable once it resolves, with its name. */
+  /** Creates a segment with these initial bytes. The file and its name are durable once this resolves. */
   async create(segment: number, buffers: readonly Uint8Array[]): Promise<SyncedFile> {
     const file = await SyncedFile.open(this.file(segment), 'create');
     try {
@@ -51,7 +51,7 @@ export class SegmentFolder {
     }
   }
 
-  /** @param room Memory to use, if it is enough. */
+  /** @param room A buffer to reuse if it is large enough. */
   async read(segment: number, room: Buffer): Promise<Buffer> {
     const handle = await open(this.file(segment), 'r');
     try {
@@ -69,15 +69,15 @@ export class SegmentFolder {
     }
   }
 
-  /** Durable once it resolves: of several that are removed in order, a crash never leaves the older one. */
+  /** Durable once it resolves, so a crash cannot reorder removals. */
   async remove(segment: number): Promise<void> {
     await unlink(this.file(segment));
     await syncDirectory(this.path);
   }
 
   /**
-   * @param mayBeTorn Whether a crash may have interrupted its making.
-   * @throws {CorruptionError} where the bytes do not begin as this segment does.
+   * @param mayBeTorn Whether a crash may have interrupted the segment's creation.
+   * @throws {CorruptionError} if the bytes do not start with this segment's preamble.
    */
   checkPreamble(segment: number, bytes: Buffer, mayBeTorn: boolean): void {
     const expected = this.preamble(segment);

@@ -7,8 +7,8 @@ const REFRESH_MS = 1000;
 const inMiB = (bytes: number): string => `${Math.max(0, Math.floor(bytes / 1_048_576))} MiB`;
 
 /**
- * Refuses entries while space is still left for everything else: votes, truncation, compaction (rule 17 of docs/safety.md).
- * Asks the file system about once a second, and counts what was written meanwhile.
+ * Rejects entries while there is still space for votes, truncation and compaction (rule 17 of docs/safety.md). Queries
+ * the file system about once a second, and counts the bytes written in between.
  */
 export class SpaceGuard {
   readonly #path: string;
@@ -23,7 +23,7 @@ export class SpaceGuard {
     this.#reserve = reserve;
   }
 
-  /** Whether there is surely room for so many bytes, which are then counted: asks nobody, and so takes no time. */
+  /** Counts the bytes as used if they fit in the last known free space. Never waits for the file system. */
   takes(bytes: number): boolean {
     if (performance.now() - this.#askedAt > REFRESH_MS) this.#ask().catch(() => undefined);
     const fits = this.#free - this.#spent - bytes >= this.#reserve;
@@ -31,7 +31,7 @@ export class SpaceGuard {
     return fits;
   }
 
-  /** Asks the file system first. */
+  /** Like `takes`, but queries the file system first. */
   async takesNow(bytes: number): Promise<boolean> {
     await this.#ask();
     return this.takes(bytes);

@@ -3,8 +3,8 @@ import { promisify } from 'node:util';
 import { retryOpen } from './descriptors.js';
 
 /**
- * On Linux a file can be opened so that each write returns once it is on the disk: one call for two. Elsewhere that does
- * not reach through the disk's own cache, and a sync follows the write.
+ * On Linux, `O_DSYNC` makes a write durable with one system call instead of two. Elsewhere it does not flush the
+ * disk's cache, so a sync follows each write.
  */
 const SYNCED_WRITES = process.platform === 'linux' ? constants.O_DSYNC : 0;
 const OWNER_ALONE = 0o600;
@@ -21,7 +21,7 @@ export class SyncedFile {
     this.#descriptor = descriptor;
   }
 
-  /** @param mode `create` makes an empty one, over whatever is there; its name is not durable by that. */
+  /** @param mode `create` creates or truncates the file. The caller must sync the directory. */
   static async open(path: string, mode: 'create' | 'change'): Promise<SyncedFile> {
     const flags = constants.O_RDWR | (mode === 'create' ? constants.O_CREAT | constants.O_TRUNC : 0);
     return new SyncedFile(await retryOpen(() => opening(path, flags | SYNCED_WRITES, OWNER_ALONE)));
@@ -52,7 +52,7 @@ function writeOnce(descriptor: number, buffers: readonly Uint8Array[], position:
   });
 }
 
-/** What is left of some buffers behind their first bytes: a system may write less than it was asked to. */
+/** The buffers without their first `bytes` bytes, to continue after a short write. */
 function behind(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
   let at = 0;
   for (; at < buffers.length; at++) {
