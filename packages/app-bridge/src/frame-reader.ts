@@ -1,7 +1,7 @@
 import { ProtocolError } from '@lolraft/raft-core';
 import { HEAD_BYTES, LENGTH_BYTES, type Frame } from './frame.js';
 
-/** Cuts a stream of bytes into frames. Holds one unfinished frame at most, whose length was checked before anything is kept. */
+/** Splits a byte stream into frames. Buffers at most one partial frame, and checks its length before allocating. */
 export class FrameReader {
   readonly #maxFrameBytes: number;
   readonly #length = new Uint8Array(LENGTH_BYTES);
@@ -18,7 +18,7 @@ export class FrameReader {
     return this.#frame === undefined && this.#lengthRead === 0;
   }
 
-  /** Bodies are bytes of their own, never views of `chunk`. @throws {ProtocolError} on a length that no frame may have. */
+  /** Frame bodies are copies, never views of `chunk`. @throws {ProtocolError} on an invalid length. */
   *read(chunk: Uint8Array): Generator<Frame, void, undefined> {
     let at = 0;
     while (at < chunk.length) {

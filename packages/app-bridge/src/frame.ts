@@ -1,8 +1,8 @@
-/** The protocol's versions that this build speaks. See docs/app-bridge.md, which is its definition. */
+/** The protocol versions that this build supports. docs/app-bridge.md defines the protocol. */
 export const VERSION_MIN = 1;
 export const VERSION_MAX = 1;
 
-/** What a frame is; the numbers are those of the wire. */
+/** Frame types, with their numbers on the wire. */
 export const FrameType = {
   hello: 1,
   welcome: 2,
@@ -27,17 +27,17 @@ export const FrameType = {
 
 export type FrameType = (typeof FrameType)[keyof typeof FrameType];
 
-/** Powers of an app, as bits of its hello. */
+/** Optional features of an app, as bits in its hello. */
 export const Capability = { snapshot: 1, fold: 2, digest: 4 } as const;
 
 export interface Frame {
   readonly type: number;
-  /** Of the exchange that it belongs to; 0 for none. */
+  /** The id of the frame's exchange; 0 for none. */
   readonly id: number;
   readonly body: Uint8Array;
 }
 
-/** Of type and id, which the length of a frame counts beside the body. */
+/** The size of type and id. A frame's length counts these and the body. */
 export const HEAD_BYTES = 5;
 export const LENGTH_BYTES = 4;
 

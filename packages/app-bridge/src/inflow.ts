@@ -1,10 +1,10 @@
 import { ProtocolError, type RaftError } from '@lolraft/raft-core';
 
-/** A stream of bytes that an app sends: holds no more than the app had credit for, and gives credit back as they are taken. */
+/** A byte stream from an app. Credit bounds the buffer, and is returned as the bytes are consumed. */
 export class Inflow {
   readonly #grant: (bytes: number) => void;
   readonly #window: number;
-  /** What the app may still send; its last frame may take it below zero. */
+  /** Bytes that the app may still send. Its last frame may make this negative. */
   #credit: number;
   #taken = 0;
   #pieces: Uint8Array[] = [];
@@ -18,12 +18,12 @@ export class Inflow {
     this.#grant = grant;
   }
 
-  /** Whether the next piece is asked for and the app has not sent it. */
+  /** Whether a reader is waiting for the app's next chunk. */
   get isWaiting(): boolean {
     return this.#waiting !== undefined;
   }
 
-  /** @throws {ProtocolError} where the app had no credit for it. */
+  /** @throws {ProtocolError} if the app had no credit left. */
   push(piece: Uint8Array): void {
     if (this.#credit <= 0) throw new ProtocolError('more bytes of a stream than there was credit for');
     this.#credit -= piece.length;
@@ -36,7 +36,7 @@ export class Inflow {
     this.#wake();
   }
 
-  /** What has come already is worth nothing without the rest. */
+  /** Fails the stream and drops the buffered chunks, which are useless without the rest. */
   fail(error: RaftError): void {
     this.#error ??= error;
     this.#pieces = [];
@@ -49,7 +49,7 @@ export class Inflow {
     waiting?.wake();
   }
 
-  /** The next piece; undefined at the end. One call at a time. */
+  /** The next chunk; undefined at the end. Calls must not overlap. */
   async next(): Promise<Uint8Array | undefined> {
     while (this.#pieces.length === 0 && this.#error === undefined && !this.#ended)
       await new Promise<void>((wake) => {

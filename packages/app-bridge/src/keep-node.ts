@@ -10,17 +10,20 @@ export interface Restartable {
 }
 
 export interface KeepOptions<N extends Restartable, C, R, Q, A> {
-  /** Left open at the end; its caller closes it. */
+  /** The caller owns the bridge, and must close it. */
   readonly bridge: AppBridge;
-  /** Starts the node with this app: opens storage, transport and snapshot store anew each time, since a node that closes closes them. */
+  /** Starts the node with this app. Must reopen storage, transport and snapshot store, which close with each node. */
   readonly start: (app: BridgedApp<C, R, Q, A>) => Promise<N>;
   readonly codec: AppCodec<C, R, Q, A>;
-  /** Between a loss and the next start, in milliseconds: doubles from `delayMin` to `delayMax` while starts fail or do not last. 100 and 30 000 by default. */
+  /**
+   * The restart delay in milliseconds. It doubles from `delayMin` (default: 100) to `delayMax` (default: 30,000) while
+   * starts fail or the app is soon lost again.
+   */
   readonly delayMin?: number;
   readonly delayMax?: number;
 }
 
-/** What happens to a kept node. */
+/** The events of a `KeptNode`. */
 export interface KeepEvents {
   /** The app was lost: the node is closed, and started again. */
   restarting: { readonly error: AppLostError };
@@ -35,7 +38,7 @@ interface Started<N extends Restartable, C, R, Q, A> {
   readonly node: N;
 }
 
-/** An app, and the node with it; where that does not start, the app is let go. */
+/** Attaches an app and starts a node with it. Detaches the app if the start fails. */
 async function begin<N extends Restartable, C, R, Q, A>(
   { bridge, codec, start }: KeepOptions<N, C, R, Q, A>,
   signal?: AbortSignal,
@@ -50,8 +53,9 @@ async function begin<N extends Restartable, C, R, Q, A>(
 }
 
 /**
- * A node that is started again whenever it has lost its app: a node without its app's state is a node that has crashed, and comes back
- * in the same way, by `install` and the log. An app that fails by its own account stops its group, as any app, and is not started again.
+ * A node that restarts whenever it loses its app. Losing the app's state is equivalent to a crash, and recovery is the
+ * same: `install`, then log replay. If the app itself reports a failure, its group stops as with any app, and there is
+ * no restart.
  */
 export class KeptNode<N extends Restartable, C, R, Q, A> {
   readonly events = new Events<KeepEvents>();
@@ -61,7 +65,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   readonly #stopAsked: Promise<'stop'>;
   #current: Started<N, C, R, Q, A> | undefined;
   #starts = 1;
-  /** Before the next start, in milliseconds. */
+  /** The delay before the next start, in milliseconds. */
   #delay: number;
   #failure: RaftError | undefined;
   #waiting: { readonly resolve: (node: N) => void; readonly reject: (error: RaftError) => void }[] = [];
@@ -89,16 +93,16 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
 
   /** The node; undefined while it is being started again. */
   get node(): N | undefined {
-    // Whoever hears of a loss before we do must not take it for one that runs.
+    // A listener may learn of the loss before this class does, and must not see the node as running.
     return this.#current?.app.lost === undefined ? this.#current?.node : undefined;
   }
 
-  /** How often it was started. */
+  /** How many times the node has been started. */
   get starts(): number {
     return this.#starts;
   }
 
-  /** Resolves with the node once it runs. @throws {ClosedError} where it never will. */
+  /** Resolves with the node once it runs. @throws {ClosedError} after `close` or `shutdown`. */
   running(): Promise<N> {
     const { node } = this;
     if (node !== undefined) return Promise.resolve(node);
@@ -121,12 +125,12 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     }
   }
 
-  /** Undefined where it is not to be started any more. */
+  /** Retries until the node starts. Returns undefined if a stop is requested first. */
   async #restart(former: N): Promise<Started<N, C, R, Q, A> | undefined> {
     let open: N | undefined = former;
     for (;;) {
       try {
-        // Where the group has not stopped yet, those that it leads go on under another leader at once.
+        // `shutdown` transfers the leadership of groups that still run, so they continue without an election timeout.
         await open?.shutdown();
         open = undefined;
         if (!(await this.#pause())) return undefined;
@@ -156,7 +160,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     return started;
   }
 
-  /** Waits longer each time. False where the node is not to be started any more. */
+  /** Waits with exponential backoff. Returns false if a stop is requested first. */
   async #pause(): Promise<boolean> {
     let timer: NodeJS.Timeout | undefined;
     const passed = new Promise<'passed'>((resolve) => {
@@ -168,12 +172,12 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     return how === 'passed';
   }
 
-  /** Hands over what the node leads, and closes it for good. */
+  /** Transfers the node's leaderships, and closes it permanently. */
   shutdown(): Promise<void> {
     return this.#end((node) => node.shutdown());
   }
 
-  /** Closes the node for good. */
+  /** Closes the node permanently. */
   close(): Promise<void> {
     return this.#end((node) => node.close());
   }
@@ -200,8 +204,8 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
 }
 
 /**
- * Starts a node whose app is another process, and starts it again whenever that is lost.
- * @throws {RaftError} where the first start fails; later ones are tried again.
+ * Starts a node whose app is another process, and restarts the node whenever the app is lost.
+ * @throws {RaftError} if the first start fails. Later starts are retried.
  */
 export function keepNode<N extends Restartable, C, R, Q, A>(
   options: KeepOptions<N, C, R, Q, A>,

@@ -7,10 +7,10 @@ const decoder = new TextDecoder();
 const MAGIC = 'LOLA';
 /** Index, term, time and length of a command. */
 const COMMAND_HEAD = 28;
-/** Commands that go into one frame where they are small, in bytes. */
+/** The size up to which small commands are batched into one frame. */
 const BATCH_BYTES = 256 * 1024;
 
-/** Reads fixed fields one after the other. @throws {ProtocolError} where there are too few bytes, or too many at the end. */
+/** Reads fields in sequence. @throws {ProtocolError} if bytes are missing or left over. */
 class Fields {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
@@ -62,7 +62,7 @@ function setU64(view: DataView, at: number, value: number): void {
   view.setUint32(at + 4, value >>> 0);
 }
 
-/** What an app says first. */
+/** The first message from an app. */
 export interface Hello {
   readonly versionMin: number;
   readonly versionMax: number;
@@ -96,7 +96,7 @@ export function encodeWelcome(version: number, maxFrameBytes: number, windowByte
   return body;
 }
 
-/** Why an app is not taken. */
+/** Why an app is rejected. */
 export const RefusalCode = { version: 1, token: 2, busy: 3, protocol: 4 } as const;
 export type RefusalCode = (typeof RefusalCode)[keyof typeof RefusalCode];
 
@@ -108,7 +108,7 @@ export function encodeRefused(code: RefusalCode, text: string): Uint8Array {
   return body;
 }
 
-/** Whether there is an old snapshot, and which; its bytes come as a stream. */
+/** Encodes the metadata of the base snapshot, or its absence. The snapshot's bytes follow as a stream. */
 export function encodeOrigin(
   snapshot: { readonly index: number; readonly term: number; readonly time: number } | undefined,
 ): Uint8Array {
@@ -127,7 +127,7 @@ export function maxCommandBytes(maxFrameBytes: number): number {
   return maxFrameBytes - HEAD_BYTES - 4 - COMMAND_HEAD;
 }
 
-/** Commands as the bodies of frames: as many in each as go into it, in order. */
+/** Packs commands into frame bodies, in order. */
 export function* encodeCommands(
   commands: readonly AppliedCommand[],
   maxFrameBytes: number,

@@ -1,14 +1,14 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
-/** Bounds of one connection, all of them in bytes but the last. */
+/** The limits of one connection. */
 export interface BridgeLimits {
-  /** Largest frame, without its length: a command, query, answer or response has to fit into one. */
+  /** The largest frame, excluding its length prefix. Each command, query and response must fit into one frame. */
   readonly maxFrameBytes: number;
-  /** What a sender of a stream may send before its reader has taken any of it. */
+  /** The flow control window of a stream. */
   readonly windowBytes: number;
-  /** Not yet taken by the socket; above it queries are refused with `OverloadedError`. */
+  /** Limit on the socket's write buffer. Above it, queries fail with `OverloadedError`. */
   readonly maxQueuedBytes: number;
-  /** Queries that the app has not answered; one more is refused with `OverloadedError`. */
+  /** Limit on pending queries. Further ones fail with `OverloadedError`. */
   readonly maxQueries: number;
 }
 
@@ -21,13 +21,13 @@ export const DEFAULT_BRIDGE_LIMITS: BridgeLimits = {
 
 /** In milliseconds. */
 export interface BridgeTimings {
-  /** From the start of an app process, or from the wish for one, to its hello. */
+  /** How long `attach` waits for an app's hello. */
   readonly connectTimeout: number;
-  /** From the first byte of a connection to its whole hello. */
+  /** How long a new connection has to send its complete hello. */
   readonly helloTimeout: number;
-  /** An app that has left anything undone for so long is lost: a batch, a ping, the next piece of a stream. */
+  /** An app that takes longer for a batch or a ping is lost. A query or snapshot stream that stalls so long fails. */
   readonly responseTimeout: number;
-  /** For a process that was told to end, before it is killed. */
+  /** The grace period between SIGTERM and SIGKILL. */
   readonly closeTimeout: number;
 }
 

@@ -1,10 +1,10 @@
 import { ProtocolError, type RaftError } from '@lolraft/raft-core';
 import { decodeCredit } from './messages.js';
 
-/** No peer needs to grant more than this at once; above it, something is wrong with it. */
+/** More outstanding credit than this indicates a faulty app. */
 const MAX_CREDIT = 2 ** 31;
 
-/** Says when more of a stream may be sent to an app. */
+/** Flow control for a stream to an app. */
 export class Outflow {
   #credit: number;
   #error: RaftError | undefined;
@@ -14,14 +14,14 @@ export class Outflow {
     this.#credit = window;
   }
 
-  /** The app gives credit. @throws {ProtocolError} */
+  /** Handles a `credit` frame. @throws {ProtocolError} */
   received(body: Uint8Array): void {
     this.#credit += decodeCredit(body);
-    if (this.#credit > MAX_CREDIT) throw new ProtocolError('more credit than anybody needs');
+    if (this.#credit > MAX_CREDIT) throw new ProtocolError('more credit than the limit allows');
     this.#wake();
   }
 
-  /** Nothing more is to be sent. */
+  /** Makes pending and later calls of `take` fail. */
   fail(error: RaftError): void {
     this.#error ??= error;
     this.#wake();
@@ -33,7 +33,7 @@ export class Outflow {
     wake?.();
   }
 
-  /** Resolves when a frame with so many bytes may be sent, and counts it. One call at a time. @throws {RaftError} of `fail`. */
+  /** Waits for credit, and consumes `bytes` of it. Calls must not overlap. @throws {RaftError} passed to `fail`. */
   async take(bytes: number): Promise<void> {
     while (this.#error === undefined && this.#credit <= 0)
       await new Promise<void>((resolve) => {

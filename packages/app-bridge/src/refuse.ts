@@ -2,10 +2,10 @@ import type { Socket } from 'node:net';
 import { frameHead, FrameType } from './frame.js';
 import { encodeRefused, type RefusalCode } from './messages.js';
 
-/** What was said last is given this long to be read, in milliseconds. */
+/** How long the app has to read the refusal before the socket is destroyed. */
 const LINGER_MS = 1000;
 
-/** Says why, and ends the connection. Whoever reads it must not care for what comes then. */
+/** Sends the reason, and ends the connection. The socket's `data` listeners must ignore further input. */
 export function refuse(socket: Socket, code: RefusalCode, message: string): void {
   const body = encodeRefused(code, message);
   socket.resume();

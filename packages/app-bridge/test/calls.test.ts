@@ -225,8 +225,8 @@ describe('an app that breaks the protocol is lost, and told why:', () => {
   const cases: Readonly<Record<string, readonly [(id: number) => Buffer, string]>> = {
     'a frame over the limit': [() => Buffer.from([1, 0, 0, 0]), 'over the limit'],
     'a frame without a head': [() => Buffer.from([0, 0, 0, 0]), 'too short'],
-    'a request that there is not': [(id) => frame(FrameType.done, id + 100), 'which there is not'],
-    'a request of nobody': [() => frame(FrameType.done, 0), 'which there is not'],
+    'a request that there is not': [(id) => frame(FrameType.done, id + 100), 'which does not exist'],
+    'a request of nobody': [() => frame(FrameType.done, 0), 'which does not exist'],
     'a type that there is not': [(id) => frame(99, id), 'type 99'],
     'another kind of answer': [(id) => frame(FrameType.done, id), 'no answer to commands'],
     'responses that end early': [

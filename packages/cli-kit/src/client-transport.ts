@@ -1,10 +1,10 @@
 import type { ClientConnection, ClientTransport } from '@lolraft/raft-core';
 import { type ClientTlsOptions, WsClientTransport } from '@lolraft/transport-ws';
 
-/** What addresses can begin with, before the colon. */
+/** The supported address schemes. */
 export const SCHEMES = ['ws', 'wss', 'grpc', 'grpcs'] as const;
 
-/** Whether an address is one of gRPC, and not of WebSockets. */
+/** Whether an address has a gRPC scheme. */
 export function isGrpcAddress(address: string): boolean {
   return /^grpcs?:/.test(address);
 }
@@ -13,35 +13,35 @@ interface ReloadableTransport extends ClientTransport {
   reload(tls: ClientTlsOptions): void;
 }
 
-/** Calls each address over what it begins with: `ws:`, `wss:`, `grpc:` or `grpcs:`. */
+/** Chooses the transport for each address by its scheme: `ws:`, `wss:`, `grpc:` or `grpcs:`. */
 export class AnyClientTransport implements ClientTransport {
   #options: { readonly tls?: ClientTlsOptions };
   readonly #webSockets: WsClientTransport;
   #grpc: Promise<ReloadableTransport> | undefined;
 
-  /** @throws {InvalidArgumentError} where the TLS options are not valid. */
+  /** @throws {InvalidArgumentError} if the TLS options are invalid. */
   constructor(tls: ClientTlsOptions | undefined) {
     this.#options = tls === undefined ? {} : { tls };
     this.#webSockets = new WsClientTransport(this.#options);
   }
 
   /**
-   * Connects with these certificates from now on; connections that are open stay.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new connections. Open connections are unaffected.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#webSockets.reload(tls);
     this.#options = { tls };
     void this.#grpc?.then(
       (grpc) => grpc.reload(tls),
-      // Whoever connects is told that it could not be loaded.
+      // `connect` reports a failed import.
       () => undefined,
     );
   }
 
   async connect(address: string, options?: { readonly signal?: AbortSignal }): Promise<ClientConnection> {
     if (!isGrpcAddress(address)) return this.#webSockets.connect(address, options);
-    // Loaded by those alone who use it.
+    // gRPC is loaded only on first use.
     this.#grpc ??= import('./grpc.js').then(({ GrpcClientTransport }) => new GrpcClientTransport(this.#options));
     return (await this.#grpc).connect(address, options);
   }

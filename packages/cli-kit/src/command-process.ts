@@ -3,7 +3,7 @@ import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import type { Command } from 'commander';
 
-/** What a command uses of the process that it runs in. */
+/** The part of `process` that commands use. */
 export interface CommandProcess {
   readonly stdin: Readable & { readonly isTTY?: boolean };
   readonly stdout: Writable & { readonly isTTY?: boolean };
@@ -12,7 +12,7 @@ export interface CommandProcess {
   exit(code?: number): never;
 }
 
-/** What a command line that was called within a process has written, and its exit code. */
+/** The output and exit code of a `callProgram`. */
 export interface CommandResult {
   readonly code: number;
   readonly stdout: Buffer;
@@ -21,12 +21,12 @@ export interface CommandResult {
 
 const called = new AsyncLocalStorage<CommandProcess>();
 
-/** The process of the command that runs: this one, or what `callProgram` gives it in its place. */
+/** The process of the running command: the real one, or the substitute that `callProgram` provides. */
 export function commandProcess(): CommandProcess {
   return called.getStore() ?? process;
 }
 
-/** Thrown where a command ends at once. */
+/** Thrown by `exit` to unwind the command. */
 class Exit extends Error {}
 
 class Sink extends Writable {
@@ -43,10 +43,10 @@ class Sink extends Writable {
 }
 
 /**
- * Runs a command line within this process, with standard streams and an exit code of its own; several may run at the same time.
- * The environment, the signals and the folder are those of this process, and so are the streams of programs that a command starts.
- * @param args without the names of Node and of the program.
- * @param input what the command reads from standard input.
+ * Runs a command line in this process, with its own standard streams and exit code. Calls may run concurrently. They
+ * share the real environment, signals and working directory, and child processes inherit the real streams.
+ * @param args Without the paths of Node and the program.
+ * @param input The command's standard input.
  */
 export async function callProgram(
   program: Command,

@@ -6,7 +6,7 @@ import { fromEnvironment } from './environment.js';
 import { milliseconds } from './numbers.js';
 import { readPemFile, readTokenFile } from './text-file.js';
 
-/** What a command that talks to a cluster can be told. */
+/** The options of a command that connects to a cluster. */
 export interface ConnectionOptions {
   readonly endpoints: string;
   readonly group: string;
@@ -18,7 +18,7 @@ export interface ConnectionOptions {
   readonly tokenFile?: string;
 }
 
-/** What a client is made with. */
+/** The options for creating a client. */
 export interface Connection {
   readonly transport: ClientTransport;
   readonly endpoints: readonly string[];
@@ -47,7 +47,7 @@ export function addConnectionOptions(command: Command, prefix: string): Command 
       .addOption(option('TLS_CERT', '--tls-cert <file>', 'PEM certificate of this client'))
       .addOption(option('TLS_KEY', '--tls-key <file>', 'PEM key of that certificate'))
       .addOption(option('TOKEN_FILE', '--token-file <file>', `file with the access token (or set ${prefix}_TOKEN)`))
-      // By its environment variable: what stands on a command line can be read by every user of the machine.
+      // Hidden in favour of its environment variable: every user of the machine can read a command line.
       .addOption(option('TOKEN', '--token <token>', 'the access token itself').hideHelp())
   );
 }

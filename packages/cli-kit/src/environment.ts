@@ -1,7 +1,9 @@
 import process from 'node:process';
 import type { Option } from 'commander';
 
-/** Has an option take its value from this variable too. One that is there and empty, as `KVS_TLS_CA=` in an env file, says nothing. */
+/**
+ * Lets an environment variable set the option. An empty variable, such as `KVS_TLS_CA=` in an env file, is ignored.
+ */
 export function fromEnvironment(option: Option, name: string): Option {
   const value = process.env[name];
   return value !== undefined && /^[\r\n]*$/.test(value) ? option : option.env(name);

@@ -1,11 +1,11 @@
 import { describeFailure, isTold } from './failure.js';
 
-/** Exit codes of every command. `no`: it worked, and the answer is no; see the program's help. */
+/** The exit codes of all commands. `no` means that the command worked with a negative result; see its help. */
 export const EXIT = { ok: 0, failed: 1, usage: 2, no: 3 } as const;
 
 /**
- * Runs a command, and resolves with its exit code: what it resolves with or, where it fails for a reason that a user can do
- * something about, 1 or 2 after that reason has been told. Rejects with any other error.
+ * Runs a command, and resolves with its exit code. A user-facing error is reported and gives exit code 1, or 2 for an
+ * invalid argument. Any other error is rethrown.
  */
 export async function runToExit(
   program: string,

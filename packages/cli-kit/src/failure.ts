@@ -1,13 +1,13 @@
 import type { Outcome } from '@lolraft/raft-core';
 
-/** An error that was raised on purpose, such as a `RaftError`: its message is for people, and it needs no stack. */
+/** An expected error, such as a `RaftError`. Its message is shown to the user without a stack trace. */
 export interface ToldError extends Error {
   readonly code: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
 }
 
-/** Whether an error is one that a user can do something about; any other is a fault of the program. */
+/** Whether the user can act on an error. Any other error is a bug. */
 export function isTold(error: unknown): error is ToldError {
   return (
     error instanceof Error &&
@@ -20,7 +20,7 @@ export function isTold(error: unknown): error is ToldError {
   );
 }
 
-/** One line for people, or one object for programs. */
+/** Formats an error as one line of text or JSON. */
 export function describeFailure(program: string, error: ToldError, json: boolean): string {
   const { code, message, outcome, retryable } = error;
   if (json) return JSON.stringify({ error: { code, message, outcome, retryable } });

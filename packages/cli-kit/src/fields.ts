@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { bytesFromJson } from './json-bytes.js';
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
-/** What decoders put in the place of bytes that are no UTF-8. */
+/** Decoders substitute this character for invalid UTF-8. */
 const REPLACEMENT = '\ufffd';
 const FLAGS: ReadonlyMap<unknown, boolean> = new Map([
   ['', true],
@@ -11,13 +11,13 @@ const FLAGS: ReadonlyMap<unknown, boolean> = new Map([
 ]);
 
 /**
- * The fields of a JSON object or of a query string, each taken once and checked: what is misspelt, missing or of the wrong kind is
- * refused by its name. A field that is null counts as left out.
+ * Reads and validates the fields of a JSON object or a query string. Each field is consumed once. An unknown, missing
+ * or mistyped field causes an error that names it. A null field counts as absent.
  */
 export class Fields {
   readonly #fields: Map<string, unknown>;
   readonly #isText: boolean;
-  /** What stands before the names of the fields in messages. */
+  /** The prefix of field names in error messages. */
   readonly #at: string;
 
   private constructor(fields: Map<string, unknown>, isText: boolean, at: string) {
@@ -27,9 +27,9 @@ export class Fields {
   }
 
   /**
-   * @param what is to be an object, for the message.
-   * @param at where it lies in what was given, such as `then[2]`; empty for all of it.
-   * @throws {InvalidArgumentError} where it is no object.
+   * @param what Names the value in the error message.
+   * @param at The value's path in the input, such as `then[2]`. Empty for the root.
+   * @throws {InvalidArgumentError} if the value is not an object.
    */
   static of(value: unknown, what: string, at = ''): Fields {
     if (typeof value !== 'object' || value === null || Array.isArray(value))
@@ -37,7 +37,7 @@ export class Fields {
     return new Fields(new Map(Object.entries(value)), false, at === '' ? '' : `${at}.`);
   }
 
-  /** @throws {InvalidArgumentError} where it is no JSON object. An empty body has no fields. */
+  /** @throws {InvalidArgumentError} if the body is not a JSON object. An empty body has no fields. */
   static ofBody(body: Uint8Array): Fields {
     if (body.length === 0) return new Fields(new Map(), false, '');
     let value: unknown;
@@ -49,7 +49,7 @@ export class Fields {
     return Fields.of(value, 'the body');
   }
 
-  /** @throws {InvalidArgumentError} where a parameter is there twice. */
+  /** @throws {InvalidArgumentError} if a parameter is repeated. */
   static ofQuery(query: URLSearchParams): Fields {
     const fields = new Map<string, unknown>();
     for (const [name, value] of query) {
@@ -69,17 +69,17 @@ export class Fields {
     return new InvalidArgumentError(`${this.#at}${name} ${what}`);
   }
 
-  /** Whether there is any that was not taken yet. */
+  /** Whether all fields have been consumed. */
   get isEmpty(): boolean {
     return this.#fields.size === 0;
   }
 
-  /** Whether it is there and was not taken yet. */
+  /** Whether the field is present and not yet consumed. */
   has(name: string): boolean {
     return (this.#fields.get(name) ?? undefined) !== undefined;
   }
 
-  /** A whole number from 0 to 2^53 - 1. */
+  /** An integer from 0 to 2^53 - 1. */
   number(name: string): number | undefined {
     const given = this.#take(name);
     if (given === undefined) return undefined;
@@ -88,7 +88,7 @@ export class Fields {
     throw this.#wrong(name, 'must be a whole number from 0 to 2^53 - 1');
   }
 
-  /** As `number`, and fits 32 bits. */
+  /** An unsigned 32-bit integer. */
   small(name: string): number | undefined {
     const value = this.number(name);
     if (value !== undefined && value > 0xffff_ffff) throw this.#wrong(name, 'is too large');
@@ -109,7 +109,7 @@ export class Fields {
     throw this.#wrong(name, 'must be true or false');
   }
 
-  /** Text that stands for its UTF-8 or, in JSON, `{"base64": "..."}`. */
+  /** The UTF-8 bytes of a string or, in JSON, the bytes of `{"base64": "..."}`. */
   bytes(name: string): Uint8Array | undefined {
     const given = this.#take(name);
     if (given === undefined) return undefined;
@@ -127,7 +127,7 @@ export class Fields {
     return value;
   }
 
-  /** A number as `number` has it, or one of these words. */
+  /** An integer as for `number`, or one of `words`. */
   numberOr<T extends string>(name: string, words: readonly T[]): number | T | undefined {
     const value = this.#fields.get(name);
     const word = words.find((one) => one === value);
@@ -157,7 +157,7 @@ export class Fields {
     return value;
   }
 
-  /** @throws {InvalidArgumentError} where there is something that nobody has asked for. */
+  /** @throws {InvalidArgumentError} if a field has not been consumed. */
   end(): void {
     const [name] = this.#fields.keys();
     if (name !== undefined)

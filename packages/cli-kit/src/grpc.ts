@@ -1,2 +1,2 @@
-// What a client takes of gRPC; the rest of that package serves.
+// Only the client side of the gRPC package is needed here.
 export { GrpcClientTransport } from '@lolraft/transport-grpc';

@@ -1,6 +1,6 @@
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Bytes in JSON: a text or, where they are no UTF-8, an object with their base64. */
+/** Bytes in JSON: a string if they are valid UTF-8, otherwise an object with their base64. */
 export type JsonBytes = string | { readonly base64: string };
 
 export function bytesToJson(bytes: Uint8Array): JsonBytes {
@@ -11,9 +11,9 @@ export function bytesToJson(bytes: Uint8Array): JsonBytes {
   }
 }
 
-/** The same bytes again; undefined where the value is neither. */
+/** The inverse of `bytesToJson`. Undefined for an invalid value. */
 export function bytesFromJson(json: unknown): Uint8Array | undefined {
-  // Half of a character has no UTF-8, and would become another one.
+  // A lone surrogate has no UTF-8 encoding, and would become U+FFFD.
   if (typeof json === 'string') return /\p{Surrogate}/u.test(json) ? undefined : new TextEncoder().encode(json);
   if (typeof json !== 'object' || json === null || !('base64' in json) || typeof json.base64 !== 'string')
     return undefined;

@@ -1,10 +1,10 @@
 /**
- * A file of this machine that a command was given cannot be read or written. It says nothing about the cluster, and the same
- * command succeeds only once somebody has seen to the file.
+ * A command cannot read or write a local file. The cluster is not at fault, and a retry fails until the file problem
+ * is fixed.
  */
 export class LocalFileError extends Error {
   readonly code = 'LOCAL_FILE';
-  /** As `RaftError` has them. */
+  /** The same fields as in `RaftError`. */
   readonly outcome = 'not_applied';
   readonly retryable = false;
 

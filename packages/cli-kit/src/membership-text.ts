@@ -1,6 +1,6 @@
 import type { MemberRole, MembershipStatus } from '@lolraft/raft-core';
 
-/** What the node of this id is in the cluster, for people. */
+/** The node's role in the membership, for display. */
 export function memberRole(membership: MembershipStatus | undefined, id: string): MemberRole | 'no member' | '' {
   if (membership === undefined) return '';
   return membership.members.find((member) => member.id === id)?.role ?? 'no member';

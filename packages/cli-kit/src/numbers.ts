@@ -11,8 +11,8 @@ export function wholeNumber(text: string, what: string): number {
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /**
- * A time to wait: a number of milliseconds, or one with its unit, as `500ms`, `5s`, `2m` or `1h`.
- * @param least 0 where it may be none at all.
+ * Parses a duration: a number of milliseconds, or a number with a unit, such as `500ms`, `5s`, `2m` or `1h`.
+ * @param least 0 allows a zero duration.
  * @throws {InvalidArgumentError}
  */
 export function milliseconds(text: string, what: string, least: 0 | 1 = 1): number {

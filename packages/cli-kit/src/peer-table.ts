@@ -4,8 +4,8 @@ import { table } from './table.js';
 const HEADER = ['LINK', 'STATE', 'MATCH', 'NEXT', 'INFLIGHT', 'CONTACT', 'ROUNDTRIP', 'PHI'];
 
 /**
- * What a leader knows of the others, a row for each; nothing if it has none, or the status is no leader's. No row begins with the id
- * of a node alone: a script that looks for a node finds the row that tells of the node itself.
+ * A leader's replication progress, one row per follower. Empty for other nodes, and for a leader without followers. No
+ * row begins with a bare node id, so a script that searches for a node finds only its row in the status table.
  */
 export function peerLines({ id: leader, peers }: NodeStatus): string[] {
   const rows = peers.flatMap((peer) => row(leader, peer));

@@ -143,8 +143,8 @@ describe('the server for gRPC', () => {
     expect(await refused('/test/Echo', Buffer.from([1, 0, 0, 0, 0]))).to.equal(
       '12 a compressed message needs grpc-encoding: gzip',
     );
-    expect(await refused('/test/Echo', Buffer.alloc(0))).to.equal('13 a call without a whole request');
-    expect(await refused('/test/Echo', hello.subarray(0, 7))).to.equal('13 a call without a whole request');
+    expect(await refused('/test/Echo', Buffer.alloc(0))).to.equal('13 the request is incomplete');
+    expect(await refused('/test/Echo', hello.subarray(0, 7))).to.equal('13 the request is incomplete');
     expect(await refused('/test/Echo', Buffer.concat([hello, hello]))).to.equal('13 more than one request in a call');
     expect(await refused('/test/Wait', hello, { 'grpc-timeout': '20m' })).to.equal('4 context deadline exceeded');
     expect(await refused('/test/Echo', withPrefix(Buffer.alloc(MAX_REQUEST + 1)))).to.match(/^8 .* larger than max/);

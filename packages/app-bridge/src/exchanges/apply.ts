@@ -5,8 +5,8 @@ import { FrameType } from '../frame.js';
 import { decodeFailed, decodeResponses, encodeCommands, maxCommandBytes } from '../messages.js';
 
 /**
- * Gives commands to the app, as one request for each frame that they fill, all sent at once. Responses come back in the same order.
- * @throws {RaftError} `AppLostError` where the app was lost: it may have applied some of them, and has no state any more.
+ * Sends commands to the app, pipelined as one request per frame. Responses are returned in the order of the commands.
+ * @throws {RaftError} `AppLostError` if the app was lost: it may have applied some commands, but its state is gone.
  */
 export function apply(connection: AppConnection, commands: readonly AppliedCommand[]): Promise<Uint8Array[]> {
   connection.check();
@@ -26,7 +26,8 @@ export function apply(connection: AppConnection, commands: readonly AppliedComma
       const id = connection.begin({
         received: (frame) => {
           if (frame.type === FrameType.responses) {
-            // The session table keeps responses for long: none of them may hold a whole frame.
+            // Copied, because the session table keeps responses for a long time, and a view would retain its entire
+            // frame.
             const responses = decodeResponses(frame.body).map(copyBytes);
             if (part.length + responses.length > count)
               throw new ProtocolError(`more responses than the ${count} commands of a batch`);
@@ -41,7 +42,7 @@ export function apply(connection: AppConnection, commands: readonly AppliedComma
             const batch = commands.slice(first, first + count);
             const at = batch.find((command) => command.index === index) ?? batch[part.length] ?? batch[0];
             reject(new AppFailedError(at?.index ?? index, new AppReportedError(text)));
-          } else throw new ProtocolError(`a frame of type ${frame.type} is no answer to commands`);
+          } else throw new ProtocolError(`a frame of type ${frame.type} is not a response to commands`);
         },
         lost: reject,
         isDue: () => part.length < count,

@@ -4,14 +4,14 @@ import { AppReportedError } from '../errors.js';
 import { FrameType, HEAD_BYTES } from '../frame.js';
 import { decodeFailed } from '../messages.js';
 
-/** A query, or the wish for a digest: one frame there, one back. @throws {RaftError} which has harmed nothing. */
+/** Sends a query or a digest request, and waits for its response. @throws {RaftError} without changing any state. */
 export function ask(
   connection: AppConnection,
   type: typeof FrameType.query | typeof FrameType.digest,
   request: Uint8Array,
 ): Promise<Uint8Array> {
   connection.check();
-  if (connection.isInstalling) throw new UnavailableError('the app is being given a state', 'not_applied');
+  if (connection.isInstalling) throw new UnavailableError('the app is installing a snapshot', 'not_applied');
   const limit = connection.limits.maxFrameBytes - HEAD_BYTES;
   if (request.length > limit)
     throw new InvalidArgumentError(`a query of ${request.length} bytes is over the limit of ${limit} bytes`);
@@ -30,7 +30,7 @@ export function ask(
           const { text } = decodeFailed(frame.body);
           settled();
           reject(new AppReportedError(text));
-        } else throw new ProtocolError(`a frame of type ${frame.type} is no answer to a query`);
+        } else throw new ProtocolError(`a frame of type ${frame.type} is not a response to a query`);
       },
       lost: (error) => {
         connection.queryDone();

@@ -14,7 +14,7 @@ import { Outflow } from '../outflow.js';
 import { sendStream } from './send-stream.js';
 import { ReceivedStream } from './snapshot.js';
 
-/** Streams that go both ways at once: the old snapshot and the commands there, the next snapshot back. */
+/** A bidirectional exchange: sends the old snapshot and the commands while it receives the next snapshot. */
 class Fold extends ReceivedStream {
   readonly #outflow: Outflow;
 
@@ -26,7 +26,7 @@ class Fold extends ReceivedStream {
     this.#outflow = outflow;
   }
 
-  /** Everything that goes into the next snapshot was sent. */
+  /** Whether the old snapshot and all commands have been sent. */
   isFed = false;
 
   override received(frame: Frame): void {
@@ -64,7 +64,7 @@ async function feed(
   stream.isFed = true;
 }
 
-/** The next snapshot from the last one and the commands since, made by the app beside everything else. */
+/** Has the app build the next snapshot from the last one and the later commands, concurrently with its other work. */
 export function fold(
   connection: AppConnection,
   old: StoredSnapshot | undefined,
@@ -78,7 +78,7 @@ export function fold(
       const begun = new Fold(connection);
       stream = begun;
       connection.send(FrameType.fold, begun.id, encodeOrigin(old));
-      // A failure to feed is one of the stream; where the stream has ended by itself, feeding only stops.
+      // A failure to send fails the stream, unless the stream has already ended.
       feed(connection, begun, old, commands).catch((error: unknown) => {
         begun.cancel(asError(error));
       });

@@ -7,8 +7,8 @@ import { Outflow } from '../outflow.js';
 import { sendStream } from './send-stream.js';
 
 /**
- * Replaces the app's state, by that of the snapshot or by the empty one. Where the snapshot cannot be read, the app is told to forget
- * what it has got, and what reading threw is thrown on.
+ * Replaces the app's state with the snapshot's, or with the empty state. If the snapshot cannot be read, the install
+ * is cancelled, so that the app discards what it has received, and the read error is rethrown.
  */
 export async function install(connection: AppConnection, snapshot: StoredSnapshot | undefined): Promise<void> {
   const outflow = new Outflow(connection.limits.windowBytes);
@@ -38,7 +38,7 @@ export async function install(connection: AppConnection, snapshot: StoredSnapsho
       isDue: () => isSent && !isSettled,
     });
   });
-  // Where reading fails first, nobody waits for this one.
+  // If reading fails first, this promise is never awaited.
   done.catch(() => undefined);
   connection.isInstalling = true;
   connection.send(FrameType.install, id, encodeOrigin(snapshot));

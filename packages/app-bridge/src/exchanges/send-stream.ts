@@ -3,10 +3,13 @@ import type { AppConnection } from '../connection.js';
 import { FrameType, HEAD_BYTES } from '../frame.js';
 import type { Outflow } from '../outflow.js';
 
-/** Bytes of a stream in one frame, at most. */
+/** The maximum stream data in one frame. */
 const PIECE_BYTES = 64 * 1024;
 
-/** Sends the bytes and their end, as the app takes them. @throws {RaftError} of the outflow, the connection or the source, which is put away then. */
+/**
+ * Sends the bytes with flow control, and then an `end` frame.
+ * @throws {RaftError} from the outflow, the connection or the source. The source is then closed.
+ */
 export async function sendStream(
   connection: AppConnection,
   id: number,

@@ -5,7 +5,7 @@ import { FrameType, type Frame } from '../frame.js';
 import { Inflow } from '../inflow.js';
 import { decodeFailed, encodeCredit } from '../messages.js';
 
-/** The bytes that an app sends for a request, and the end of them: for `snapshot`, and for what `fold` gives back. */
+/** The byte stream that an app sends in response to `snapshot` or `fold`. */
 export class ReceivedStream implements Exchange {
   readonly id: number;
   readonly #connection: AppConnection;
@@ -13,7 +13,7 @@ export class ReceivedStream implements Exchange {
   readonly #onEnd: (error: RaftError | undefined) => void;
   #isSettled = false;
 
-  /** @param onEnd Called once: nothing more comes, and whether that is a failure. */
+  /** @param onEnd Called once when the stream ends, with the error if it failed. */
   constructor(connection: AppConnection, onEnd: (error: RaftError | undefined) => void = () => undefined) {
     this.#connection = connection;
     this.#onEnd = onEnd;
@@ -54,7 +54,7 @@ export class ReceivedStream implements Exchange {
     this.#settle(error);
   }
 
-  /** Gives it up, unless it has ended. */
+  /** Cancels the stream, unless it has ended. */
   cancel(error: RaftError): void {
     if (this.#isSettled) return;
     this.#connection.cancel(this.id);
@@ -74,7 +74,7 @@ export class ReceivedStream implements Exchange {
   }
 }
 
-/** A view that the app takes at this place in the order of requests, and sends as it is read. */
+/** Requests a snapshot of the state after all earlier requests. The app streams it as the node reads it. */
 export function snapshot(connection: AppConnection, givenUp: () => RaftError): SnapshotSource {
   const stream = new ReceivedStream(connection);
   connection.send(FrameType.snapshot, stream.id, new Uint8Array(0));

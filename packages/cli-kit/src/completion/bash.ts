@@ -16,7 +16,7 @@ function place({ patterns, values }: Place): string {
   return `    ${patterns.join(' | ')}) ${set} ;;`;
 }
 
-/** Needs no package of the system, and no bash newer than that of macOS. */
+/** The script needs no bash-completion package, and works with the old bash of macOS. */
 export function bashScript(program: string, all: readonly DeclaredCommand[]): string {
   const name = `_${program}_complete`;
   return `# Completion of ${program} for bash. Load it by: source <(${program} completion bash)
@@ -27,7 +27,7 @@ ${name}() {
   local IFS=$' \\t\\n' at=${program} count=0 word i option='' ended='' head='' kind='' words=''
   local commands='' options='' valued=''
   local -a line=()
-  # Bash takes a word apart at = and :, as in --level=local and ws://host.
+  # Bash splits words at = and :, as in --level=local and ws://host.
   for ((i = 0; i <= COMP_CWORD; i++)); do
     word=\${COMP_WORDS[i]}
     if ((i > 1)) && [[ $word == [=:]* || \${line[\${#line[@]} - 1]} == *[=:] ]]; then
@@ -54,7 +54,7 @@ ${name}() {
       count=$((count + 1))
     fi
   done
-  # What will be replaced by what is chosen.
+  # The word that the completion replaces.
   word=\${COMP_WORDS[COMP_CWORD]}
   [[ $word == [=:] ]] && word=''
   if [[ -z $option && -z $ended && \${line[i]} == --*=* ]]; then

@@ -3,8 +3,8 @@ import { Argument, Command } from 'commander';
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
 /**
- * `completion`, which prints what a shell needs to complete the command lines of the program that it is added to.
- * @param print takes the script.
+ * The `completion` command, which prints a shell completion script for its parent program.
+ * @param print Receives the script.
  */
 export function completionCommand(print: (script: string) => void): Command {
   return new Command('completion')

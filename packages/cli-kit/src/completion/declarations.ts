@@ -1,19 +1,19 @@
 import type { Argument, Command, Option } from 'commander';
 
-/** What can stand in a place of a command line. `programs`: the name of one, and behind it its arguments. */
+/** The completions for a position in a command line. `programs` means a program name followed by its arguments. */
 export type Values = readonly string[] | 'files' | 'programs' | 'any';
 
 export interface DeclaredOption {
   readonly flags: readonly string[];
   readonly description: string;
-  /** Undefined for one that takes no value. */
+  /** Undefined if the option takes no value. */
   readonly values: Values | undefined;
 }
 
 export interface DeclaredCommand {
-  /** From the program on: `kvs snapshot save`. */
+  /** Includes the program name: `kvs snapshot save`. */
   readonly path: string;
-  /** Within this one. */
+  /** The subcommands. */
   readonly commands: readonly { readonly name: string; readonly description: string }[];
   readonly options: readonly DeclaredOption[];
   readonly arguments: readonly { readonly values: Values; readonly isRepeated: boolean }[];
@@ -22,7 +22,7 @@ export interface DeclaredCommand {
 const FILES = new Set(['file', 'path', 'dir']);
 const PROGRAM = 'command';
 
-/** What is said in `<...>`: alternatives, or what kind of thing it is. */
+/** Derives the completions from a `<placeholder>`, which lists alternatives or names a kind of value. */
 function valuesNamed(placeholder: string, choices: readonly string[] | undefined): Values {
   if (choices !== undefined) return choices;
   if (placeholder.includes('|')) return placeholder.split('|');

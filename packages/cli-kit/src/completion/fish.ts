@@ -1,12 +1,12 @@
 import type { DeclaredCommand } from './declarations.js';
 import { type Place, placesOf, quoted, valuedFlags } from './shell-text.js';
 
-/** Fish takes a backslash within quotes for itself. */
+/** Quotes a string for fish, which treats a backslash as an escape even within single quotes. */
 function literal(text: string): string {
   return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
 }
 
-/** Lines of what can be chosen, each with its description behind a tab. */
+/** Completion candidates, each followed by a tab and its description. */
 function lines(items: readonly (readonly [string, string])[]): string {
   return items.map(([name, description]) => literal(`${name}\t${description}`)).join(' ');
 }
@@ -20,7 +20,7 @@ function table(all: readonly DeclaredCommand[], itemsOf: (command: DeclaredComma
 }
 
 function place({ patterns, values }: Place): string {
-  // A star within quotes is one for fish too.
+  // In a fish `case`, a quoted star is still a wildcard.
   const fitting = patterns.map((pattern) => (pattern.endsWith('*') ? `${pattern.slice(0, -2)}*'` : pattern)).join(' ');
   const offer =
     values === 'files'

@@ -7,7 +7,7 @@ import { zshScript } from './zsh.js';
 const SCRIPTS: Readonly<Record<'bash' | 'zsh' | 'fish', (program: string, all: readonly DeclaredCommand[]) => string>> =
   { bash: bashScript, zsh: zshScript, fish: fishScript };
 
-/** What a shell reads to complete the command lines of a program, made from the declarations that the program parses them by. */
+/** Generates a shell completion script from the program's Commander declarations. */
 export function completionScript(shell: keyof typeof SCRIPTS, program: Command): string {
   return SCRIPTS[shell](program.name(), declarationsOf(program));
 }

@@ -1,18 +1,18 @@
 import type { DeclaredCommand, Values } from './declarations.js';
 
-/** A text as every POSIX shell takes it, as it is. */
+/** Quotes a string for a POSIX shell. */
 export function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** A place of a command line whose values are known. */
+/** A position in a command line, with its completions. */
 export interface Place {
-  /** Patterns of a `case`, of which one has to fit: the commands so far, and an option or the number of an argument. */
+  /** Alternative `case` patterns: the command path, followed by an option or an argument number. */
   readonly patterns: readonly string[];
   readonly values: Values;
 }
 
-/** The first that fits counts. */
+/** The positions of a command. The first match wins. */
 export function placesOf({ path, options, arguments: args }: DeclaredCommand): Place[] {
   const ofOptions = options.flatMap(({ flags, values }) =>
     values === undefined || values === 'any'
@@ -21,7 +21,7 @@ export function placesOf({ path, options, arguments: args }: DeclaredCommand): P
   );
   const ofArguments = args.flatMap(({ values, isRepeated }, i): Place[] => [
     { patterns: [quoted(`${path} #${i}`)], values },
-    // Behind the name of a program are its arguments.
+    // A program name is followed by its arguments.
     ...(isRepeated
       ? [{ patterns: [`${quoted(`${path} #`)}*`], values: values === 'programs' ? ('files' as const) : values }]
       : []),
@@ -30,8 +30,8 @@ export function placesOf({ path, options, arguments: args }: DeclaredCommand): P
 }
 
 /**
- * Two functions of bash and zsh that look up what is declared, each in a `case` with these branches: `_declared` sets what follows
- * the commands so far, `_values` what can stand in a place behind them.
+ * Generates two lookup functions for bash and zsh from `case` branches. `_declared` sets the subcommands and options
+ * of a command path. `_values` sets the completions for a position.
  */
 export function lookups(name: string, commands: readonly string[], places: readonly string[]): string {
   return `# $1: the commands so far.

@@ -20,7 +20,7 @@ function place({ patterns, values }: Place): string {
   return `    ${patterns.join(' | ')}) ${set} ;;`;
 }
 
-/** Works when it is read by a shell after `compinit`, and as a file `_PROGRAM` of `$fpath`. */
+/** The script can be sourced after `compinit`, or installed as `_PROGRAM` in `$fpath`. */
 export function zshScript(program: string, all: readonly DeclaredCommand[]): string {
   const name = `_${program}`;
   return `#compdef ${program}
