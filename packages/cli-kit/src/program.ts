@@ -7,11 +7,11 @@ export interface ProgramText {
   readonly name: string;
   readonly description: string;
   readonly version: string;
-  /** Below the list of the commands. */
+  /** Shown below the list of commands. */
   readonly help: string;
 }
 
-/** The program of an app, without its commands. It ends with 2 if its command line is wrong. */
+/** Creates an app's program, without commands. A usage error exits with code 2. */
 export function appProgram({ name, description, version, help }: ProgramText): Command {
   return new Command(name)
     .description(description)
@@ -47,9 +47,9 @@ export function addCommands(program: Command, commands: readonly Command[]): Com
 }
 
 /**
- * Whether a command line calls a command that the program has so far. What is wrong with the options of the program itself, and
- * `--version`, is told as `parse` does it.
- * @param args without the names of Node and of the program.
+ * Whether a command line calls one of the commands added so far. Handles `--version` and errors in the program's own
+ * options as `parse` does.
+ * @param args Without the paths of Node and the program.
  */
 export function isCalled(program: Command, args: readonly string[]): boolean {
   const [name] = program.parseOptions([...args]).operands;

@@ -3,11 +3,11 @@ import { type NodeAnswer, type StatusClient, survey, type Survey } from './surve
 
 /** What a sharded service adds to the status of one group. */
 export interface ShardsStatus {
-  /** The addresses of the hosts of the group that was asked. Empty if it is gone. */
+  /** The addresses of the requested group's hosts. Empty if the group no longer exists. */
   readonly addresses: readonly string[];
   readonly lines: readonly string[];
   readonly problems: readonly string[];
-  /** For programs. */
+  /** The machine-readable form. */
   readonly health: object;
 }
 

@@ -14,7 +14,7 @@ const STORE_DIGITS = 8;
 const REFUSED_BUT_RUNNING =
   'another node takes its data directory for an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
 
-/** One row for each node, as people read it, the membership behind it, and what the leader knows of the others. */
+/** Formats one row per node, then the membership, then the leader's replication progress. */
 export function statusTable({ answers, best }: Survey): string {
   const membership = best?.membership;
   const refused = oldCopies(answers);
@@ -34,7 +34,7 @@ function clustersOf(answers: readonly NodeAnswer[]): Map<string, NodeId[]> {
   return clusters;
 }
 
-/** Members whose data directories another node refuses. Most stop at once, so that others have to say why. */
+/** Members whose data directory a peer refuses. Most of them stop at once, so only their peers can report why. */
 function oldCopies(answers: readonly NodeAnswer[]): ReadonlySet<NodeId> {
   const peers = answers.flatMap((answer) => ('status' in answer ? answer.status.peers : []));
   return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
@@ -88,12 +88,12 @@ function diskNote({ disk }: NodeStatus): string {
   return disk === undefined || disk.state === 'ok' ? '' : `the disk is ${disk.state}`;
 }
 
-/** What a server says of its certificates and access file, and of its app. */
+/** A server's warnings about its certificates, access file and app. */
 function serverNotes({ settings }: NodeStatus): string[] {
   return settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
 }
 
-/** As a program reads it: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
+/** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
 export function plainAnswer(answer: NodeAnswer): object {
   if ('status' in answer) return answer;
   const { endpoint, id, error } = answer;

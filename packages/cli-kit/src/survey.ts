@@ -1,27 +1,27 @@
 import { type NodeId, type NodeStatus, RaftError } from '@lolraft/raft-core';
 
-/** A client that can ask single nodes. */
+/** A client that can request the status of a specific node. */
 export interface StatusClient {
   status(endpoint: string, options: { readonly timeout: number }): Promise<NodeStatus>;
 }
 
-/** A node's own account, or why there is none. */
+/** A node's status, or the error of the request. */
 export type NodeAnswer =
   | { readonly endpoint: string; readonly status: NodeStatus }
-  /** `id` is undefined where no member has that address. */
+  /** `id` is undefined if no member has that address. */
   | { readonly endpoint: string; readonly id: NodeId | undefined; readonly error: RaftError };
 
-/** What each node says for itself. */
+/** The status of every node of a group. */
 export interface Survey {
-  /** Each node once; those that were named first, then those that they know of. */
+  /** One entry per node: first the specified endpoints, then the members discovered through them. */
   readonly answers: readonly NodeAnswer[];
-  /** The account to go by: the leader's of the highest term or, where none says that it leads, the newest of one that runs. */
+  /** The most authoritative status: that of the leader with the highest term, or else the newest of a running node. */
   readonly best: NodeStatus | undefined;
 }
 
 const EACH_MS = 2_000;
 
-/** Asks every node that is named, and every member that those which answer know of. */
+/** Requests the status of each endpoint, and then of every other member that the responses list. */
 export async function survey(client: StatusClient, endpoints: readonly string[]): Promise<Survey> {
   const named = await Promise.all([...new Set(endpoints)].map((endpoint) => ask(client, endpoint)));
   const known = new Set(endpoints);
@@ -29,7 +29,7 @@ export async function survey(client: StatusClient, endpoints: readonly string[])
   const found = new Map<string, NodeId>();
   for (const answer of named) {
     if (!('status' in answer)) continue;
-    // One that is named by another address than that of its membership is not asked again.
+    // Skip a member that has already responded at another address.
     for (const { id, address } of answer.status.membership.members)
       if (!known.has(address) && !ids.has(id)) found.set(address, id);
   }
@@ -59,7 +59,7 @@ function onceEach(answers: readonly NodeAnswer[]): NodeAnswer[] {
   });
 }
 
-/** Whose address it is that did not answer, where somebody knows. */
+/** Adds the node id to a failed request, if any membership lists its address. */
 function identified(answer: NodeAnswer, statuses: readonly NodeStatus[]): NodeAnswer {
   if ('status' in answer || answer.id !== undefined) return answer;
   const members = statuses.flatMap(({ membership }) => membership.members);

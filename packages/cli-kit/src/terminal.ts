@@ -4,23 +4,23 @@ import process from 'node:process';
 import { commandProcess } from './command-process.js';
 import { EXIT } from './exit.js';
 
-/** Where a command says what it has to say; a process's own, or that of a test. */
+/** A command's input and output: the real terminal, or a test double. */
 export interface Terminal {
   /** A line of the result, to standard output. */
   print(line: string): void;
-  /** Waits while whoever reads the result is slower. */
+  /** Waits while standard output has backpressure. */
   drained(): Promise<void>;
-  /** A line beside the result, to standard error. */
+  /** A diagnostic line, to standard error. */
   note(line: string): void;
-  /** Whether somebody watches. */
+  /** Whether standard error is a TTY. */
   readonly isWatched: boolean;
-  /** Shows this in place of what it showed before, where somebody watches; undefined takes it away. */
+  /** Replaces the progress line, on a TTY only. Undefined clears it. */
   progress(line: string | undefined): void;
-  /** Whether there is somebody who can be asked. */
+  /** Whether the user can be prompted. */
   readonly canAsk: boolean;
-  /** Whether somebody types the command and reads its result there, so that no script is kept waiting by a question. */
+  /** Whether standard input and output are both TTYs, so that a prompt cannot block a script. */
   readonly isAttended?: boolean;
-  /** What is answered, without the end of the line. */
+  /** Prompts the user, and returns the reply without its line ending. */
   ask(question: string): Promise<string>;
 }
 
@@ -67,9 +67,9 @@ export const processTerminal: Terminal = {
 };
 
 /**
- * Ends the process where its output cannot be written any more: quietly where whoever reads it has left, as `head` does, and with one
- * line and exit code 1 where a disk is full.
- * @param program what the line begins with.
+ * Exits if standard output cannot be written: silently if the reader has closed the pipe, as `head` does, and
+ * otherwise (a full disk, for example) with a message and exit code 1.
+ * @param program The prefix of the message.
  */
 export function endWithReader(program = path.parse(process.argv[1] ?? '').name): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -77,6 +77,6 @@ export function endWithReader(program = path.parse(process.argv[1] ?? '').name):
     process.stderr.write(`${program}: standard output cannot be written: ${error.message}\n`);
     process.exit(EXIT.failed);
   });
-  // There is nobody left to tell, and what was asked for goes on.
+  // An error on stderr cannot be reported anywhere, so the command continues.
   process.stderr.on('error', () => undefined);
 }

@@ -7,9 +7,8 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
 }
 
 /**
- * The text of a file, however its editor has saved it: in UTF-8 or in marked UTF-16, with or without a byte-order mark, with the line
- * ends of any system. Lines of the result end with `\n`.
- * @throws {InvalidArgumentError} where it is no text.
+ * Decodes UTF-8 with or without a byte-order mark, or UTF-16 with one. Normalizes line endings to `\n`.
+ * @throws {InvalidArgumentError} if the bytes are not text.
  */
 export function decodeText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
@@ -21,14 +20,14 @@ export function decodeText(bytes: Uint8Array): string {
   return text.replaceAll(/\r\n?/g, '\n');
 }
 
-/** The file that is meant: people and env files leave spaces and carriage returns behind a name, which few files have in theirs. */
+/** Trims a file name, unless the untrimmed file exists. Env files often leave trailing spaces or carriage returns. */
 export function fileNamed(file: string): string {
   return file === file.trim() || existsSync(file) ? file : file.trim();
 }
 
 /**
- * The text of a file that a setting names.
- * @param name What is to be read, for the message.
+ * Reads the text file that a setting names.
+ * @param name Describes the file in the error message.
  * @throws {InvalidArgumentError}
  */
 export function readTextFile(file: string, name = file): string {
@@ -39,7 +38,7 @@ export function readTextFile(file: string, name = file): string {
   }
 }
 
-/** Adds a line behind the others of a text file, encoded as they are. `mode` is that of a new file. @throws what the file system does. */
+/** Appends a line to a text file, in the file's encoding. `mode` applies to a new file. @throws file system errors. */
 export function appendLine(file: string, line: string, mode: number): void {
   // Nothing is read back from a terminal or pipe.
   const before = existsSync(file) && statSync(file).isFile() ? readFileSync(file) : new Uint8Array();
@@ -55,13 +54,13 @@ export function readPemFile(file: string, name = file): string {
   const text = readTextFile(file, name);
   if (!text.includes('-----BEGIN '))
     throw new InvalidArgumentError(`${name} cannot be used: ${file} is no PEM file, it has no line with -----BEGIN`);
-  // Indented lines, as they are copied out of YAML, are none to OpenSSL.
+  // OpenSSL rejects indented lines, such as those copied from YAML.
   return text.replaceAll(/^[ \t]+|[ \t]+$/gm, '');
 }
 
 /**
- * A bearer token from its file, in which lines may be empty or begin with `#`; undefined where there is none.
- * @throws {InvalidArgumentError} that shows nothing of it.
+ * Reads a bearer token, skipping empty lines and `#` comments. Undefined if the file has no token.
+ * @throws {InvalidArgumentError} whose message never includes the token.
  */
 export function readTokenFile(file: string): string | undefined {
   const lines = readTextFile(file)
@@ -76,9 +75,9 @@ export function readTokenFile(file: string): string | undefined {
 const COMMENTS = /("(?:[^"\\\n]|\\.)*")|\/\/[^\n]*|\/\*[^]*?\*\//g;
 const LAST_COMMAS = /("(?:[^"\\\n]|\\.)*")|,(?=\s*[}\]])/g;
 
-/** JSON as people write it: with comments, and commas behind the last item. @throws {SyntaxError} */
+/** Parses JSON, allowing comments and trailing commas. @throws {SyntaxError} */
 export function parseJson(text: string): unknown {
-  // Blank, so that positions in messages are those of the file.
+  // Replace with spaces, so that positions in error messages match the file.
   const blank = (found: string, string: string | undefined): string => string ?? found.replaceAll(/[^\n]/g, ' ');
   return JSON.parse(text.replaceAll(COMMENTS, blank).replaceAll(LAST_COMMAS, blank));
 }

@@ -6,14 +6,14 @@ import { type Survey, survey } from './survey.js';
 const FIRST_MS = 1_000;
 const AGAIN_MS = 2_000;
 
-/** A client that can ask single nodes, until it is told to stop. */
+/** A client whose status requests can be aborted. */
 export interface WaitingClient {
   status(endpoint: string, options: { readonly timeout: number; readonly signal: AbortSignal }): Promise<NodeStatus>;
 }
 
 /**
- * Runs a command and, from its second second on, says what it waits for: where nobody answers, a token is missing, or no node
- * leads. Says nothing where the cluster is in order, and nothing twice in a row.
+ * Runs a command and, after one second, reports why it is waiting: no node responds, a token is missing, or there is
+ * no leader. Reports nothing for a healthy cluster, and never the same reason twice in a row.
  */
 export async function tellingWaits<T>(
   client: WaitingClient,
@@ -22,7 +22,7 @@ export async function tellingWaits<T>(
   run: () => Promise<T>,
 ): Promise<T> {
   const done = new AbortController();
-  // The request to each node listens to it.
+  // Each node's request adds a listener.
   setMaxListeners(0, done.signal);
   const telling = tellUntil(client, endpoints, tell, done.signal);
   try {
@@ -45,11 +45,11 @@ async function tellUntil(
   };
   let told: string | undefined;
   for (let pause = FIRST_MS; ; pause = AGAIN_MS) {
-    // It ends early where the command does, which the next line sees.
+    // The sleep is aborted when the command ends, which the next line detects.
     await sleep(pause, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     const reason = waitingFor(await survey(asked, endpoints));
-    // What is asked for changes `aborted` behind the back of the compiler.
+    // A function call, because TypeScript assumes that `aborted` cannot change during the await.
     if (isOver(signal)) return;
     if (reason !== undefined && reason !== told) tell(`waits: ${reason}`);
     told = reason;
@@ -60,13 +60,13 @@ function isOver(signal: AbortSignal): boolean {
   return signal.aborted;
 }
 
-/** What keeps a cluster from answering, for people; undefined if a node leads, or no reason is known. */
+/** Explains why a cluster does not respond. Undefined if there is a leader, or no reason is known. */
 export function waitingFor({ answers, best }: Survey): string | undefined {
   const errors = answers.flatMap((answer) => ('error' in answer ? [answer] : []));
   const stranger = errors.find(({ error }) => error.code === 'UNAUTHENTICATED');
   if (best === undefined && stranger !== undefined)
-    return `${stranger.endpoint} wants to know who calls: a token is needed (--token-file)`;
-  // With shards, a host may lack the group, and still pass the command on to the right hosts.
+    return `${stranger.endpoint} requires authentication: a token is needed (--token-file)`;
+  // With shards, a host may lack the group, and still forward the command to the right hosts.
   const lacksGroup = errors.some(({ error }) => error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED');
   if (best === undefined && lacksGroup) return undefined;
   if (best === undefined)

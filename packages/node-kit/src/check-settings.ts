@@ -19,7 +19,7 @@ import { settingsOf } from './setting-list.js';
 import { HTTP_TLS, type Settings } from './settings.js';
 import { defaultPlace, snapshotPlace } from './snapshot-place.js';
 
-/** As `--check-config` shows the members of a node that joins. */
+/** `--check-config` prints the members of a joining node as an empty list. */
 const isEmptyList = (value: unknown): boolean => Array.isArray(value) && value.length === 0;
 
 /** `ws://127.0.0.1:7001,ws://...` */
@@ -46,7 +46,7 @@ function membersOf(given: Given): MemberOption[] {
   if (members === undefined && given['clusterId'] !== undefined) return [];
   if (members === undefined)
     throw new InvalidArgumentError(
-      'members is missing: name the founding members, as in n1=ws://127.0.0.1:7001,n2=..., or join a running cluster with join',
+      'members is missing: name the initial members, as in n1=ws://127.0.0.1:7001,n2=..., or join a running cluster with join',
     );
   const pairs =
     typeof members === 'string'
@@ -74,7 +74,7 @@ function groupsOf(given: Given, directory: string | undefined): string[] {
 }
 
 /**
- * Checks what flags, environment and file gave together, and fills in what they did not.
+ * Validates the merged flags, environment and file, and fills in the defaults.
  * @throws {InvalidArgumentError} that names the setting and what it must be.
  */
 export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Given): Settings & Own {
@@ -110,7 +110,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
   const bootstrap = choice(given, 'bootstrap', 'auto', ['auto', 'manual']);
   const initial = choice(given, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
   if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
-    throw new InvalidArgumentError('clusterId is for nodes that join: a cluster is founded by name, token and members');
+    throw new InvalidArgumentError('clusterId is for nodes that join: a new cluster gets its id from name, token and members');
   const dataDir = pathOf(given, 'dataDir') ?? `data/${id}`;
   const storage =
     given['storage'] === undefined ? undefined : choice(given, 'storage', 'memory', [...STORAGE_NAMES, 'memory']);

@@ -4,12 +4,12 @@ import type { Logger } from 'pino';
 import { askMembers, type JoinOptions } from './join.js';
 import type { Settings } from './settings.js';
 
-/** How long a running cluster may take to say which one it is, in milliseconds. */
+/** How long to wait for a running cluster to report its id. */
 const ASK_MS = 1_000;
 
 /**
- * What founders name their cluster by. Spaces at the ends of name and token do not count, so that one behind a token in one file makes
- * no other cluster; but a cluster whose identity was made with them keeps it.
+ * The name and token from which the initial members derive the cluster id. Both are trimmed, so that a stray space in
+ * one file does not create another cluster. A cluster whose id was derived from untrimmed values keeps them.
  */
 export async function foundersName(
   { id, clusterName, clusterToken, members }: Settings,
@@ -32,13 +32,13 @@ async function runningCluster(options: JoinOptions): Promise<string | undefined>
   try {
     return (await askMembers(options)).cluster;
   } catch (error) {
-    // Nobody runs yet: it is founded now.
+    // No member runs yet, so the cluster is being bootstrapped.
     if (error instanceof UnavailableError) return undefined;
     throw error;
   }
 }
 
-/** The node runs on in its cluster, but the setting `members` adds no node to that. */
+/** Warns if nodes were added to the `members` setting, which does not add them to an existing cluster. */
 export function warnOfEditedMembers(host: RaftHost, settings: Settings, log: Logger): void {
   const { clusterName, clusterToken, members } = settings;
   const cluster = { name: clusterName.trim(), token: clusterToken.trim() };

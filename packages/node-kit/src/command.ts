@@ -26,7 +26,7 @@ To add a fourth node, start it like this, and then run raftctl add n4 ws://127.0
   ${app} serve --id n4 --listen 127.0.0.1:7004 --join ws://127.0.0.1:7001,ws://127.0.0.1:7002
 `;
 
-/** Sets what another flag sets too; the last one counts. */
+/** A hidden alias of another flag. The last one on the command line wins. */
 class AliasOption extends Option {
   readonly #key: string;
 
@@ -41,7 +41,7 @@ class AliasOption extends Option {
   }
 }
 
-/** `serve`, which runs one node of the app until it is told to end. */
+/** The `serve` command, which runs one node of the app until it is stopped. */
 export function serveCommand<Own extends object>(app: NodeApp<Own>): Command {
   const command = new Command('serve').description(`run one node of ${app.what}`).addHelpText('after', helpOf(app));
   for (const setting of settingsOf(app))
@@ -57,7 +57,7 @@ export function serveCommand<Own extends object>(app: NodeApp<Own>): Command {
   );
   command.option('--check-config', 'check the settings and all files that they name, print the settings, and exit');
   return command.action(async () => {
-    // The other commands of the program need nothing of what a node is made of.
+    // Imported lazily, because the other commands do not need the server code.
     const { runServe } = await import('./run-serve.js');
     process.exitCode = await runServe(app, optionsOf(command));
   });

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Command } from 'commander';
 import type { Given } from './given.js';
 
-/** What a command line gave, by the keys of the settings, and which of these come from the environment. */
+/** The parsed options by setting key, and the keys whose values came from the environment. */
 export interface Options {
   readonly values: Given;
   readonly environment: readonly string[];
@@ -14,7 +14,7 @@ export function optionsOf(command: Command): Options {
   return { values, environment: Object.keys(values).filter((key) => command.getOptionValueSource(key) === 'env') };
 }
 
-/** The settings in a file; what is null in it is not set. @throws {InvalidArgumentError} */
+/** Reads the settings in a file. A null value counts as unset. @throws {InvalidArgumentError} */
 export function readConfig(file: string): Given {
   const name = `the configuration file ${file}`;
   const text = readTextFile(file, name);
@@ -28,12 +28,12 @@ export function readConfig(file: string): Given {
   }
 }
 
-/** Settings whose variables the client commands read too, each with what it is of no use without. */
+/** Settings whose environment variables client commands also read, grouped if they only work together. */
 const SHARED: readonly (readonly string[])[] = [['tlsCa'], ['tlsCert', 'tlsKey']];
 
 /**
- * Flags over the environment, over the file. An environment that says nothing but how clients find their certificates is not
- * that of a node: it fills in what the file does not say, and changes nothing that it does.
+ * Flags override the environment, which overrides the file. But an environment that sets only the TLS files shared
+ * with clients is assumed to be meant for clients: it only fills in settings that the file lacks.
  */
 export function overFile(file: Given, { values, environment }: Options): Given {
   const isOfNode = environment.some((key) => !SHARED.flat().includes(key));

@@ -25,8 +25,8 @@ export interface ConnectionLimits {
 }
 
 /**
- * How many strangers may be connected, so that the log, snapshots and other nodes always find a descriptor: over this, clients are
- * refused, and not the node's own files. @param descriptors of the process.
+ * Limits incoming connections, so that file descriptors remain for the log, snapshots and peers.
+ * @param descriptors The descriptor limit of the process.
  */
 export function connectionLimits(descriptors = descriptorLimit() ?? Infinity): ConnectionLimits {
   const share = (part: number, most: number): number => Math.max(8, Math.min(most, Math.floor(descriptors * part)));

@@ -14,11 +14,11 @@ export function text(given: Given, key: string): string | undefined {
   return exactText(given, key)?.trim();
 }
 
-/** With the spaces at its ends, which belong to it. */
+/** Like `text`, but keeps leading and trailing spaces. */
 export function exactText(given: Given, key: string): string | undefined {
   const value = given[key];
   if (value === undefined) return undefined;
-  // A file may have 9464 for "9464"; of other numbers nobody knows how they were written.
+  // A file may have 9464 for "9464". The original spelling of other numbers cannot be recovered.
   if (typeof value === 'number' && Number.isSafeInteger(value)) return String(value);
   return typeof value === 'string' && value !== '' ? value : fail(key, 'a text', value);
 }
@@ -45,7 +45,7 @@ export function choice<T extends string>(given: Given, key: string, standard: T,
   return choices.find((c) => c === word) ?? fail(key, `one of ${choices.join(', ')}`, value);
 }
 
-/** Where other members are to dial one. */
+/** Validates an address that other members dial. */
 export function memberAddress(name: string, value: unknown): string {
   if (typeof value !== 'string') return fail(name, 'like ws://127.0.0.1:7001 or grpc://127.0.0.1:7001', value);
   try {
@@ -63,7 +63,7 @@ export function address(name: string, value: unknown): string {
     : fail(name, 'like ws://127.0.0.1:7001 or grpc://127.0.0.1:7001', value);
 }
 
-/** A text with commas, or in a file an array of the same. */
+/** A comma-separated string or, in a file, an array. */
 export function listOf(value: unknown): string[] | undefined {
   if (typeof value === 'string') return commaList(value);
   return Array.isArray(value) ? value.map(String) : undefined;

@@ -1,11 +1,11 @@
 import type { Connection } from '@lolraft/cli-kit';
 import type { SnapshotPart } from '@lolraft/raft-core';
 
-/** What a state contains, for people and programs: `{ keys: 3 }`. */
+/** A summary of a state's contents, such as `{ keys: 3 }`. */
 export type StateCounts = Readonly<Record<string, number>>;
 
 /**
- * Reads a whole state, as a node does that starts from it.
+ * Reads a complete state, as a node would when it starts from it.
  * @throws {CorruptionError | UnknownEntryError} if no node of this build could start from it.
  */
 export type StateReader = (state: AsyncIterable<Uint8Array>) => Promise<StateCounts>;
@@ -27,7 +27,8 @@ export interface AppBackup {
   /** The files that `import` reads, for error messages: `a snapshot of etcd`. */
   readonly importedFiles?: string;
   /**
-   * How to take the snapshot of a store that is split over many groups, so that no node can. Undefined: the main group has everything.
+   * Returns a function that collects the snapshot of a sharded store, which no single node can take. Returns undefined
+   * if the main group has all data.
    * @throws {RaftError}
    */
   readonly gathering?: (connection: Connection) => Promise<Gathering | undefined>;
@@ -40,11 +41,11 @@ export interface ImportedBackup {
   readonly counts: StateCounts;
   /** What an operator must know, such as data that was changed or left out. */
   readonly warnings: readonly string[];
-  /** Iterated once at most. A piece is valid until the next one is requested. */
+  /** Iterated at most once. A chunk is valid until the next one is requested. */
   readonly state: Iterable<Uint8Array>;
 }
 
-/** @throws {RaftError} from the iteration. */
+/** Streams the parts of a snapshot. @throws {RaftError} from the iteration. */
 export type Gathering = (options: GatheringOptions) => AsyncIterable<SnapshotPart>;
 
 export interface GatheringOptions {

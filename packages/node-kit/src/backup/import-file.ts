@@ -12,7 +12,7 @@ import {
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { onFile, readFile } from './read-file.js';
 
-/** An imported state comes from no log of lol. A restore replaces the cluster and the members. */
+/** A placeholder, since an imported state has no Raft log. A restore replaces the cluster and the members. */
 const HEADER: ResourceHeader = {
   cluster: clusterId('0'.repeat(32)),
   group: DEFAULT_GROUP,
@@ -24,8 +24,8 @@ const HEADER: ResourceHeader = {
 };
 
 /**
- * @returns undefined if the file is a snapshot of lol, or is no regular file.
- * @throws {CorruptionError} if it is no backup of another product either that the app can import.
+ * @returns undefined if the file is a lol snapshot, or is not a regular file.
+ * @throws {CorruptionError} if it is neither a lol snapshot nor a backup that the app can import.
  * @throws {LocalFileError | RaftError}
  */
 export async function importFile(file: string, backup: AppBackup | undefined): Promise<ImportedBackup | undefined> {

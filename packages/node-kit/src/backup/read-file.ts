@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { LocalFileError } from '@lolraft/cli-kit';
 
-/** The bytes of a file, as a snapshot to start from. */
+/** Streams the bytes of a snapshot file. */
 export async function* readFile(file: string): AsyncGenerator<Uint8Array, void, undefined> {
   const chunks: AsyncIterator<Buffer> = createReadStream(file, { highWaterMark: 256 * 1024 })[Symbol.asyncIterator]();
   try {
@@ -15,7 +15,7 @@ export async function* readFile(file: string): AsyncGenerator<Uint8Array, void, 
   }
 }
 
-/** What fails here is a matter of this machine, unlike what comes from the cluster. */
+/** Wraps a failure in `LocalFileError`, to distinguish it from errors of the cluster. */
 export async function onFile<T>(what: string, done: Promise<T>): Promise<T> {
   try {
     return await done;

@@ -6,12 +6,12 @@ import { readFile } from './read-file.js';
 
 export { RESTORE_GAP };
 
-/** So that the indexes behind it last too. */
+/** Leaves enough safe integers for later log indexes. */
 export const MAX_RESTORE_INDEX = 2 ** 52;
 
 /**
- * What a new cluster is founded from; undefined if nothing is restored.
- * @param warn receives each warning about a backup of another product once.
+ * The snapshot from which a new cluster bootstraps; undefined if nothing is restored.
+ * @param warn Receives each warning about an imported backup once.
  */
 export function restoreSource(
   { restore: file, restoreIndex, join }: Pick<Settings, 'restore' | 'restoreIndex'> & Partial<Pick<Settings, 'join'>>,

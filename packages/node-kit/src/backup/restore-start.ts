@@ -24,7 +24,7 @@ function restoresAutomatically({ restore, join, initial, bootstrap }: RestoreSet
  */
 export function refuseStartWithoutBackup(settings: RestoreSettings, { groups }: StoredState): void {
   if (!restoresAutomatically(settings) || groups.length === 0) return;
-  // A restored log begins behind its snapshot, and a replica that waits for a leader's state has no members.
+  // A restored log begins after its snapshot, and a replica that waits for a leader's state has no members.
   if (groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length > 0))
     throw new IdentityMismatchError(
       `${settings.restore} cannot be restored: the data directory ${settings.dataDir} was made by a start without ` +

@@ -9,16 +9,16 @@ export async function nodeOf(client: RaftClient, { node }: { readonly node?: str
   return node ?? (await client.upToDateNode());
 }
 
-/** How far it is, on a terminal. */
+/** Shows the download progress on a terminal. */
 export function progress(received: number, size: number): void {
   const share = size === 0 ? 100 : Math.floor((received / size) * 100);
   processTerminal.progress(received === size ? undefined : `${share} % of ${size} bytes`);
 }
 
-/** What `--timeout` is if it was not given, for what takes longer the more there is in the store. */
+/** The default `--timeout` of operations whose duration grows with the size of the store. */
 export const WAIT_MS = 600_000;
 
-/** A snapshot of everything that the node has applied by now, part after part. */
+/** Has the node take a snapshot of everything it has applied, and streams the parts. */
 export async function* fresh(
   client: RaftClient,
   node: string,
@@ -30,7 +30,7 @@ export async function* fresh(
 
 const ENDING = ['SIGINT', 'SIGTERM'] as const;
 
-/** Hears that somebody wants this process to end, so that it leaves nothing half done. */
+/** Turns SIGINT and SIGTERM into an abort signal, so that the command can clean up. */
 export class Interruption implements Disposable {
   readonly #controller = new AbortController();
   readonly #end = (signal: NodeJS.Signals): void => {

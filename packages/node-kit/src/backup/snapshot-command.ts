@@ -27,7 +27,7 @@ interface NodeOptions extends ConnectionOptions {
   readonly node?: string;
 }
 
-/** A command that talks to a node; what `run` resolves with becomes the exit code. */
+/** Creates a command with the options for connecting to one node. */
 function nodeCommand({ variables }: Program, name: string, description: string): Command {
   return addConnectionOptions(new Command(name).description(description), variables)
     .option('--json', 'print JSON, one object per line')
@@ -52,14 +52,17 @@ function waitOf(command: Command, options: NodeOptions): { readonly timeout: num
   return { timeout: isGiven ? milliseconds(options.timeout, 'timeout') : WAIT_MS };
 }
 
-/** Resolves once the node is at it, and goes on with it whether anybody waits or not. @throws {RaftError} if it refuses. */
+/**
+ * Resolves once the node has started the snapshot, which it finishes on its own.
+ * @throws {RaftError} if it refuses.
+ */
 async function request(client: RaftClient, node: string): Promise<void> {
   const leaving = new AbortController();
   let settled = false;
   const taken = client.takeSnapshot(node, { signal: leaving.signal }).finally(() => {
     settled = true;
   });
-  // Asked after it on the same connection, so what this sees is what the node does about it.
+  // The status request follows on the same connection, so it sees the effect of the snapshot request.
   const begun = async (): Promise<void> => {
     while (!settled && (await client.status(node)).snapshot.activity === 'idle') await sleep(POLL_MS);
   };
@@ -108,14 +111,14 @@ function save(program: Program, backup: AppBackup): Command {
         const parts = partsOf({ ...waitOf(command, options), signal: interruption.signal, folder });
         const saved = await saveFile(file, parts, backup.read, options.force === true, progress);
         const { index, size } = saved;
-        // Standard output is the snapshot's if it goes there.
+        // Keep the summary out of standard output if the snapshot goes there.
         const tell = (line: string): void => (file === STANDARD_OUTPUT ? processTerminal.note(line) : print(line));
         tell(options.json === true ? JSON.stringify({ node, ...saved }) : `${file}: index ${index}, ${size} bytes`);
         return EXIT.ok;
       };
       await runCommand(program.name, options.json === true, async () => {
         const connection = connectionOf(options);
-        // A node that is named may have to do without the others.
+        // With `--node`, use only that node: the others may be down.
         const isWhole = options.node === undefined && connection.group === DEFAULT_GROUP;
         const gathering = isWhole ? await backup.gathering?.(connection) : undefined;
         if (gathering !== undefined) return write(gathering, undefined, await folderOf(file));

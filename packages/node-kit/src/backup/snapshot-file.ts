@@ -20,14 +20,14 @@ export interface SavedFile {
 }
 
 /**
- * Writes a snapshot into a file, which is there whole and verified or not at all: a temporary file beside it, synced, read
- * through, then renamed. A link stays, and the file that it names is written. Pipes, devices and standard output (`-`) get the bytes as
- * they come, verified on the way: a reader has a whole snapshot only if this resolves.
- * @param readState as `inspectFile` has it.
- * @param parts is not asked for anything before the temporary file is open.
- * @throws {InvalidArgumentError} if the file is there already, unless `replace`.
- * @throws {LocalFileError} if this machine cannot keep it.
- * @throws {CorruptionError | UnknownEntryError} if what came is no snapshot that a cluster could start from.
+ * Saves a snapshot atomically: writes a temporary file in the same folder, syncs and verifies it, and renames it. A
+ * symbolic link is followed and kept. Pipes, devices and standard output (`-`) get the bytes as they arrive, so their
+ * reader has a complete, verified snapshot only if this resolves.
+ * @param readState As for `inspectFile`.
+ * @param parts Not iterated until the temporary file is open.
+ * @throws {InvalidArgumentError} if the file exists and `replace` is false.
+ * @throws {LocalFileError} if the file cannot be written.
+ * @throws {CorruptionError | UnknownEntryError} if a cluster could not start from the received snapshot.
  */
 export async function saveFile(
   file: string,
@@ -43,7 +43,7 @@ export async function saveFile(
   const name = `.${path.basename(target)}.${randomBytes(6).toString('hex')}.partial`;
   const temporary = path.join(path.dirname(target), name);
   const what = `${file} cannot be written`;
-  // It has all that the store has: for its owner alone.
+  // Owner-only, because the file contains all data of the store.
   const handle = await onFile(what, open(temporary, 'wx', 0o600));
   try {
     const last = await writeParts(handle, parts, what, onProgress);
@@ -55,7 +55,7 @@ export async function saveFile(
   }
 }
 
-/** Sends all parts on, and reads them on the way as a new cluster would. */
+/** Writes all parts to the target, and verifies them by reading them as a new cluster would. */
 async function sendParts(
   target: StreamTarget,
   parts: AsyncIterable<SnapshotPart>,
@@ -79,7 +79,7 @@ async function sendParts(
     // Assigned by the generator, which the compiler cannot see.
     const { index, size } = wholeOf(last, received);
     if (header.index !== index)
-      throw new CorruptionError(`the snapshot that came is of index ${header.index}, and not of ${index} as was said`);
+      throw new CorruptionError(`the received snapshot has index ${header.index}, not the announced ${index}`);
     return { index, size };
   } finally {
     await target.close();
@@ -115,18 +115,18 @@ async function writeParts(
   return wholeOf(last, received);
 }
 
-/** What is on the disk now is read as a new cluster would read it. */
+/** Reads the written file back, as a new cluster would. */
 async function verifyFile(file: string, readState: StateReader, { index }: SnapshotPart): Promise<void> {
   const found = await inspectFile(file, readState);
   if (found.index !== index)
-    throw new CorruptionError(`the snapshot that came is of index ${found.index}, and not of ${index} as was said`);
+    throw new CorruptionError(`the received snapshot has index ${found.index}, not the announced ${index}`);
 }
 
 function fileIsThere(file: string): InvalidArgumentError {
   return new InvalidArgumentError(`${file} is there already: name another file, or say --force`);
 }
 
-/** File systems without hard links. */
+/** The error codes of file systems without hard links. */
 const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
 
 async function putInPlace(temporary: string, file: string, replace: boolean): Promise<void> {
@@ -140,7 +140,7 @@ async function putInPlace(temporary: string, file: string, replace: boolean): Pr
   }
 }
 
-/** Unlike a rename, a link replaces nothing that has come meanwhile. False if there are no links. */
+/** Unlike a rename, a link never replaces a file created meanwhile. Returns false if hard links are unsupported. */
 async function linked(temporary: string, file: string): Promise<boolean> {
   try {
     await link(temporary, file);
@@ -158,8 +158,8 @@ export interface FileInfo extends ResourceHeader {
 }
 
 /**
- * Reads a file through, and says what is in it.
- * @param readState of the app whose state it is.
+ * Reads and verifies a snapshot file, and returns its header and counts.
+ * @param readState The reader of the app that owns the state.
  * @throws {LocalFileError | CorruptionError | UnknownEntryError}
  */
 export async function inspectFile(file: string, readState: StateReader): Promise<FileInfo> {

@@ -12,23 +12,23 @@ export const STANDARD_OUTPUT = '-';
 const READER_MS = 10_000;
 const POLL_MS = 50;
 
-/** Where bytes go one after the other, and cannot be taken back: a pipe, a device, standard output. */
+/** A sequential output whose writes cannot be undone: a pipe, a device or standard output. */
 export interface StreamTarget {
   write(bytes: Uint8Array): Promise<void>;
   close(): Promise<void>;
 }
 
-/** What lies there, through links; undefined: nothing. @throws {LocalFileError} */
+/** Follows links. Undefined if the file does not exist. @throws {LocalFileError} */
 export async function lookAt(file: string): Promise<Stats | undefined> {
   try {
     return await stat(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new LocalFileError(`${file} cannot be looked at`, error);
+    throw new LocalFileError(`${file} cannot be accessed`, error);
   }
 }
 
-/** The file that a symbolic link names, be it there or not: what is written goes there, and the link stays. */
+/** Resolves symbolic links to their target, which need not exist, so that writing it keeps the link. */
 export async function throughLinks(file: string): Promise<string> {
   let at = file;
   for (let links = 0; links < 40; links++) {
@@ -46,8 +46,8 @@ export async function folderOf(file: string): Promise<string | undefined> {
 }
 
 /**
- * Undefined if `file` is to be a file like others.
- * @param force what is on a block device is lost.
+ * Opens a pipe, a device or standard output. Undefined if `file` is a regular file or does not exist.
+ * @param force Allows overwriting a block device.
  * @throws {InvalidArgumentError | LocalFileError}
  */
 export async function streamTarget(file: string, force: boolean): Promise<StreamTarget | undefined> {
@@ -68,8 +68,8 @@ export async function streamTarget(file: string, force: boolean): Promise<Stream
 }
 
 /**
- * To open a pipe that nobody reads would wait for ever. What is resolved with keeps the reader there until somebody else writes; it
- * cannot wait for a slow one itself.
+ * Polls until a FIFO has a reader, since a blocking open could hang forever. The returned handle keeps the reader from
+ * seeing EOF until the caller has opened another. It is non-blocking, so it cannot write to a slow reader.
  */
 async function untilRead(file: string): Promise<FileHandle> {
   const end = performance.now() + READER_MS;
