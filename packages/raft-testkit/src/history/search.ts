@@ -2,28 +2,28 @@ import { isOpen, takeEffect, type Effect, type Model, type Operation } from './m
 import { OpenKinds, type Kind, type Needs } from './open-kinds.js';
 import { SoleWrites } from './sole-writes.js';
 
-/** A state that an object can have at some moment, and the operations that have taken effect and could still be asked for. */
+/** A possible state of the object at some moment, with the pending operations that have already taken effect. */
 export interface Start<State> {
   readonly state: State;
   readonly done: readonly number[];
 }
 
-/** Which part of a history is searched; by default all of it, from the beginning. Operations are named by their places. */
+/** The part of a history to search. Default: all of it. Operations are identified by their indexes. */
 export interface SearchScope<State> {
   readonly selection?: readonly number[];
-  /** Operations that need not take effect, nor before their return. */
+  /** Operations that are treated as open: they may take effect after their return, or never. */
   readonly relaxed?: ReadonlySet<number>;
   readonly starts?: readonly Start<State>[];
   /**
-   * What `startsAt` has to tell: nothing (the default, and the fastest), all states that are possible and perhaps others,
-   * or exactly the possible ones.
+   * What `startsAt` must report: nothing (the default, and the fastest), a superset of the possible states, or exactly
+   * the possible states.
    */
   readonly detail?: 'none' | 'states' | 'exact';
 }
 
 export type SearchResult = 'linearizable' | 'violation' | 'undecided';
 
-/** An open operation that took effect before the return of a frame, and those before it. */
+/** A linked list of the open operations used so far. Each took effect before the return of its frame. */
 interface Use<State extends string | number> {
   readonly kind: Kind;
   readonly frame: Frame<State>;
@@ -40,8 +40,8 @@ interface Configuration<State extends string | number> {
 }
 
 /**
- * All configurations in which one return may be met. `tried` of them have let it pass if they can; `expanded` of them
- * have let each pending operation take effect before it.
+ * All configurations that are reachable just before one return. The search has tried to pass the return from the first
+ * `tried` of them, and has applied each pending operation to the first `expanded`.
  */
 class Frame<State extends string | number> {
   readonly position: number;
@@ -49,11 +49,11 @@ class Frame<State extends string | number> {
   /** Operations that have been called and have not returned, `operation` among them. */
   readonly writes: readonly number[];
   readonly reads: readonly number[];
-  /** How many operations had been called before it. */
+  /** The number of operations called before this return. */
   readonly called: number;
   needs: Needs<State> | undefined;
   readonly configurations: Configuration<State>[] = [];
-  /** Those that came from the return before. */
+  /** The configurations that came directly from the previous frame. */
   readonly arrived: Configuration<State>[] = [];
   tried = 0;
   expanded = 0;
@@ -74,8 +74,8 @@ class Frame<State extends string | number> {
   }
 
   /**
-   * False if it is known already, or one that has spent fewer open operations: whatever can be explained from here can
-   * be explained from there.
+   * Returns false if the configuration is already known, or is dominated by one that has spent a subset of its open
+   * operations: that one can explain everything that this one can.
    */
   add(configuration: Configuration<State>, work: { steps: number }): boolean {
     const { state, done, spent } = configuration;
@@ -94,22 +94,22 @@ class Frame<State extends string | number> {
 }
 
 /**
- * Looks for an order of the operations that explains all answers: the search of Wing and Gong, which Lowe made remember
- * where it has been and linearize just in time ("Testing for linearizability", 2017). It goes from return to return; an
- * operation takes effect at the latest possible return: its own, or one before which others need it. Depth first over
- * returns, breadth first over what may take effect before each, so that open operations are used only if needed.
+ * Searches for a linearization with the algorithm of Wing and Gong, plus Lowe's memoization and just-in-time
+ * linearization ("Testing for linearizability", 2017). The search moves from return to return. An operation takes
+ * effect at the latest possible return: its own, or that of an operation that needs it. The search is depth-first over
+ * returns and breadth-first over the operations before each, so open operations are used only if needed.
  *
- * Thousands of open operations would mean as many configurations as they have subsets. Therefore:
- * - The search begins as if each kind of them could be had in any number, and counts none. What has no explanation then
- *   has none at all. An explanation that uses more of a kind than there were is none: the search begins again, and counts
- *   this kind up to twice as many returns. Each round counts more, so there is a last one. A model without `effects` may
- *   have endless states then, and all are counted.
+ * With thousands of open operations, each subset would be a configuration. Three optimizations avoid that:
+ * - At first, every kind of open operation is treated as unlimited and is not counted. A violation under this
+ *   relaxation is a real one. If a linearization uses more of a kind than were called, the search restarts and counts
+ *   that kind over twice as many returns. Each round counts more, so this terminates. A model without `effects` could
+ *   reach infinitely many states this way, so all its kinds are counted from the start.
  * - Only open operations that the next operation needs are tried (`OpenKinds`).
- * - A state that one write alone brings about is not left while an answer still needs it (`SoleWrites`). The search fails
- *   early by that. To tell which return cannot be explained, it begins again and looks ahead no further than it came.
+ * - A state with a single write is not left while a later output requires it (`SoleWrites`). This lookahead makes the
+ *   search fail early. To find the exact return that fails, the search restarts and looks ahead no further than it
+ *   got.
  *
- * A failed search that looks at no answer ahead of time has met every configuration of every return up to the deepest, so
- * these are all there can be.
+ * A failed search without lookahead has visited every possible configuration of every return up to the deepest.
  */
 export class Search<State extends string | number, Input, Output> {
   /** How often an operation was tried in a state, or two configurations were compared. */
@@ -118,22 +118,22 @@ export class Search<State extends string | number, Input, Output> {
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #effects: ReadonlyMap<number, readonly Effect<State>[]> | undefined;
   readonly #starts: readonly Start<State>[];
-  /** Without the open ones, in the order of their calls. */
+  /** The operations that are not open, in call order. */
   readonly #calls: readonly number[];
-  /** The same in the order of their returns. */
+  /** The same operations, in return order. */
   readonly #returns: readonly number[];
   readonly #open: OpenKinds<State, Input, Output>;
   readonly #kindOf = new Map<number, Kind>();
   /** Kinds that are counted, and up to which return. */
   readonly #counted = new Map<Kind, number>();
   readonly #soleWrites: SoleWrites<State>;
-  /** The last return whose answer is looked at ahead of time. */
+  /** The position of the last return that lookahead considers. */
   #horizon = Infinity;
   /** Writes of states that the object may leave at any time. */
   #plentiful: readonly (readonly [State, Kind])[] = [];
   #frames: Frame<State>[] = [];
   #called = 0;
-  /** The open operations that the explanation uses, if one was found. */
+  /** The open operations that the linearization uses, if one was found. */
   #explained: Use<State> | undefined;
 
   constructor(
@@ -174,9 +174,9 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   /**
-   * What the object may be just before the return number `index`, which must not be beyond `passed`. Once an exact search
-   * has failed, these are all: any other configuration is reached from one of them by operations that are pending, or has
-   * spent more open operations or has more reads still before it, and so explains no more.
+   * The possible states just before return number `index`, which must not exceed `passed`. After a failed exact search
+   * the list is complete. Any other configuration is reachable from a listed one by pending operations, or has spent
+   * more open operations, or has more reads left, and so explains no more.
    */
   startsAt(index: number): readonly Start<State>[] {
     const arrived = this.#frames[index]?.arrived ?? [];
@@ -192,7 +192,7 @@ export class Search<State extends string | number, Input, Output> {
     return this.#returns;
   }
 
-  /** @param bound of `steps`. */
+  /** @param bound The limit for `steps`. */
   run(bound: number): SearchResult {
     let failed: Frame<State>[] | undefined;
     let limit = bound;
@@ -200,17 +200,17 @@ export class Search<State extends string | number, Input, Output> {
       const result = this.#round(limit);
       if (result === 'undecided') {
         if (failed === undefined) return result;
-        // That there is a violation is known. Only how far the history can be explained is not known exactly.
+        // The violation is certain. Only the length of the linearizable prefix is inexact.
         this.#frames = failed;
         return 'violation';
       }
       if (result === 'violation') {
-        // How far the history can be explained is worth some more work, but not all that is allowed.
+        // Spend only part of the remaining steps on finding the exact prefix.
         if (failed === undefined) limit = Math.min(bound, 5 * this.steps + 10_000);
         failed = this.#frames;
       }
       if (result === 'violation' && this.#horizon >= this.passed) {
-        // Answers behind the return that could not be passed may have been the reason.
+        // Lookahead past the failed return may have caused the failure.
         this.#horizon = this.passed - 1;
       } else {
         const overused = this.#overused(result === 'violation' ? this.#deepest() : [this.#explained]);
@@ -235,8 +235,8 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   /**
-   * Values that no operation asks for are alike: whatever is possible with one is possible with the others. So all of them
-   * are taken for one, unless the search has to tell the very states.
+   * Values that no operation tests for are interchangeable. They are merged into one, unless the search must report
+   * exact states.
    */
   #effectsOf(selection: readonly number[], exact: boolean): ReadonlyMap<number, readonly Effect<State>[]> | undefined {
     const { effects: effectsOf } = this.#model;
@@ -296,12 +296,12 @@ export class Search<State extends string | number, Input, Output> {
     }
   }
 
-  /** What was used on each way to the deepest return. */
+  /** The open operations used on each path to the deepest return. */
   #deepest(): readonly (Use<State> | undefined)[] {
     return (this.#frames.at(-1)?.arrived ?? []).map(({ uses }) => uses);
   }
 
-  /** None if one of the ways uses no more of each kind than had been called; else the kinds of which the first uses more. */
+  /** The kinds that the first path uses more often than they had been called. Empty if any path overuses none. */
   #overused(ways: readonly (Use<State> | undefined)[]): ReadonlyMap<Kind, number> {
     let first: ReadonlyMap<Kind, number> | undefined;
     for (const way of ways) {
@@ -334,7 +334,7 @@ export class Search<State extends string | number, Input, Output> {
     return this.#model.step(state, input, output);
   }
 
-  /** Frames are made in order, each from the one before; undefined behind the last return. */
+  /** Creates frames in order, each from the previous one. Returns undefined after the last return. */
   #frame(position: number): Frame<State> | undefined {
     const made = this.#frames[position];
     const operation = this.#returns[position];
@@ -343,7 +343,7 @@ export class Search<State extends string | number, Input, Output> {
     const isOver = (i: number): boolean => i === before?.operation;
     const writes = (before?.writes ?? []).filter((i) => !isOver(i));
     const reads = (before?.reads ?? []).filter((i) => !isOver(i));
-    // A call comes before a return of the same time, which allows more.
+    // On a tie, the call comes before the return, which allows more orders.
     for (; this.#called < this.#calls.length; this.#called++) {
       const call = this.#calls[this.#called] as number;
       if (this.#at(call).called > this.#at(operation).returned) break;
@@ -354,7 +354,7 @@ export class Search<State extends string | number, Input, Output> {
     return frame;
   }
 
-  /** Lets the operation of the frame return; whether that led to a configuration not seen before. */
+  /** Lets the frame's operation return. True if that leads to a new configuration. */
   #pass(frame: Frame<State>, { state, done, spent, uses }: Configuration<State>, position: number): boolean {
     const isDone = done.includes(frame.operation);
     const after = isDone ? state : this.#step(state, frame.operation);
@@ -382,7 +382,7 @@ export class Search<State extends string | number, Input, Output> {
     return isNew;
   }
 
-  /** Whether a configuration that has arrived before can become this one by a write that can be had in any number. */
+  /** Whether a configuration that arrived earlier can reach this one by an unlimited write. */
   #isWithinReach(frame: Frame<State>, { state, done, spent }: Configuration<State>): boolean {
     const write = this.#open.writes.get(state);
     if (write === undefined || !this.#isFree(write, state, frame)) return false;
@@ -394,12 +394,12 @@ export class Search<State extends string | number, Input, Output> {
     );
   }
 
-  /** Whether any number of these writes can be had, and the object may leave the state that they lead to. */
+  /** Whether this kind of write is unlimited, and the object may leave the state that it writes. */
   #isFree(kind: Kind, to: State, frame: Frame<State>): boolean {
     return !this.#isCounted(kind, frame) && this.#isCalled(kind, 0, frame) && !this.#isAskedOnce(to);
   }
 
-  /** Whether there is one write of this state, and an answer that needs it. */
+  /** Whether this state has a single write, and an output within the horizon requires it. */
   #isAskedOnce(state: State): boolean {
     const last = this.#soleWrites.lastAsk(state);
     return last !== undefined && last <= this.#horizon;
@@ -414,12 +414,14 @@ export class Search<State extends string | number, Input, Output> {
     return position <= (this.#counted.get(kind) ?? -1);
   }
 
-  /** Whether the object must not leave this state before the return number `position`. */
+  /**
+   * Whether the object must stay in this state, because an operation that returns at `position` or later requires it.
+   */
   #isStillAsked(state: State, done: readonly number[], position: number): boolean {
     return this.#soleWrites.isAsked(state, position, this.#horizon, (at) => done.includes(this.#returns[at] as number));
   }
 
-  /** Reads that can take effect now may as well: they stand in nobody's way, and later they might not be able to. */
+  /** Adds a configuration and eagerly applies all reads that match: they change nothing, and may not match later. */
   #add(frame: Frame<State>, configuration: Configuration<State>): boolean {
     let { done } = configuration;
     for (const read of frame.reads)
@@ -428,8 +430,8 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   /**
-   * Writes that lead away from a state. One that can be had in any number is enough: behind it, each other write can still
-   * take effect when its value is needed.
+   * Writes that lead away from a state. One unlimited write is enough: any other write can still take effect after it,
+   * when its value is needed.
    */
   #writesAway(state: State, frame: Frame<State>, done: readonly number[]): readonly Kind[] {
     for (const [to, kind] of this.#plentiful) if (to !== state && this.#isFree(kind, to, frame)) return [kind];
@@ -438,8 +440,8 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   /**
-   * The states that are asked for before the next return that no state outlasts: a write, or a question for one state.
-   * A state that must not be left while it is asked for is of use only if it is among these.
+   * The states that are required up to the next return that fixes the state: a write, or a test for one state. A state
+   * that must not be left while it is required is only useful if it is among these.
    */
   #askedSoon({ position, writes, reads, called }: Frame<State>, done: readonly number[]): ReadonlySet<State> {
     const isOutlasted = (i: number): boolean =>
@@ -482,7 +484,7 @@ export class Search<State extends string | number, Input, Output> {
       if (!this.#isCalled(kind, isCounted ? countOf(spent, kind.id) : 0, frame)) continue;
       const after = this.#step(state, kind.members[0] as number);
       if (after === undefined || after === state) continue;
-      // Whoever asked for it has seen it, so its only write is spent.
+      // All operations that require this state have seen it, so its only write is spent.
       if (this.#isAskedOnce(after) && !this.#isStillAsked(after, done, frame.position)) continue;
       this.#add(frame, {
         state: after,
@@ -504,7 +506,7 @@ function countOf(values: readonly number[], value: number): number {
   return count;
 }
 
-/** Whether each value occurs in `all` as often as in `some`, or more often. Both ascend. */
+/** Whether the multiset `some` is a subset of `all`. Both are sorted in ascending order. */
 function isSubset(some: readonly number[], all: readonly number[]): boolean {
   if (some === all) return true;
   let at = 0;

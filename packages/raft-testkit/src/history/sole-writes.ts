@@ -1,11 +1,11 @@
 import type { Effect } from './model.js';
 
 /**
- * States that only one write can bring about. Once the object has left such a state it never comes back, so an operation
- * that asks for it and has not taken effect by then has no explanation any more.
+ * Tracks the states that only one write can produce. Once the object leaves such a state it cannot return to it, so
+ * every operation that requires the state must have taken effect by then.
  */
 export class SoleWrites<State> {
-  /** The returns of the operations that ask for each such state, in order. */
+  /** For each such state, the return positions of the operations that require it, in ascending order. */
   readonly #asks = new Map<State, number[]>();
 
   /**
@@ -31,12 +31,15 @@ export class SoleWrites<State> {
     }
   }
 
-  /** The last return of an operation that asks for this state; undefined if there is none, or more than one write of it. */
+  /**
+   * The last return position of an operation that requires this state. Undefined if there is none, or if the state has
+   * several writes.
+   */
   lastAsk(state: State): number | undefined {
     return this.#asks.get(state)?.at(-1);
   }
 
-  /** Whether an operation that returns between these two returns asks for the state, and is not done. */
+  /** Whether an operation with a return position in `from..to` requires the state and has not taken effect. */
   isAsked(state: State, from: number, to: number, isDone: (position: number) => boolean): boolean {
     const asks = this.#asks.get(state) ?? [];
     for (let i = firstFrom(asks, from); i < asks.length && (asks[i] as number) <= to; i++)
@@ -45,7 +48,7 @@ export class SoleWrites<State> {
   }
 }
 
-/** The place of the first value that is not below `least`. They ascend. */
+/** The index of the first value that is at least `least`. `values` is sorted in ascending order. */
 function firstFrom(values: readonly number[], least: number): number {
   let low = 0;
   let high = values.length;

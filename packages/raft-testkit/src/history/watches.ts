@@ -1,24 +1,24 @@
-/** A change of a key, as its writer or somebody who watches it was told. */
+/** A change of a key, as reported to its writer or to a watcher. */
 export interface RecordedChange {
-  /** Orders all changes; those of one transaction have the same. */
+  /** Orders all changes. The changes of one transaction share a revision. */
   readonly revision: number;
   readonly key: string;
   /** Null: the key was deleted. */
   readonly value: string | null;
 }
 
-/** What one watch has told. */
+/** The changes that one watch has delivered. */
 export interface RecordedWatch {
-  /** For people. */
+  /** Used in problem descriptions. */
   readonly name: string;
-  /** The first key that is watched, and the first one after it that is not. Default: all keys. */
+  /** The watched key range: `from` is inclusive, `to` exclusive. Default: all keys. */
   readonly from?: string;
   readonly to?: string;
-  /** The watch began with the changes of this revision. */
+  /** The start revision of the watch. */
   readonly first: number;
-  /** Everything up to this revision was told. Default: up to the last change. */
+  /** The watch claims to be complete up to this revision. Default: the revision of its last change. */
   readonly last?: number;
-  /** In the order in which they came. */
+  /** In delivery order. */
   readonly changes: readonly RecordedChange[];
 }
 
@@ -29,9 +29,9 @@ export interface WatchHistory {
 }
 
 /**
- * Whether watches have told what happened: each change that anybody knows of, once, in order, and the same to everybody.
- * Takes time in proportion to the changes and their watches.
- * @returns what is wrong, in words, at most `most` of it; empty: nothing.
+ * Checks that the watches delivered every known change exactly once, in order, and with the same value. Takes time
+ * proportional to the number of changes times the number of watches.
+ * @returns Descriptions of at most `most` problems. Empty if there are none.
  */
 export function checkWatches({ watches, writes }: WatchHistory, most = 20): string[] {
   const problems: string[] = [];
@@ -72,7 +72,7 @@ export function checkWatches({ watches, writes }: WatchHistory, most = 20): stri
   return problems;
 }
 
-/** No transaction changes a key twice. */
+/** Identifies a change. Unique, because no transaction changes a key twice. */
 function nameOf({ revision, key }: RecordedChange): string {
   return `${revision} ${key}`;
 }

@@ -3,16 +3,16 @@ import { isOpen, type Model, type Operation } from './model.js';
 import { Search, type SearchResult, type Start } from './search.js';
 
 export interface WindowOperation {
-  /** Its place in the history that was checked. */
+  /** The index in the checked history. */
   readonly index: number;
   readonly process: string;
   readonly label: string;
   readonly called: number;
-  /** `Infinity` where nobody knows whether it took effect. */
+  /** `Infinity` if the outcome is unknown. */
   readonly returned: number;
   /**
-   * Needed operations are those that contradict each other. The others may have taken effect at any time after their call,
-   * or never: their returns play no part.
+   * Whether this is one of the operations that contradict each other. The others may have taken effect at any time
+   * after their call, or never: their return times are ignored.
    */
   readonly needed: boolean;
 }
@@ -20,14 +20,14 @@ export interface WindowOperation {
 /** A state that the window may begin in. */
 export interface WindowStart {
   readonly state: string;
-  /** Operations of the window, by place in `operations`, that have taken effect already. */
+  /** The operations that have already taken effect, as indexes into `operations`. */
   readonly done: readonly number[];
 }
 
 /**
- * The smallest evidence that a history is not linearizable. It claims: from none of `starts`, which are all the states
- * that what came before can have left the object in, can the needed operations be ordered, whether and whenever the
- * others took effect. Without any one of the needed operations, the rest can be ordered.
+ * A minimal proof that a history is not linearizable. `starts` has all states that the earlier operations can have
+ * left. The needed operations cannot be ordered from any of them, no matter whether and when the others took effect.
+ * Without any one of the needed operations, the rest can be ordered.
  */
 export interface ViolationWindow {
   readonly key: string | undefined;
@@ -36,30 +36,30 @@ export interface ViolationWindow {
   readonly operations: readonly WindowOperation[];
   /** When the search got stuck: the return of the last needed operation. */
   readonly end: number;
-  /** How many more operations of this key ran meanwhile, and change nothing whether and whenever they took effect. */
+  /** The number of concurrent operations on this key that are omitted because they cannot affect the violation. */
   readonly others: number;
 }
 
 /**
- * The smallest window of the first key whose operations cannot be ordered; undefined where there is none, or where none is
+ * Returns a minimal window for the first key that is not linearizable. Returns undefined if there is none, or none is
  * found within the bound.
  *
- * Each step of the making keeps the violation, or is a relaxation: what cannot be explained with more freedom cannot be
- * explained with less, so the window condemns the whole history.
- * 1. The end is the first return that no order of what came before can pass. Later calls are cut off, and operations
- *    that return later need not take effect (a prefix of a linearizable history is linearizable).
- * 2. The beginning is moved forward to a return, and the operations before it become the set of states in which they
- *    can have left the object: all of them, as the failed search has met them. It is moved as far as possible while
- *    at least two operations contradict each other; one alone would contradict only a state, and say less.
- * 3. Operations are relaxed, one at a time and in halves, while the rest cannot be ordered: those may take effect at any
- *    time after their call, or never. What remains is needed. It does not suffice to leave them out: a read of 1 is
- *    wrong, too, once the write of 1 has been left out.
- * 4. Relaxed ones are not shown where they help nobody: where, without any one of the needed, the other needed can be
- *    ordered without them as well.
+ * Each step preserves the violation or relaxes constraints. A violation of the relaxed history is also one of the
+ * original, so the window proves the whole history wrong.
+ * 1. The window ends at the first return that no order of the earlier operations can pass. Later calls are dropped,
+ *    and operations that return later need not take effect (a prefix of a linearizable history is linearizable).
+ * 2. The start moves forward to a return. Earlier operations are replaced by the set of all states that they can
+ *    leave, which the failed search has visited. The start moves as far as possible while at least two operations
+ *    contradict each other: a single one would only contradict a state, which is less informative.
+ * 3. Operations are relaxed by bisection as long as the violation remains. A relaxed operation may take effect at any
+ *    time after its call, or never. The remaining ones are needed. Removing operations instead would be unsound: a
+ *    read of 1 also becomes wrong once the write of 1 is removed.
+ * 4. Irrelevant relaxed operations are hidden. They are irrelevant if, without any one needed operation, the other
+ *    needed ones can be ordered without them too.
  *
- * The result is minimal, not minimum: no operation can be left out, but another choice of operations might be smaller.
- * @param bound steps of the search (see `checkLinearizability`), and as many again for the choice of the window; where
- *   these are used up, its beginning is the latest, and it says only that one operation contradicts the states before it.
+ * The result is minimal, not minimum: no operation can be omitted, but another choice of operations might be smaller.
+ * @param bound Maximum search steps (see `checkLinearizability`), and as many again to minimize the window. If those
+ * run out, the window has the latest start and only shows that one operation contradicts the states before it.
  */
 export function violationWindow<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,
@@ -76,8 +76,8 @@ export function violationWindow<State extends string | number, Input, Output>(
 }
 
 /**
- * A failed search that tells what the object can have been; undefined if there is no violation. If there are too many open
- * operations to keep account of, some of the states may be impossible. No order explains the rest from these either.
+ * Returns a failed search that can report the possible states, or undefined if there is no violation. If there are too
+ * many open operations to count, it may also report impossible states. The violation holds from those too.
  */
 function failedSearch<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,
@@ -92,10 +92,10 @@ function failedSearch<State extends string | number, Input, Output>(
   return states.run(bound) === 'violation' ? states : undefined;
 }
 
-/** What the preparation of a search costs for each operation, in steps. */
+/** The cost of setting up a search, in steps per operation. */
 const COST_OF_OPERATION = 5;
 
-/** Part of the operations, some of them relaxed, and where they begin. */
+/** A candidate window: a selection of operations, some of them relaxed, and its start states. */
 interface Draft<State> {
   readonly selection: readonly number[];
   readonly relaxed: ReadonlySet<number>;
@@ -127,7 +127,7 @@ class WindowMaker<State extends string | number, Input, Output> {
     let cut = this.#begin();
     let needed = this.#relax(cut);
     if (this.#budget === 0) {
-      // Too much to be tried: what cannot return, against the states before it, is evidence as well.
+      // Out of budget. The stuck operation and the states before it still prove the violation.
       cut = this.#from(this.#failed.passed);
       needed = new Set([this.#stuck]);
     }
@@ -145,8 +145,8 @@ class WindowMaker<State extends string | number, Input, Output> {
   }
 
   /**
-   * The latest beginning from which two operations contradict each other; else the latest. An earlier one only gives more
-   * freedom to what can be ordered, so it is found by leaps and then by halving.
+   * Finds the latest start from which two operations contradict each other, or else the latest start. An earlier start
+   * only allows more orders, so an exponential search followed by a binary search finds it.
    */
   #begin(): Draft<State> {
     const last = this.#failed.passed;
@@ -167,13 +167,13 @@ class WindowMaker<State extends string | number, Input, Output> {
     return this.#from(found);
   }
 
-  /** Whether the operation that cannot return could do so from here where it is the only one that must. */
+  /** Checks whether the stuck operation can return, starting at `position`, if all other operations are relaxed. */
   #aloneFrom(position: number): SearchResult {
     const draft = this.#from(position);
     return this.#check({ ...draft, relaxed: new Set(draft.selection.filter((i) => i !== this.#stuck)) });
   }
 
-  /** What is left to be explained before the return number `position`, up to the one that cannot be passed. */
+  /** The candidate window from just before return number `position` to the return that cannot be passed. */
   #from(position: number): Draft<State> {
     const { returns, passed } = this.#failed;
     const starts = this.#failed.startsAt(position);
@@ -190,7 +190,7 @@ class WindowMaker<State extends string | number, Input, Output> {
     const bound = draft.selection.filter((i) => !isFree(i) && i !== this.#stuck);
     const relaxed = new Set(draft.relaxed);
     const needed = new Set([this.#stuck]);
-    // Earlier ones first: what is needed is then close to the end.
+    // Relax earlier operations first, so that the needed ones are close to the end.
     bound.sort((a, b) => this.#at(a).returned - this.#at(b).returned);
     inHalves(bound, (some) => {
       const tried = new Set([...relaxed, ...some]);
@@ -202,7 +202,7 @@ class WindowMaker<State extends string | number, Input, Output> {
     return needed;
   }
 
-  /** The selection without the relaxed operations that help nobody. */
+  /** The selection without the irrelevant relaxed operations. */
   #withoutIdle(draft: Draft<State>, needed: ReadonlySet<number>): readonly number[] {
     let { selection } = draft;
     inHalves(
@@ -264,7 +264,7 @@ class WindowMaker<State extends string | number, Input, Output> {
   }
 }
 
-/** Offers all items, and halves of what is not taken, down to single ones. */
+/** Offers all items to `take`. If it declines, recurses into both halves, down to single items. */
 function inHalves(items: readonly number[], take: (some: readonly number[]) => boolean): void {
   if (items.length === 0 || take(items) || items.length === 1) return;
   const middle = Math.ceil(items.length / 2);

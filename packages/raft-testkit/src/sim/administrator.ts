@@ -5,12 +5,12 @@ import type { MembershipSettings, Scenario } from './scenario.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
-/** Voters at most: more make runs slow and show nothing new. */
+/** More voters would slow runs down without finding anything new. */
 const MAX_VOTERS = 7;
 
 /**
- * Administrators who change the membership of running groups, each as it thinks best: several at once, half of what they want
- * is not possible, and they do not wait for good weather.
+ * Requests random membership changes and leadership transfers, like several uncoordinated operators. Requests overlap,
+ * about half are invalid, and they continue during faults.
  */
 export class Administrator {
   readonly #cluster: SimCluster;
@@ -71,10 +71,10 @@ export class Administrator {
     });
   }
 
-  /** One wish or a few; now and then all voters are replaced by others at once. */
+  /** Draws one or two changes or, occasionally, replaces all voters at once. */
   #wishes(configuration: Configuration): MemberChange[] {
     const random = this.#random;
-    // One that has joined knows nobody.
+    // A node that is joining has no configuration yet.
     if (isBlank(configuration)) return [];
     const members = new Set<string>(membersOf(configuration).map((m) => m.id));
     const outside = random.shuffled(this.#cluster.nodes.filter(({ id }) => !members.has(id)).map(({ id }) => id));

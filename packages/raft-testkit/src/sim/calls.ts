@@ -23,7 +23,7 @@ import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import { Happening } from './trace.js';
 
-/** Whom a client asks. */
+/** The replica that a client calls. */
 export interface Callee {
   readonly index: number;
   readonly process: SimProcess;
@@ -32,18 +32,21 @@ export interface Callee {
 }
 
 export type CallEnd =
-  /** Done, as of log index `index`: what a write answered, or what a read has seen; nothing where a write was answered on commit. */
+  /**
+   * Succeeded at log index `index`, with the result of the write or read. A write acknowledged on commit has no
+   * result.
+   */
   | {
       readonly type: 'ok';
       readonly index: number;
       readonly response: SimResponse | undefined;
       readonly value: number | undefined;
     }
-  /** It has had no effect and never will. */
+  /** The call had no effect and never will. */
   | { readonly type: 'notApplied'; readonly error: RaftError | undefined }
   | { readonly type: 'unknown'; readonly error: RaftError | undefined };
 
-/** One call of a client, for the history. `began` and `ended` are places in the one order of all calls and returns. */
+/** One client call in the history. `began` and `ended` are positions in the total order of all calls and returns. */
 export interface SimCall {
   readonly group: string;
   readonly level: 'write' | 'linearizable' | 'lease' | 'local' | 'snapshot' | 'administration';
@@ -54,7 +57,7 @@ export interface SimCall {
   end: CallEnd | undefined;
 }
 
-/** A command in a session: it has one end, of which each attempt knows a part. */
+/** A command in a client session. Its single outcome is derived from the outcomes of its attempts. */
 export class SessionWrite {
   readonly call: SimCall;
   readonly payload: Uint8Array;
@@ -84,7 +87,7 @@ export class SessionWrite {
     if (end.type === 'ok') this.#settle(end);
   }
 
-  /** An attempt was told that the command was applied at `index`. */
+  /** An attempt learned that the command was applied at `index`, but its response has been evicted. */
   evicted(index: number): void {
     const id = this.#ledger.effectAt(index)?.id;
     if (id !== this.call.command?.id)
@@ -94,15 +97,16 @@ export class SessionWrite {
       );
   }
 
-  /** Its client does not ask again. */
+  /** The client stops retrying. */
   giveUp(error: RaftError | undefined): void {
     this.#settle({ type: this.#isInDoubt || this.#open > 0 ? 'unknown' : 'notApplied', error });
   }
 }
 
 /**
- * The calls of all clients, and what is promised for each: an acknowledged write is where it was said to be, one that was
- * refused never shows up, a linearizable read sees all that was acknowledged before it began, and everything settles.
+ * Records the calls of all clients and checks their guarantees: an acknowledged write is at the reported index, a
+ * rejected write is never applied, a linearizable read sees everything acknowledged before it began, and every call
+ * settles.
  */
 export class SimCalls {
   readonly history: SimCall[] = [];
@@ -122,7 +126,7 @@ export class SimCalls {
     return this.#pending.size;
   }
 
-  /** Never used before; 0 is none. */
+  /** Returns a unique command id, never 0. */
   nextCommand(): number {
     return ++this.#commands;
   }
@@ -145,7 +149,7 @@ export class SimCalls {
     return call;
   }
 
-  /** A command that is sent until it is answered: one call, however many attempts it takes. */
+  /** Begins a command that is retried until it gets a response. All its attempts count as one call. */
   beginInSession(
     at: Pick<Callee, 'index' | 'ledger'>,
     command: SimCommand,
@@ -159,7 +163,7 @@ export class SimCalls {
     return new SessionWrite(call, encodeCommand(command, padding), at.ledger, settle);
   }
 
-  /** One attempt of it; `done` is told how that ends, after the command itself was settled by it. */
+  /** Makes one attempt. `done` receives its outcome after `write` has been updated. */
   tryInSession(callee: Callee, write: SessionWrite, options: ApplyOptions, done: (end: CallEnd) => void): void {
     const { call } = write;
     const attempt: SimCall = { ...call };
@@ -180,7 +184,7 @@ export class SimCalls {
     });
   }
 
-  /** Opens, keeps or closes a session; the index of one that is opened is its id. */
+  /** Opens, keeps alive or closes a session. The id of a new session is its log index. */
   session(
     callee: Callee,
     operation: SessionOperation,
@@ -215,7 +219,7 @@ export class SimCalls {
     return call;
   }
 
-  /** Takes a snapshot by hand: it has everything that was applied before. */
+  /** Requests a snapshot, and checks that it covers everything applied before the request. */
   snapshot(callee: Callee, done: (end: CallEnd) => void): SimCall {
     const call = this.#begin(callee, 'snapshot', undefined, 0);
     let floor = 0;
@@ -231,7 +235,7 @@ export class SimCalls {
     return call;
   }
 
-  /** Changes the membership: where it succeeds, the configuration is committed. */
+  /** Changes the membership. On success, checks that the configuration is committed. */
   change(
     callee: Callee,
     changes: readonly ConfigurationChange[],
@@ -338,7 +342,7 @@ export class SimCalls {
     if (call.level !== 'local' && end.index > ledger.acknowledged) ledger.acknowledged = end.index;
   }
 
-  /** A command was said to be committed at `index`, whether it is applied anywhere or not. */
+  /** Records that a command was acknowledged as committed at `index`. It may not be applied anywhere yet. */
   #promise(ledger: Ledger, id: number, index: number): void {
     let promised = this.#promised.get(ledger);
     if (promised === undefined) this.#promised.set(ledger, (promised = new Map<number, number>()));
@@ -346,7 +350,7 @@ export class SimCalls {
     this.promisedIsApplied(ledger, index);
   }
 
-  /** To be asked when a command takes effect at `index`: it is the one that was said to be committed there. */
+  /** Call when a command is applied at `index`. Checks that no other command was acknowledged as committed there. */
   promisedIsApplied(ledger: Ledger, index: number): void {
     const promised = this.#promised.get(ledger)?.get(index);
     const effect = ledger.effectAt(index);
@@ -357,7 +361,7 @@ export class SimCalls {
       );
   }
 
-  /** To be asked once everything has been applied: what was said to be committed is among it. */
+  /** Call once everything is applied. Checks that every command acknowledged on commit was applied. */
   checkPromises(ledgers: readonly Ledger[]): void {
     for (const ledger of ledgers)
       for (const [index, id] of this.#promised.get(ledger) ?? []) {
@@ -369,7 +373,7 @@ export class SimCalls {
       }
   }
 
-  /** To be asked when a command takes effect: one that was refused must not. */
+  /** Call when a command is applied. Checks that it was not reported as having no effect. */
   refusedIsApplied(ledger: Ledger, id: number): void {
     const call = this.#refused.get(id);
     const at = ledger.indexOf(id);
@@ -377,7 +381,7 @@ export class SimCalls {
       ledger.violate('not applied', `command #${id} was said to have no effect, and is applied at ${at}`);
   }
 
-  /** The process is gone: what it was asked will never be answered. */
+  /** Settles the pending calls to a dead process with an unknown outcome. */
   abandon(process: SimProcess): void {
     for (const [, { process: asked, settle }] of [...this.#pending])
       if (asked === process) settle({ type: 'unknown', error: undefined });

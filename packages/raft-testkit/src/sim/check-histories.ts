@@ -6,18 +6,18 @@ import { violationWindow } from '../history/window.js';
 import type { SimCall } from './calls.js';
 import type { SimCluster } from './sim-cluster.js';
 
-/** Steps of the search for each key; few histories come near. */
+/** Maximum search steps per key. Few histories come close. */
 const BOUND = 300_000;
 
 const ORDERED: ReadonlySet<SimCall['level']> = new Set(['write', 'linearizable', 'lease']);
 
 type RegisterOperation = Operation<RegisterInput, RegisterOutput>;
 
-/** What a linearizability checker sees of a call: nothing where it had no effect and told nothing. */
+/** Converts a call to an operation for the checker. Undefined if the call does not constrain the order. */
 function operationOf({ command, end, began, ended, level }: SimCall): RegisterOperation | undefined {
   if (!ORDERED.has(level) || end?.type === 'notApplied') return undefined;
   const done = end?.type === 'ok';
-  // A write that was answered on commit says nothing of what it found.
+  // A write acknowledged on commit does not report the previous value.
   const found = done && end.value !== undefined ? { value: end.value } : undefined;
   if (command === undefined)
     return done ? { input: { type: 'get' }, output: { ...found }, called: began, returned: ended } : undefined;
@@ -29,8 +29,8 @@ function operationOf({ command, end, began, ended, level }: SimCall): RegisterOp
 }
 
 /**
- * The judge who knows nothing of logs and terms: whether what the clients of each key were told can be explained at all.
- * Returns how many keys could not be judged within bounds.
+ * A black-box check that the client history of each key is linearizable. Returns the number of keys that were
+ * undecided within the bound.
  */
 export function checkHistories(cluster: SimCluster): number {
   const byKey = new Map<string, RegisterOperation[]>();

@@ -1,8 +1,8 @@
-/** What the simulated app is told to do. Keys and values are small integers; a value of 0 is "no value". */
+/** A command of the simulated app. Keys and values are small integers. The value 0 means "no value". */
 export interface SimCommand {
-  /** Unique in a run: tells whose effect this is. */
+  /** Unique within a run, so that an effect can be traced to its command. */
   readonly id: number;
-  /** The group it was meant for. */
+  /** The target group. */
   readonly group: number;
   readonly op: 'put' | 'cas';
   readonly key: number;
@@ -13,7 +13,7 @@ export interface SimCommand {
 
 export interface SimResponse {
   readonly id: number;
-  /** Whether the command took effect: a `cas` that found another value has not. */
+  /** False if a `cas` found a different value. */
   readonly done: boolean;
   /** The value before. */
   readonly before: number;
@@ -23,7 +23,7 @@ const COMMAND_BYTES = 20;
 const RESPONSE_BYTES = 12;
 export const SIM_KEYS = 256;
 
-// Bytes are set one by one: a view would move each of the small arrays out of the heap.
+// Sets bytes one by one, because a `DataView` would move each small array off the V8 heap.
 
 function putU32(bytes: Uint8Array, at: number, value: number): void {
   bytes[at] = value >>> 24;
@@ -32,7 +32,7 @@ function putU32(bytes: Uint8Array, at: number, value: number): void {
   bytes[at + 3] = value;
 }
 
-/** @throws {RangeError} where the bytes end before. */
+/** @throws {RangeError} if `bytes` is too short. */
 function getU32(bytes: Uint8Array, at: number): number {
   if (at + 4 > bytes.length) throw new RangeError(`no number at ${at} of ${bytes.length} bytes`);
   const byte = (i: number): number => bytes[at + i] as number;

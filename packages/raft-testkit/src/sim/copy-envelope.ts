@@ -2,7 +2,7 @@ import type { PeerMessage } from '@lolraft/raft-core';
 
 export { copyEnvelope } from '@lolraft/memory-kit/internal';
 
-/** For the story: what a message says, in a few words. */
+/** A short description of a message, for the trace. */
 export function describeMessage(message: PeerMessage): string {
   const { type } = message;
   const term = termOf(message);
@@ -84,7 +84,7 @@ export function typeNumber({ type }: PeerMessage): number {
   return NUMBERS.get(type) ?? -1;
 }
 
-/** 0 where a message has none. */
+/** The term of a message, or 0 if it has none. */
 export function termOf(message: PeerMessage): number {
   return (message as { readonly term?: number }).term ?? 0;
 }

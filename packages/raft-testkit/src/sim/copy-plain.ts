@@ -1,5 +1,5 @@
 import { copyBytes } from '@lolraft/raft-core';
-/** A copy of plain data that shares nothing with it: of objects, arrays, bytes and what is immutable anyway. */
+/** Deep-copies plain data: objects, arrays, byte arrays and primitives. */
 export function copyPlain<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   return copyObject(value) as T;
@@ -9,7 +9,7 @@ function copyObject(value: object): object {
   if (value instanceof Uint8Array) return copyBytes(value);
   if (Array.isArray(value)) return value.map((each: unknown) => copyPlain(each));
   const prototype: unknown = Object.getPrototypeOf(value);
-  // A class has more to it than its fields.
+  // A class instance cannot be copied field by field.
   if (prototype !== Object.prototype && prototype !== null)
     throw new TypeError(`no plain data: a ${value.constructor.name}`);
   const copy = { ...value } as Record<string, unknown>;

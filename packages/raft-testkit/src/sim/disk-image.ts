@@ -8,7 +8,7 @@ import {
   type StoredGroup,
 } from '@lolraft/raft-core';
 
-/** One group on a simulated disk: what would be there after a loss of power. */
+/** The durable state of one group on a simulated disk, as it would survive a power loss. */
 export class GroupImage {
   readonly group: GroupId;
   state: StoredGroup | undefined;
@@ -24,13 +24,13 @@ export class GroupImage {
   refusedInTerm: number | undefined;
   readonly #former: GroupImage | undefined;
 
-  /** @param former the same group on the disk that this one takes the place of. */
+  /** @param former The same group on the disk that this one replaces. */
   constructor(group: GroupId, former?: GroupImage) {
     this.group = group;
     this.#former = former;
   }
 
-  /** As it is now, in the place of `former`. What happens to one of them does not happen to the other. */
+  /** Returns an independent copy that replaces `former`. */
   copy(former?: GroupImage): GroupImage {
     const copy = new GroupImage(this.group, former);
     copy.state = this.state;
@@ -43,7 +43,7 @@ export class GroupImage {
     return this.state?.lastIndex ?? 0;
   }
 
-  /** The term of a stored entry, or of the snapshot at its index; undefined where there is neither. */
+  /** The term of the stored entry or snapshot at `index`, or undefined if there is neither. */
   termAt(index: number): number | undefined {
     const { state } = this;
     if (state === undefined) return undefined;
@@ -51,7 +51,7 @@ export class GroupImage {
     return index < state.firstIndex ? undefined : this.#terms[index - state.firstIndex];
   }
 
-  /** Whether it is there, or was on the disk that is lost: what that had acknowledged counts all the same. */
+  /** Whether the entry is on this disk or was on a lost one, whose acknowledgements still count. */
   held(index: number, term: number | undefined): boolean {
     return this.holds(index, term) || this.heldBefore(index, term);
   }
@@ -61,7 +61,7 @@ export class GroupImage {
     return this.#former?.held(index, term) === true;
   }
 
-  /** Whether the state up to `index` is there: as an entry of that term, or as a part of the snapshot. */
+  /** Whether the disk has entry `index` with this term, or a snapshot that covers it. */
   holds(index: number, term: number | undefined): boolean {
     return (
       (this.state !== undefined && index < this.state.snapshot.index) ||
@@ -69,7 +69,7 @@ export class GroupImage {
     );
   }
 
-  /** @throws {InvalidArgumentError} where the write contradicts what is there. */
+  /** @throws {InvalidArgumentError} if the write contradicts the stored state. */
   plan(write: GroupWrite): StoredGroup {
     const next = planGroupWrite(this.state, write);
     if (write.entries !== undefined && this.state !== undefined) {
@@ -108,7 +108,7 @@ export class GroupImage {
     this.#log = this.#log.filter((batch) => batch.lastIndex >= firstIndex && firstIndex <= lastIndex);
   }
 
-  /** @throws {CorruptionError} where an entry is not there. */
+  /** @throws {CorruptionError} if entry `from` is missing. */
   read(from: number, to: number, maxBytes: number): EntryBatch {
     const { state } = this;
     if (state === undefined || from < state.firstIndex || from > state.lastIndex) {

@@ -6,18 +6,19 @@ import { startWithoutDisk } from './second-cluster.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
-/** Milliseconds between two tries to tell the cluster of a loss. */
+/** Milliseconds between attempts to report a lost disk to the cluster. */
 const RETRY = 50;
 
 /**
- * Loses disks, one at a time: founders' and joiners', also while the cluster is being founded. Something starts the node again by its usual
- * command, which must do no harm. Later somebody does what the runbook says: the cluster is told, and the node joins with an empty disk.
+ * Destroys disks one at a time, of initial and joined members, even during bootstrap. A supervisor restarts the node
+ * with its usual command, which must be harmless. Later an operator follows the runbook: the member is renewed, and
+ * the node joins with an empty disk.
  */
 export class DiskLosses {
   readonly #cluster: SimCluster;
   readonly #settings: LossSettings;
   readonly #random: SimRandom;
-  /** Whether nodes are started anew for other reasons. */
+  /** Whether the scenario also restarts nodes for upgrades. */
   readonly #restarts: boolean;
   /** The node that the cluster has grown from, if it began with one. */
   readonly #first: SimNode | undefined;
@@ -38,7 +39,7 @@ export class DiskLosses {
     return scenario.losses === undefined ? undefined : new DiskLosses(cluster, scenario.losses, scenario);
   }
 
-  /** No more losses. Whoever has lost a disk is back when `settled` says so. */
+  /** Stops further losses. `settled` becomes true once all affected nodes have recovered. */
   stop(): void {
     this.#stopped = true;
   }
@@ -60,7 +61,7 @@ export class DiskLosses {
     const { onlyOldCopies = false } = this.#settings;
     const isOld = (onlyOldCopies || this.#random.chance(0.4)) && this.#isKnown(node);
     if (onlyOldCopies && !isOld) return;
-    // A cluster that is being founded can do without one disk if nothing else goes wrong.
+    // During bootstrap, a cluster tolerates one lost disk only if there is no other fault.
     this.#cluster.spared = this.#cluster.ledgers.some(({ committed }) => committed === 0);
     if (!isOld && node === this.#first && node.begins === 'founds') {
       this.#loseFirst(node);
@@ -73,7 +74,7 @@ export class DiskLosses {
     this.#later(this.#random.between(0, electionTimeoutMax), () => {
       node.start();
     });
-    // A supervisor goes on starting it, also when the others have refused it.
+    // A supervisor keeps restarting the node, even after its peers have refused it.
     if (isOld) {
       this.#later(this.#settings.neglect / 2, () => {
         if (!this.#isRefused(node)) return;
@@ -83,12 +84,13 @@ export class DiskLosses {
     }
     this.#later(this.#random.between(0, this.#settings.neglect), () => {
       const { ledgers } = this.#cluster;
-      // A cluster that was being founded may have taken the new disk, and need it by now.
+      // A cluster that was bootstrapping may have accepted the new disk, and may depend on it by now.
       if (!isOld && ledgers.every((_, index) => node.group(index)?.consensusState.seated === true)) {
         this.#confirm(node);
         return;
       }
-      // By the book it joins with an empty disk; its usual command does as well. To empty one that a group has taken would be another loss.
+      // The runbook says to join with an empty disk, but the usual command works too. Wiping a disk that a group has
+      // accepted would be a second loss.
       if (isOld || (this.#random.chance(0.5) && !ledgers.some((_, index) => this.#hasTaken(index, node)))) {
         node.loseDisk();
         node.begins = 'joins';
@@ -120,23 +122,23 @@ export class DiskLosses {
     });
   }
 
-  /** Also when the faults are over: what is lost has to come back. */
+  /** Runs even after `stop`, because a recovery must finish. */
   #later(delay: number, run: () => void): void {
     this.#cluster.kernel.after(delay, run);
   }
 
   /**
-   * Whether every group can lose what this node has: of each majority that there may be, enough others have taken part. More than that is not
-   * promised.
+   * Whether every group can tolerate the loss of this node's disk: in each possible voter set, the other nodes that
+   * have participated form a majority. The library guarantees no more than that.
    */
   #canDoWithout(node: SimNode): boolean {
     const { nodes, ledgers } = this.#cluster;
     return ledgers.every(({ group, committed }, index) => {
-      // The first entry says nothing of the founders yet.
+      // The first entry does not yet record the stores of the initial members.
       const entries = (other: SimNode): number => other.disk.group(groupId(group))?.lastIndex ?? 0;
       const part = new Set(nodes.filter((other) => other !== node && entries(other) > 1));
       if (part.size === 0) {
-        // While the cluster is founded it can do without one if all others are there, and stay.
+        // During bootstrap, a loss is tolerated only if all other initial members are up and stay up.
         if (this.#cluster.troubled || this.#restarts || this.#isExplicit || this.#first !== undefined) return false;
         const others = nodes.filter((other) => other !== node && other.begins === 'founds');
         const isThere = (other: SimNode): boolean => {
@@ -145,7 +147,7 @@ export class DiskLosses {
         };
         return committed === 0 && entries(node) === 0 && others.every(isThere);
       }
-      // Who is down may be the only one that has the newest configuration.
+      // A node that is down may be the only one with the newest configuration.
       if ([node, ...part].some((other) => other.group(index) === undefined)) return false;
       const has = (half: Configuration['voters']): number => {
         // Once there are seats, a voter without one has no vote (rule 19), whatever entries it has from an earlier leader.
@@ -175,7 +177,10 @@ export class DiskLosses {
     return this.#cluster.ledgers.some((_, index) => node.group(index)?.failure?.code === 'STORE_REFUSED');
   }
 
-  /** The loss is over when every group has taken the new disk. Who was asked may have been a leader of the past: then again. */
+  /**
+   * Waits until every group has accepted the new disk. Repeats the renewal if the node is refused, because the request
+   * may have gone to a stale leader.
+   */
   #confirm(node: SimNode): void {
     this.#later(RETRY, () => {
       const { ledgers } = this.#cluster;
@@ -197,7 +202,7 @@ export class DiskLosses {
     });
   }
 
-  /** Whether every other node remembers this start of it: then an old copy is found out, whoever is asked first. */
+  /** Whether every other node has recorded this node's current start, so that any of them detects an old copy. */
   #isKnown(node: SimNode): boolean {
     const { disk, process } = node;
     // The copy of a sole voter leads before any node can refuse it: see docs/guarantees.md.
@@ -210,7 +215,7 @@ export class DiskLosses {
     );
   }
 
-  /** Tells each group in turn that the store is gone, while the node is down; then it is started again. */
+  /** Renews the member in each group in turn while the node is down, then restarts the node. */
   #replace(node: SimNode, group: number): void {
     const { nodes, ledgers } = this.#cluster;
     node.crash();
@@ -227,14 +232,14 @@ export class DiskLosses {
     const leader = this.#cluster.leader(group);
     const state = leader?.group(group)?.consensusState;
     if (leader === undefined || state === undefined || !nodes.includes(leader)) {
-      // One that has taken the new disk may need it to elect anybody.
+      // A group that has accepted the new disk may need it to elect a leader.
       if (this.#hasTaken(group, node)) this.#replace(node, group + 1);
       else again();
       return;
     }
     const { configuration, index } = state.configurations.current;
     const member = findMember(configuration, node.id);
-    // Who was never met, or is no member, has nothing to be forgotten; and a new disk may have been taken at once.
+    // No renewal is needed if the node is not a member, has no seat, or already has a seat for the new disk.
     if ((member?.store === undefined || member.store === node.disk.store) && index <= state.commitIndex) {
       this.#replace(node, group + 1);
       return;
@@ -243,7 +248,7 @@ export class DiskLosses {
       leader,
       group,
       [{ type: 'renew', id: node.id }],
-      // It may wait for the node, which is down until all groups are told.
+      // The change may wait for the node, which stays down until all groups have renewed it.
       { timeout: this.#cluster.consensus.electionTimeoutMax },
       (end: CallEnd) => {
         if (end.type === 'ok') this.#replace(node, group + 1);

@@ -117,7 +117,7 @@ function lateMembers(scenario: Scenario, random: SimRandom): Scenario {
   };
 }
 
-/** A member starts just as a leader is replaced that is cut off, and does not know it yet. */
+/** A member starts just as a partitioned leader is being replaced without knowing it. */
 function lateMemberAtFailover(scenario: Scenario): Scenario {
   const { settings: _, ...plain } = without(withNodes(scenario, 5), 'membership', 'upgrades', 'losses');
   const timeout = plain.consensus.electionTimeoutMin;

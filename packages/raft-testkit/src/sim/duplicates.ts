@@ -90,7 +90,7 @@ export class Duplicates {
     });
   }
 
-  /** Starts a refused copy again while no peer can tell it anything. */
+  /** Restarts a refused copy without peers, so that it must remember the refusal itself. */
   #restartAlone(node: SimNode, disk: SimDisk): void {
     const host = new OutsideHost(this.#cluster, node, { disk, address: this.#cluster.network.otherAddress });
     host.transport.setPeers = () => undefined;

@@ -10,24 +10,24 @@ import type { Ledger } from './ledger.js';
 export function checkTruncation(ledger: Ledger, node: string, image: GroupImage, write: GroupWrite): void {
   const { truncateFrom, snapshot, entries } = write;
   if (truncateFrom === undefined) return;
-  // What the snapshot of the same write stands for is not lost.
+  // Entries that a snapshot in the same write covers are not lost.
   const from = Math.max(truncateFrom, (snapshot?.index ?? 0) + 1);
   if (from > image.lastIndex) return;
   // One write may hold the truncation of one term and the vote of a later one. So its own hard state does not count.
   const stored = image.refusedInTerm ?? image.state?.hardState.term ?? Infinity;
   const [batch] = entries ?? [];
   const term = Math.max(stored, batch?.term(batch.firstIndex) ?? 0);
-  // If the first one may go, so may those behind it, by log matching.
+  // By log matching, if the first entry may be removed, so may all later ones.
   if (from <= ledger.committedBefore(term + 1) && image.termAt(from) === ledger.committedTerm(from))
     ledger.violate('durability', `${node} removes committed entry ${from} from its disk`);
 }
 
-/** After a write took effect: what it stored agrees with what others have. */
+/** After a write took effect: the stored entries must match those of other nodes. */
 export function checkStored(ledger: Ledger, node: string, image: GroupImage, write: GroupWrite): void {
   checkRecord(ledger, node, write);
   const [first] = write.entries ?? [];
   if (first === undefined) return;
-  // What is compacted already was committed.
+  // A compacted entry was committed, so the ledger has its term.
   let previous = image.termAt(first.firstIndex - 1) ?? ledger.committedTerm(first.firstIndex - 1) ?? 0;
   for (const batch of write.entries ?? []) {
     if (batch.count === 0) continue;
@@ -36,7 +36,7 @@ export function checkStored(ledger: Ledger, node: string, image: GroupImage, wri
   }
 }
 
-/** A snapshot stands for what is committed, and for nothing else (rule 14). */
+/** A snapshot covers only committed entries (rule 14). */
 function checkRecord(ledger: Ledger, node: string, { snapshot }: GroupWrite): void {
   if (snapshot === undefined) return;
   const { index, term } = snapshot;

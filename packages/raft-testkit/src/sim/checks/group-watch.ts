@@ -18,18 +18,18 @@ export interface WatchedNode {
   readonly id: NodeId;
 }
 
-/** What is synced on the disk of a node for the watched group. */
+/** Returns the synced state of the checked group on a node's disk. */
 export type ImageOf = (node: NodeId) => GroupImage | undefined;
 
 const ROLES = ['follower', 'preCandidate', 'candidate', 'leader'] as const;
-/** Messages that may wait for a write. */
+/** The most messages that may wait for a disk write. */
 const MAX_HELD = 4_096;
-/** Queues are looked at once in so many steps. */
+/** The number of checks between two checks of the queue bounds. */
 const BOUNDS_EVERY = 16;
 
 /**
- * The state of one group in one life of one node, compared after each step with what it was before, with the disks, and
- * with the ledger.
+ * Checks one group during one incarnation of one node. After each step, it compares the group's state with its
+ * previous state, the disks and the ledger.
  */
 export class GroupWatch {
   readonly #kernel: Kernel;
@@ -48,7 +48,7 @@ export class GroupWatch {
   #last: number;
   #durable = -1;
   #looks = 0;
-  /** What was in effect at the last look: an entry may have been committed by its majority. */
+  /** The configuration at the previous check. Its majority may have committed an entry since. */
   #configuration: Configuration;
   #removalChecked = false;
   /** Called when the node has become leader. */
@@ -91,20 +91,20 @@ export class GroupWatch {
     return this.#state;
   }
 
-  /** A group that has stopped by itself may have done so in the middle of a step. */
+  /** False if the group has failed, because it may have stopped in the middle of a step. */
   get #isWhole(): boolean {
     const { failure } = this.#group;
     return failure === undefined || failure.code === 'REMOVED' || failure.code === 'CLOSED';
   }
 
-  /** Whether it led at the last look, in the term that it is in. */
+  /** Whether the node was leader of its current term at the previous check. */
   #hasLed(s: Readonly<ConsensusState>): boolean {
     return this.#role === 'leader' && this.#term === s.term;
   }
 
   /**
-   * Judges what the group has committed, in the middle of a step: one turn of its host may commit, apply and tell of it, where it
-   * was a timer or a call that let the leader commit.
+   * Checks new commits in the middle of a step. If a timer or a call lets the leader commit, its host may commit,
+   * apply and announce an entry in a single turn.
    */
   lookAtCommit(): void {
     const s = this.#state;
@@ -135,10 +135,13 @@ export class GroupWatch {
     if (++this.#looks % BOUNDS_EVERY === 0) this.#checkBounds(s);
   }
 
-  /** The clock of the node, by which a lease is judged; Infinity where it has ended, and serves nobody any more. */
+  /** The node's clock, for the lease check. Infinity once the process has ended and serves no more reads. */
   leaseNow: () => number = () => Infinity;
 
-  /** Rule 13, at each look of the one that leads, and here whenever another one is elected: a lease means that there is none. */
+  /**
+   * Rule 13: no later term has a leader while a lease is held. Runs at each check of a leader, and whenever another
+   * leader is elected.
+   */
   #checkLease(s: Readonly<ConsensusState>): void {
     const l = s.leadership;
     if (l === undefined) return;
@@ -162,7 +165,7 @@ export class GroupWatch {
       const stored = this.#imageOf(this.#node.id)?.state?.hardState;
       if (stored?.term !== s.term || stored.votedFor !== storedMemberName(this.#node.id))
         this.#fail('one vote', `leads term ${s.term} before its own vote is synced`);
-      // By log matching, the last entry vouches for the rest; a snapshot for what it covers.
+      // By log matching, checking the last entry covers all earlier ones. Entries in the snapshot need no check.
       const committed = this.#ledger.committedBefore(s.term);
       if (committed >= s.log.baseIndex && s.log.termAt(committed) !== this.#ledger.committedTerm(committed))
         this.#fail('leader completeness', `leads term ${s.term} without committed entry ${committed}`);
@@ -183,11 +186,11 @@ export class GroupWatch {
     if (changed) this.onRole(s.role, s.term);
   }
 
-  /** Rule 2: what the core takes for synced is on the disk. */
+  /** Rule 2: an entry that the core considers durable is on the disk. */
   #durableChanged(s: Readonly<ConsensusState>): void {
     const index = s.log.durableIndex;
     this.#durable = index;
-    // While a snapshot is being written, what it covers is not in the log any more.
+    // While a snapshot is being written, the entries that it covers have already left the log.
     if (index < s.log.baseIndex) return;
     const stored = this.#imageOf(this.#node.id)?.termAt(index);
     if (stored !== s.log.termAt(index))
@@ -197,7 +200,10 @@ export class GroupWatch {
       );
   }
 
-  /** `leads`: in this term, at least at the beginning of the step; a leader that was removed steps down in the step that commits it. */
+  /**
+   * `leads`: whether the node led this term at the start or end of the step. A removed leader steps down in the step
+   * that commits its removal.
+   */
   #committed(s: Readonly<ConsensusState>, leads: boolean): void {
     const { trace, now } = this.#kernel;
     const ledger = this.#ledger;
@@ -217,16 +223,19 @@ export class GroupWatch {
     this.#commit = index;
   }
 
-  /** Came as part of a snapshot. */
+  /** An entry that arrived in a snapshot must already be committed. */
   #covered(index: number, known: number | undefined): void {
     if (known === undefined) this.#fail('snapshot', `installs entry ${index}, which nobody has committed`);
   }
 
-  /** Nobody has committed it before: only a leader may, and only what a majority of every half has synced (rule 4). */
+  /**
+   * The first node to commit an entry must be a leader, and a majority of each voter set must have synced the entry
+   * (rule 4).
+   */
   #commitFirst(s: Readonly<ConsensusState>, index: number, term: number, leads: boolean): void {
     this.#ledger.commits(term, s.term);
     if (!leads) this.#fail('commit', `commits ${index}, which no leader has committed`);
-    // The last one vouches for those before it.
+    // Checking the last entry covers the earlier ones.
     if (index < s.commitIndex) return;
     if (term !== s.term) this.#fail('commit', `commits ${index} of term ${term} by counting, in term ${s.term}`);
     if (![s.configuration, this.#configuration].some((each) => this.#isOnQuorum(each, index, term)))
@@ -236,7 +245,7 @@ export class GroupWatch {
   #configurationChanged(s: Readonly<ConsensusState>): void {
     this.#configuration = s.configuration;
     if (s.role === 'leader') {
-      // Rule 7: one at a time. More than one that is not committed can only be what former leaders have left.
+      // Rule 7: one change at a time. Any further uncommitted configurations must come from earlier leaders.
       const open = s.configurations.possibleFrom(s.commitIndex).filter((each) => each.index > s.commitIndex);
       const own = open.filter((each) => s.log.termAt(each.index) === s.term);
       if (own.length > 1) this.#fail('configuration', `has appended ${own.length} that are not committed`);
@@ -244,7 +253,7 @@ export class GroupWatch {
     }
   }
 
-  /** Once, after a group has stopped because it was removed: it was. */
+  /** If the group has stopped as removed, checks once that its removal is committed. */
   checkRemoved(): void {
     if (this.#removalChecked || this.#group.failure?.code !== 'REMOVED') return;
     this.#removalChecked = true;
@@ -259,7 +268,10 @@ export class GroupWatch {
     });
   }
 
-  /** Rule 7: the configuration in effect is the last one of the log. Only what is synced is known to be in the log. */
+  /**
+   * Rule 7: the active configuration is the last one in the log. Only synced entries can be checked against the
+   * ledger.
+   */
   #checkConfiguration(s: Readonly<ConsensusState>): void {
     const { index } = s.configurations.current;
     if (index > s.log.lastIndex) this.#fail('configuration', `entry ${index} is in effect, beyond its log`);
@@ -268,7 +280,7 @@ export class GroupWatch {
       this.#fail('configuration', `entry ${index} is in effect, and is no configuration`);
   }
 
-  /** Right after a start: nothing of the log is newer than what is in effect. */
+  /** Checks after a start that the log has no configuration newer than the active one. */
   checkRecovered(): void {
     const s = this.#state;
     for (let index = s.configurations.current.index + 1; index <= s.log.durableIndex; index++) {
@@ -277,7 +289,7 @@ export class GroupWatch {
     }
   }
 
-  /** Whoever appended them (rule 18). */
+  /** The bytes of uncommitted commands, including those of earlier leaders (rule 18). */
   #uncommittedCommands({ log }: Readonly<ConsensusState>): number {
     const image = this.#imageOf(this.#node.id);
     let bytes = 0;
@@ -295,7 +307,7 @@ export class GroupWatch {
     if (s.held.length > MAX_HELD) this.#fail('bounds', `${s.held.length} messages wait for the disk`);
     const l = s.leadership;
     if (l === undefined) return;
-    // The larger bounds are out of reach of a run, and the look would cost more than the run.
+    // No run reaches the larger limits, and checking them would cost more than the run itself.
     const open = options.maxUncommittedBytes > 1e6 ? 0 : this.#uncommittedCommands(s);
     if (open > options.maxUncommittedBytes + this.#maxEntryBytes)
       this.#fail('bounds', `${open} bytes of commands are not committed`);

@@ -15,20 +15,20 @@ interface Version {
 }
 
 const CRC_OFFSET = 4;
-/** So many former leaderships are looked at when another one begins. */
+/** The number of earlier leaders that are checked when a new one is elected. */
 const RECENT_LEADERS = 8;
 const TERM_SPACE = 2 ** 21;
 
 /**
- * The truth about one group, gathered from everything that any host has ever sent, stored, committed or applied. Whatever is
- * seen later must agree with it; each look costs the same, however long the run is.
+ * The ground truth about one group, gathered from everything that any host has sent, stored, committed or applied.
+ * Later observations must agree with it. The cost of a check does not grow with the length of the run.
  */
 export class Ledger {
   readonly group: string;
   readonly #kernel: Kernel;
-  /** Who was seen leading or asking for votes in a term. */
+  /** The leader of each term. */
   readonly #leaders = new Map<number, string>();
-  /** The newest term that anybody has led. */
+  /** The highest term that has had a leader. */
   newestLeadership = 0;
   readonly #looks: (() => void)[] = [];
   readonly #votes = new Map<string, string>();
@@ -36,7 +36,7 @@ export class Ledger {
   readonly #entries = new Map<number, number>();
   readonly #configurations = new Map<number, Configuration>();
   readonly #membership: MembershipLedger;
-  /** Term of each committed entry; index 0 is the founding record. */
+  /** The term of each committed entry. Index 0 is the bootstrap record. */
   readonly #committed: number[] = [0];
   /** The last index that was committed by the leader of each term that committed anything, in order. */
   readonly #commits: { readonly term: number; index: number }[] = [];
@@ -44,7 +44,7 @@ export class Ledger {
   readonly #indexOf = new Map<number, number>();
   readonly #versions: Version[][] = Array.from({ length: SIM_KEYS }, () => [{ index: 0, value: 0 }]);
   #applied = 0;
-  /** The largest index that somebody was told to be applied: later reads see it. */
+  /** The highest index acknowledged to a client. Later reads must see it. */
   acknowledged = 0;
 
   /** The nodes that have ever had a corrupt state. */
@@ -68,7 +68,7 @@ export class Ledger {
     this.newestLeadership = Math.max(this.newestLeadership, term);
   }
 
-  /** Somebody was elected: those that were before look at what they take for granted, now and at the next elections. */
+  /** Call on each election. Runs the lease checks of recent leaders, and registers `look` for the next elections. */
   elected(look: () => void): void {
     for (const earlier of this.#looks) earlier();
     this.#looks.push(look);
@@ -84,7 +84,7 @@ export class Ledger {
       this.violate('one vote', `${voter} votes in term ${term} for ${candidate} after ${known}`);
   }
 
-  /** Raft §5.3: entries with the same index and term are the same, and so is all before them. */
+  /** Raft §5.3: entries with the same index and term are identical, and so are all entries before them. */
   sees(where: string, batch: EntryBatch, previousTerm: number): void {
     const { bytes } = batch;
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -113,7 +113,7 @@ export class Ledger {
     return this.#configurations.has(index * TERM_SPACE + term);
   }
 
-  /** Whether a committed configuration says that this id was a member once. */
+  /** Whether a committed configuration lists this id as removed. */
   wasRemoved(id: string): boolean {
     return this.#membership.wasRemoved(id);
   }
@@ -168,7 +168,7 @@ export class Ledger {
       this.violate('state machine safety', `${node} has another state than others after ${index}`);
   }
 
-  /** A snapshot at `index` holds this state: the one that everybody has after the last command before it. */
+  /** Checks that a snapshot at `index` has the state that all replicas had after the last command up to that index. */
   installs(node: string, index: number, state: { readonly applied: number; readonly digest: number }): void {
     let last = index;
     while (last > 0 && this.#effects[last] === undefined) last--;
@@ -188,7 +188,7 @@ export class Ledger {
     return this.#effects[index];
   }
 
-  /** Where a command took effect, if it has. */
+  /** The index at which a command was applied, if any. */
   indexOf(id: number): number | undefined {
     return this.#indexOf.get(id);
   }

@@ -4,17 +4,18 @@ import type { ConsensusState } from '@lolraft/raft-core';
 const ROUNDING = 1;
 
 /**
- * Rule 15: a new leader continues log time by the leadership that it has seen since its last entry came. More would let
- * sessions expire early, and less would lose idle time. All times are by the node's clock, which may drift and jump.
+ * Rule 15: a new leader advances log time by the time for which it has had a leader since its last entry arrived. More
+ * would expire sessions early, and less would lose idle time. All times are by the node's clock, which may drift and
+ * jump.
  */
 export class LogTimeWatch {
   readonly #fail: (what: string) => void;
   #last: { readonly index: number; readonly term: number; readonly time: number };
-  /** The last entry has not come before this moment. */
+  /** A lower bound for the arrival time of the last entry. */
   #cameAfter: number;
-  /** The node has not known a leader after this moment. */
+  /** An upper bound for the last time that the node had a leader. */
   #ledUntil: number;
-  /** For so long after the last entry, its leader was heard without a gap that could end a leadership. */
+  /** Time in contact with the leader since the last entry, excluding gaps long enough for an election. */
   #heardFor = 0;
   #contact: number | undefined;
   #lookedAt: number;

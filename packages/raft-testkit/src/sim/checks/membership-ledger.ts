@@ -1,6 +1,6 @@
 import { findMember, membersOf, type Configuration } from '@lolraft/raft-core';
 
-/** What the committed configurations of a group have made of its membership, and what they must never do. */
+/** Tracks and checks the committed configurations of a group. */
 export class MembershipLedger {
   readonly #violate: (rule: string, what: string) => void;
   readonly #removed = new Set<string>();
@@ -10,7 +10,7 @@ export class MembershipLedger {
     this.#violate = violate;
   }
 
-  /** The next configuration is committed: ids that are gone are remembered, and never come back (rule 11). */
+  /** Checks the next committed configuration: removed ids are recorded and never return (rule 11). */
   commits(index: number, configuration: Configuration): void {
     const { removed = [] } = configuration;
     for (const { id } of membersOf(configuration))

@@ -16,7 +16,7 @@ export class RepairWatch {
 }
 
 /**
- * Rule 23: a replica that was outvoted serves nothing from that state, also after a restart. One watch lasts as long
+ * Rule 23: a replica that was outvoted serves nothing from that state, even after a restart. One checker lasts as long
  * as one node's disk. It does not read the notes, so it also notices if none were written.
  */
 export class OutvotedWatch {

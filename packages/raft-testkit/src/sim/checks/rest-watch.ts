@@ -5,7 +5,7 @@ import type { NetworkSettings } from '../network-settings.js';
 import type { SimProcess } from '../process.js';
 import type { Ledger } from './ledger.js';
 
-/** Elections that a host runs at once, at least. */
+/** The minimum number of elections that a host can run concurrently. */
 const ELECTION_SLOTS = 16;
 
 /** A node as this check sees it. */
@@ -24,13 +24,13 @@ export interface RestSurroundings {
 }
 
 /**
- * Who rests is right to, or finds out in time. A follower at rest has a leader that leads its term and can be heard; a leader at rest has not been followed
- * by another one. Where that ends, both are awake within an election timeout, and what messages on their way take.
- * A follower that is awake gives up a leader that it cannot hear, also if it is a learner.
+ * Checks that replicas rest only while that is valid. A resting follower needs a reachable leader of its term, and a
+ * resting leader must have no successor. Otherwise the replica must wake within an election timeout plus message
+ * delays. A follower or learner that is awake must give up an unreachable leader.
  */
 export class RestWatch {
   readonly #around: RestSurroundings;
-  /** Since when somebody rests for no reason, by node and group. */
+  /** When each replica's state became invalid, by node and group. */
   readonly #since = new Map<string, number>();
 
   constructor(around: RestSurroundings) {
@@ -64,14 +64,14 @@ export class RestWatch {
       ledger.violate('silent leader', `${node.id} follows ${String(state.leader)}, which it has not heard for ${time}`);
   }
 
-  /** Of a process that takes part. */
+  /** The group's state, if its process is alive and it has not failed. */
   #livingState(node: RestingNode | undefined, group: number): Readonly<ConsensusState> | undefined {
     const found = node?.group(group);
     const isLiving = found !== undefined && found.failure === undefined && node?.process?.alive === true;
     return isLiving ? found.consensusState : undefined;
   }
 
-  /** The same; undefined also where it is paused, say, and can find out nothing. */
+  /** Like `#livingState`, but also undefined while the process is blocked and cannot notice anything. */
   #runningState(node: RestingNode, group: number): Readonly<ConsensusState> | undefined {
     return node.process?.blocked === true ? undefined : this.#livingState(node, group);
   }
@@ -80,7 +80,8 @@ export class RestWatch {
     if (state.leadership !== undefined)
       return state.leadership.heartbeatAt !== Infinity || ledger.newestLeadership <= state.term;
     if (state.atRest) return this.#leaderOf(node, state, group)?.blocked === false;
-    // A removed member holds no election. Its group ends once the app has applied the rest, which a hung disk delays.
+    // A removed member holds no election. Its group stops once the remaining entries are applied, which a hung disk
+    // delays.
     if (state.stopped) return true;
     // With more groups than election slots, a group may wait for its slot as long as other elections take.
     if (state.leader === undefined || this.#around.ledgers.length > ELECTION_SLOTS) return true;
@@ -107,7 +108,7 @@ export class RestWatch {
     return leading?.leadership !== undefined && leading.term === state.term ? leader.process : undefined;
   }
 
-  /** A busy leader may be blocked at every look, and send its beats in between. One that is paused has no turns. */
+  /** A busy leader may be blocked at every check and still send heartbeats in between. A paused one has no turns. */
   #blockedLeaderRanAt(node: RestingNode, state: Readonly<ConsensusState>, group: number): number {
     return this.#leaderOf(node, state, group)?.lastTurnAt ?? -Infinity;
   }

@@ -12,14 +12,14 @@ import type { GroupImage } from '../disk-image.js';
 import type { SimProcess } from '../process.js';
 import type { Ledger } from './ledger.js';
 
-/** A leader's own log, to hold acknowledgements against. */
+/** A leader's state, to compare acknowledgements with its log. */
 export interface Leading {
   readonly process: SimProcess;
   readonly state: Readonly<ConsensusState>;
 }
 
 export interface Receiver {
-  /** Undefined where it is down. */
+  /** Undefined if the receiver is down. */
   readonly leading: Leading | undefined;
   /** What is synced at the receiver now. */
   readonly image: GroupImage | undefined;
@@ -35,8 +35,8 @@ export interface Sender {
 }
 
 /**
- * What a node says binds it, so it must rest on what is synced already (rules 1 to 3), and must not contradict what any
- * node has said before. Checked when the message leaves, whether it arrives or not.
+ * Checks a message when it is sent, whether it arrives or not. It must be backed by synced state (rules 1 to 3), and
+ * must not contradict any earlier message of any node.
  */
 export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: ConsensusMessage, receiver: Receiver): void {
   const stored = sender.image?.state?.hardState;
@@ -77,7 +77,8 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
       ledger.leads(sender.id, m.term);
       checkCommit(ledger, sender.id, m.commit);
       if (isForEmptyTwin(sender, to, receiver)) break;
-      // Rule 5: a heartbeat comes without a look at the log, so it tells of nothing that the receiver is not known to hold.
+      // Rule 5: a heartbeat has no log consistency check, so its commit index may only cover entries that the receiver
+      // is known to hold.
       if (m.commit > 0 && receiver.image?.held(m.commit, ledger.committedTerm(m.commit)) !== true)
         ledger.violate('commit', `${sender.id} tells ${to} of commit index ${m.commit}, where ${to} has another entry`);
       break;
@@ -124,7 +125,10 @@ export function checkOldCopyIgnored(
     ledger.violate('old copy', `${sender} counts the old copy of ${to}, which has acknowledged entry ${m.commit}`);
 }
 
-/** What a disk has promised that is lost, no other one can keep: who may vote then is for the rules of founding. */
+/**
+ * Votes are tracked per store, because a new disk cannot know the votes of a lost one. The bootstrap rules decide
+ * whether the new disk may vote.
+ */
 function voterOf({ id, state }: Sender): string {
   return `${id} (${state?.identity.store ?? 'down'})`;
 }
@@ -138,7 +142,7 @@ function checkCommit(ledger: Ledger, node: string, commit: number): void {
     ledger.violate('commit', `${node} tells of commit index ${commit}, but ${ledger.committed} is committed`);
 }
 
-/** Rule 12: only a voter that has the whole log may be told to take over, in the term that the sender leads. */
+/** Rule 12: `timeoutNow` goes only to a voter that has the complete log, in the term that the sender leads. */
 function checkTakeover(
   ledger: Ledger,
   { id, state }: Sender,
@@ -146,12 +150,13 @@ function checkTakeover(
   term: number,
   image: GroupImage | undefined,
 ): void {
-  // It leaves at the end of a turn; who has learned of a later term in that turn says what nobody obeys any more.
+  // Messages leave at the end of a turn. If the sender saw a later term in that turn, the message is stale and
+  // harmless.
   if (state === undefined || state.term !== term) return;
   const { log, configuration, leadership } = state;
   if (leadership?.abdicated === false)
     ledger.violate('transfer', `${id} tells ${to} to take over, and would go on leading as if it had not`);
-  // In the same turn the transfer may have failed, and what waited for that be appended: the target had everything before.
+  // The transfer may have failed in the same turn, and queued writes been appended. The target was up to date before.
   if (leadership !== undefined && leadership.transfer === undefined) return;
   if (!configuration.voters.some((member) => member.id === to))
     ledger.violate('transfer', `${id} tells ${to} to take over, which is not a voter`);
@@ -159,13 +164,13 @@ function checkTakeover(
     ledger.violate('transfer', `${id} tells ${to} to take over, which does not have all up to ${log.lastIndex}`);
 }
 
-/** A leaving member counts for nothing, so a leader also replicates to a second process under its id. */
+/** A leaving member is in no quorum, so a leader may also replicate to a second process with its id. */
 function isForEmptyTwin({ state }: Sender, to: NodeId, { store }: Receiver): boolean {
   const progress = state?.leadership?.peers.get(to);
   return progress?.leaving !== undefined && progress.store !== store && state?.peerStores.get(to) !== store;
 }
 
-/** An acknowledged entry is synced at the sender, and it is the leader's (rules 2 and 5). */
+/** An acknowledged entry is synced at the sender and matches the leader's (rules 2 and 5). */
 function checkAcknowledged(
   ledger: Ledger,
   sender: Sender,
