@@ -27,11 +27,9 @@ import { userMethods } from './user-methods.js';
 import type { Views } from '../api/views.js';
 import type { Int64, proto } from './wire.js';
 
-/**
- * The release of etcd whose API this is: clients look what a server can do by its version. Numbers and dots only.
- */
+/** The etcd release that this server reports. Clients detect features by it. Digits and dots only. */
 export const ETCD_VERSION = '3.5.16';
-/** Of the databases that it writes. */
+/** The storage version of the databases that this server writes. */
 export const STORAGE_VERSION = '3.5.0';
 
 const TRANSFER_MS = 5_000;
@@ -39,10 +37,9 @@ const MEMBERSHIP_MS = 10_000;
 /** Values of `AlarmAction` and `AlarmType`. */
 const ALARM = { get: 0, any: 0, noSpace: 1 } as const;
 
-/** What the methods work on. */
 export interface EtcdSite {
   readonly group: RaftGroup;
-  /** What this node has of it. */
+  /** This node's state of the group. */
   readonly state: () => Store;
   /** Whether the store has reached its quota: etcd's alarm NOSPACE. */
   readonly isFull: () => boolean;
@@ -50,13 +47,13 @@ export interface EtcdSite {
   readonly store: (credential?: Credential) => StoreCalls;
   readonly views: Views;
   readonly urls: ClientUrls;
-  /** Of the node that waits at an address to be added. @throws {EtcdError | RaftError} */
+  /** The id of the node that waits at an address to join. @throws {EtcdError | RaftError} */
   readonly nameAt: (address: string, call: EtcdCall) => Promise<NodeId>;
   readonly callers: Callers;
   readonly watch: EtcdStream['open'];
-  /** Waits until this node has seen such a change, unless the caller goes. */
+  /** Waits until this node has applied a matching change, or the caller has gone. */
   readonly changed: QueueSite['changed'];
-  /** Tries again for a while what failed because there is no leader, unless the caller wants to know that. */
+  /** Retries an attempt for a while if it fails for lack of a leader, unless the call requires a leader. */
   readonly patiently: <T>(call: Pick<EtcdCall, 'needsLeader'>, attempt: () => Promise<T>) => Promise<T>;
   readonly header: (revision: number) => proto.ResponseHeader.$Properties;
 }
@@ -73,7 +70,7 @@ export function methodsOf(site: EtcdSite): readonly EtcdMethod[] {
   ];
 }
 
-/** Those for messages both ways. */
+/** The streaming methods of etcd's API. */
 export function streamsOf({
   group,
   state,
@@ -131,9 +128,9 @@ export function streamsOf({
         new LongAnswer(reader, async (_, to) => {
           await patiently(call, async () => call.needs('admin'));
           checkNotInRepair(group);
-          // Whoever has written something finds it there. Without a leader, there is still what this node has.
+          // Catch up, so that the backup has all acknowledged writes. Without a leader, back up the local state.
           await patiently(call, () => callers.lookUp()).catch(ignoreCluster);
-          // The users may have come with what this node has applied meanwhile.
+          // Catching up may have enabled or changed users.
           call.needs('admin');
           await tellSnapshot(state, STORAGE_VERSION, {
             gone: to.gone,
@@ -350,7 +347,7 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
         };
       },
     ),
-    // The alarm follows the state: it ends by itself if there is room, and no request raises or ends it.
+    // The alarm follows the state: it ends when there is free space, and no request raises or clears it.
     method(
       ['Maintenance', 'Alarm'],
       '/v3/maintenance/alarm',
@@ -365,7 +362,7 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
         return Promise.resolve({ revision: state().revision, answer: { alarms } });
       },
     ),
-    // etcd 3.5 serves HashKV at the first path, and later ones Hash, whose answer is a part of that of HashKV.
+    // At the first path, etcd 3.5 serves HashKV. Later releases serve Hash, whose response is a subset.
     ...(
       [
         ['Hash', '/v3/maintenance/hash'],

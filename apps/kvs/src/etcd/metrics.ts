@@ -4,7 +4,7 @@ import { QUOTA_GAUGES, type QuotaGauge, quotaMetrics } from '../quota-report.js'
 import { neededBytes, type QuotaUse } from '../quota-use.js';
 
 const LABELS = { unit: undefined, labels: [], type: 'gauge' } as const;
-/** What alarms for an etcd look at most, under etcd's names. */
+/** The metrics that alerts for etcd use most, under etcd's names. */
 const HAS_LEADER = { ...LABELS, name: 'etcd_server_has_leader', help: 'Whether this member knows a leader.' };
 const IS_LEADER = { ...LABELS, name: 'etcd_server_is_leader', help: 'Whether this member leads.' };
 const ETCD_QUOTA_GAUGES: readonly QuotaGauge[] = [
@@ -18,8 +18,8 @@ const ETCD_QUOTA_GAUGES: readonly QuotaGauge[] = [
 ];
 
 /**
- * The metrics of a node at the port of etcd's API. They count from the first request on: most nodes are asked elsewhere, or
- * nowhere.
+ * The node's metrics on the port of etcd's API. Collection starts with the first request, since most nodes are never
+ * scraped on this port.
  */
 export class EtcdMetrics implements Disposable {
   readonly #host: RaftHost;

@@ -9,8 +9,9 @@ import { EtcdError } from './errors.js';
 const ANSWER_MS = 2_000;
 
 /**
- * The name of the node that waits at an address to be added. etcd's request has none, since its members say it when they start.
- * @param cluster is the one that it has to wait for.
+ * Fetches the id of the node that waits at an address to join. etcd's request has no name, since etcd's members
+ * announce theirs when they start.
+ * @param cluster The id of the cluster that the node must belong to.
  * @throws {EtcdError | RaftError}
  */
 export async function nameAt(

@@ -5,8 +5,8 @@ import type { WatchService } from '../watch/watch-service.js';
 import type { WatchTerms } from '../watch/watch-sink.js';
 
 /**
- * Waits until this node has seen a change, or such changes are compacted.
- * @param gone Ends the wait.
+ * Waits until this node has applied a matching change, or the start revision is compacted.
+ * @param gone Aborts the wait.
  * @throws {AbortedError | OverloadedError | ClosedError | GroupNotFoundError | UnavailableError}
  */
 export async function nextChange(service: WatchService, terms: WatchTerms, gone: AbortSignal): Promise<void> {

@@ -7,7 +7,10 @@ import type { proto } from './wire.js';
 
 const NO_VALUE = new Uint8Array(0);
 
-/** Waits for a lock. Whoever has it keeps its lease alive. @throws {EtcdError | KvsError | RaftError} as all functions here. */
+/**
+ * Waits for a lock. The holder must keep its lease alive.
+ * @throws {EtcdError | KvsError | RaftError} as all functions here.
+ */
 export async function lock(
   site: QueueSite,
   { name, lease }: proto.LockRequest.$Properties,
@@ -70,11 +73,11 @@ export async function leader(
 function placeOf(given: proto.LeaderKey.$Properties | null | undefined): Place {
   if (!given) throw refusal('noLeaderKey');
   const rev = given.rev ?? 0;
-  // Native revisions have no sign. No key was created at either of the two.
+  // Native revisions are unsigned. Like a negative revision, the maximum matches no key.
   return { key: given.key ?? NO_VALUE, since: rev < 0 ? Number.MAX_SAFE_INTEGER : rev, lease: given.lease ?? 0 };
 }
 
-/** Tells who leads, and what that says, until nobody listens. A slow reader hears the latest, and not all that was between. */
+/** Streams the election's leader and its value until the client leaves. A slow client skips intermediate values. */
 export async function observe(
   site: Omit<QueueSite, 'gone'>,
   header: (revision: number) => proto.ResponseHeader.$Properties,

@@ -13,28 +13,28 @@ import { type Int64, proto } from './wire.js';
 
 const { SortOrder, SortTarget } = proto.RangeRequest;
 const ONE_KEY = new Uint8Array(0);
-/** Of a lease that a caller did not bring (seconds). */
+/** The TTL of the lease that is granted if the caller has none (seconds). */
 const TTL = 60;
 
-/** Somebody who waits in a queue, or is its first. */
+/** A waiter in a queue, or its owner. */
 export interface Place {
   readonly key: Uint8Array;
-  /** Of the store, when it came. */
+  /** The revision at which the key was created. */
   readonly since: number;
   readonly lease: Int64;
 }
 
 export interface QueueSite extends kv.ReadSite, Call {
   readonly ids: LeaseIds;
-  /** Waits until this node has seen such a change. */
+  /** Waits until this node has applied a matching change. */
   readonly changed: (terms: WatchTerms, gone: AbortSignal) => Promise<void>;
-  /** Fires if whoever waits gives up. */
+  /** Aborts when the waiter gives up. */
   readonly gone: AbortSignal;
 }
 
 /**
- * Keys below a name, of which the one that was there first counts. etcd's client libraries make their locks and elections of the same
- * keys, so that both kinds of clients meet.
+ * The keys under a name; the oldest key is the owner. etcd's client libraries build locks and elections from the same
+ * keys, so both kinds of clients exclude each other.
  */
 export class Queue {
   readonly #site: QueueSite;
@@ -46,7 +46,11 @@ export class Queue {
     this.#range = { key, range_end: prefixEnd(key) };
   }
 
-  /** Takes the place of a lease, or finds it there. @param lease 0: a new one. @throws {EtcdError | KvsError | RaftError} as all. */
+  /**
+   * Creates the entry of a lease, or finds the existing one.
+   * @param given The lease; 0 grants a new one.
+   * @throws {EtcdError | KvsError | RaftError} as all methods.
+   */
   async enter(given: Int64, value: Uint8Array): Promise<Place> {
     const { store, ids } = this.#site;
     await ids.check([given]);
@@ -67,7 +71,7 @@ export class Queue {
     return place;
   }
 
-  /** Waits until nobody is before it any more. Whoever gives up leaves the queue. */
+  /** Waits until the entry is the first. If the caller gives up, the entry is removed. */
   async wait(place: Place): Promise<void> {
     const { store, changed, gone } = this.#site;
     try {
@@ -81,7 +85,7 @@ export class Queue {
         await changed({ bounds, from: revision + 1, only: 'deletions' }, gone);
       }
     } catch (error) {
-      // A caller that is refused does not try again, and its key would hold the lock for nobody.
+      // A rejected caller does not retry, so its key would hold the lock without an owner.
       if (gone.aborted || asEtcdError(error).code === GrpcStatus.RESOURCE_EXHAUSTED)
         await store.change(leaving(place), kv.NO_TERMS);
       throw error;
@@ -94,12 +98,12 @@ export class Queue {
     return kv.first(this.#site, { ...this.#range, sort_target: SortTarget.CREATE, ...terms });
   }
 
-  /** Whoever was there first. */
+  /** The oldest key. */
   first(): Promise<{ readonly revision: number; readonly first: proto.KeyValue.$Properties | undefined }> {
     return this.#find({ sort_order: SortOrder.ASCEND });
   }
 
-  /** Whether a place is still there: it goes with its lease. */
+  /** Whether an entry still exists. It is deleted with its lease. */
   async look({ key, since }: Place): Promise<{ readonly revision: number; readonly isThere: boolean }> {
     const { revision, first } = await kv.first(this.#site, { key });
     return { revision, isThere: first?.create_revision === since };
@@ -111,7 +115,7 @@ export class Queue {
     return this.#site.changed({ bounds: boundsOf({ key, rangeEnd }), from: revision + 1 }, this.#site.gone);
   }
 
-  /** Another value for a place. @throws {EtcdError} if it is not there any more. @returns the revision. */
+  /** Sets the value of an entry. @throws {EtcdError} if the entry no longer exists. @returns the revision. */
   async change({ key, since, lease }: Place, value: Uint8Array): Promise<number> {
     await this.#site.ids.check([lease]);
     const put = { type: 'put', key, value, prevKv: false, lease: nativeId(lease) } as const;
@@ -121,7 +125,7 @@ export class Queue {
     return revision;
   }
 
-  /** Does nothing if the place is not there any more. @returns the revision. */
+  /** Removes an entry, if it still exists. @returns the revision. */
   async leave(place: Place): Promise<number> {
     return (await this.#site.store.change(leaving(place), kv.NO_TERMS)).revision;
   }
@@ -135,7 +139,7 @@ function leaving({ key, since }: Place): TxnRequest {
   };
 }
 
-/** @param since 0: the key is not there. */
+/** @param since 0 requires that the key does not exist. */
 function ifSince(key: Uint8Array, since: number): Pick<TxnRequest, 'type' | 'compare'> {
   const target = { field: 'createRevision', number: since } as const;
   return { type: 'txn', compare: [{ key, rangeEnd: ONE_KEY, relation: '=', target }] };

@@ -15,7 +15,7 @@ export interface RangeStreamSite {
   readonly patiently: <T>(attempt: () => Promise<T>) => Promise<T>;
 }
 
-/** Tells a range page by page. @throws {EtcdError | KvsError | RaftError} */
+/** Streams a range page by page. @throws {EtcdError | KvsError | RaftError} */
 export async function tellRange(
   { store, header, patiently }: RangeStreamSite,
   request: proto.RangeRequest.$Properties,
@@ -31,20 +31,20 @@ export async function tellRange(
     const { revision, result, isLast } = next.value;
     const { more, count } = result;
     const kvs = result.kvs.map(keyValueOf);
-    // What is of the whole range comes once, at its end.
+    // Only the last message has the fields that describe the entire range.
     await listener.tell({ range_response: isLast ? { header: header(revision), kvs, more, count } : { kvs } });
   }
 }
 
 interface RangePage {
-  /** The store's when the first page was read. */
+  /** The store's revision when the first page was read. */
   readonly revision: number;
   /** `count` is that of the whole range. */
   readonly result: RangeResult;
   readonly isLast: boolean;
 }
 
-/** As many pages as it takes, all of one revision: the one that is wanted, or that of the first page. */
+/** All pages of a range at one revision: the requested one, or that of the first page. */
 async function* pagesOf(store: StoreCalls, wanted: EtcdRange): AsyncGenerator<RangePage, void, undefined> {
   yield* pagesFrom(store, wanted, await readFirst(store, wanted));
 }
@@ -67,12 +67,12 @@ async function* pagesFrom(
     const rest = restOf(wanted, first, result, found);
     yield { revision: first.revision, result: { ...result, count }, isLast: rest === undefined };
     if (rest === undefined) return;
-    // This node had that revision when it answered before.
+    // A local read is enough: this node had that revision when it served the first page.
     ({ result } = await store.read(rest, 'local'));
   }
 }
 
-/** What is still to be read behind a page; undefined: nothing. @param found keys so far. */
+/** The request for the next page; undefined after the last one. @param found The number of keys so far. */
 function restOf(
   { request, limit }: EtcdRange,
   first: FirstPage,

@@ -5,7 +5,7 @@ import { proto } from './wire.js';
 
 const { SortOrder, SortTarget } = proto.RangeRequest;
 
-/** What a range is answered with, before it is written down. */
+/** The result of a range, before it is encoded. */
 export interface Found {
   readonly kvs: readonly KeyValue[];
   readonly more: boolean;
@@ -19,7 +19,7 @@ const FIELD_OF = {
   [SortTarget.MOD]: 'modRevision',
 } as const;
 
-/** What the filters and the orders look at: a `KeyValue` or a `Version`. */
+/** The fields that filters and sorting use, of a `KeyValue` or a `Version`. */
 interface Sortable extends Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'value'> {
   /** The value without a copy. */
   readonly valueView?: Uint8Array;
@@ -62,7 +62,7 @@ export class EtcdRange {
     return min_mod_revision > 0 || min_create_revision > 0 || max_mod_revision !== 0 || max_create_revision !== 0;
   }
 
-  /** Whether the answer depends on keys that it does not have. */
+  /** Whether the range is sorted or filtered, so that the response depends on all its keys. */
   get needsAll(): boolean {
     return this.isDescending || !this.isByKey || this.isFiltered;
   }
@@ -77,7 +77,7 @@ export class EtcdRange {
     return this.needsAll ? 0 : Math.max(0, this.#wanted.limit);
   }
 
-  /** What the store is asked: the first page, if the answer is long. */
+  /** The query for the store. For a long range, it returns the first page. */
   get request(): RangeRequest {
     const { key, range_end, revision, keys_only, count_only, sort_target } = this.#wanted;
     return {

@@ -16,7 +16,7 @@ import { nativeId } from './lease-ids.js';
 import { EtcdRange } from './range.js';
 import { type Int64, proto } from './wire.js';
 
-/** Asks for the revision of a store, and for its size. */
+/** The query for the revision and size of a store. */
 export const STATS = { type: 'stats' } as const;
 
 const { CompareResult, CompareTarget: Target } = proto.Compare;
@@ -91,7 +91,7 @@ function compareOf(given: proto.Compare.$Properties): Compare {
   return { ...compare, relation: '<', target: { field: 'version', number: holds ? UNREACHABLE : 0 } };
 }
 
-/** Of the values only that one counts which the target names. */
+/** Only the field that the target names is used. */
 function targetOf(
   { target, version, create_revision, mod_revision, value, lease }: proto.Compare.$Properties,
   relation: Relation,
@@ -125,7 +125,7 @@ function operationOf(given: proto.RequestOp.$Properties): Operation {
   throw refusal('keyNotFound');
 }
 
-/** Whether a transaction can change nothing, whichever branch is done. */
+/** Whether no branch of a transaction writes. */
 export function isReadOnly({ success, failure }: proto.TxnRequest.$Properties): boolean {
   return [...(success ?? []), ...(failure ?? [])].every(
     ({ request_put, request_delete_range, request_txn }) =>

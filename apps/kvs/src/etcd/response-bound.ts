@@ -26,7 +26,7 @@ function operationOf(method: string, request: object): proto.RequestOp.$Properti
   }
 }
 
-/** Only what decides about the size of the response. It checks nothing: the method does, after the caller's rights. */
+/** Keeps only the fields that affect the response size. The method validates the request, after authorization. */
 function outlineOf(operation: proto.RequestOp.$Properties): Operation {
   const { request_put: put, request_range: range, request_delete_range: deletion, request_txn: txn } = operation;
   if (put) return { type: 'put', key: put.key ?? EMPTY, value: put.value ?? EMPTY, prevKv: put.prev_kv === true };

@@ -4,7 +4,7 @@ import type { Caller, EtcdCall } from './contract.js';
 import { type Credential, tokenOf } from './credential.js';
 import { refusal } from './errors.js';
 
-/** A call that is under way. A class, as there is one for each call: to make an object with closures takes much longer. */
+/** A call in progress. It is a class because an object with closures for each call would be much slower to create. */
 export class ServedCall implements EtcdCall {
   readonly credential: Credential | undefined;
   readonly passedOn: string | undefined;

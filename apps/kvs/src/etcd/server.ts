@@ -21,18 +21,18 @@ import { Readiness } from '../api/readiness.js';
 import { EtcdService } from './service.js';
 import { EtcdWebSockets } from './websocket.js';
 
-/** Milliseconds that calls under way have when the server closes. */
+/** The grace period of calls in progress when the server closes. */
 const CLOSE_MS = 1_000;
 
 export interface EtcdServerOptions {
   readonly host: RaftHost;
-  /** What this node has of the default group. */
+  /** This node's state of the default group. */
   readonly state: () => Store;
   readonly quotaUse: () => QuotaUse;
   readonly memory: NodeMemory;
   readonly security: AppSecurity;
   readonly watches: WatchService;
-  /** Asks in the name of whoever has this token. */
+  /** Returns a lessor that calls with this token. */
   readonly lessor: (credential?: string) => Lessor;
   /** `host:port` or a port; a URL with both is fine too. */
   readonly listen: string;
@@ -149,12 +149,12 @@ export class EtcdServer implements AsyncDisposable {
     return new EtcdServer({ http, grpc, webSockets, metrics, ended });
   }
 
-  /** Where this machine reaches it. */
+  /** The URL of the server on this machine. */
   get url(): string {
     return this.#http.url;
   }
 
-  /** Lets calls end for a moment. */
+  /** Gives calls in progress a short grace period. */
   async close(): Promise<void> {
     this.#grpc.close(CLOSE_MS);
     this.#webSockets.close();

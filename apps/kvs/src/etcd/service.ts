@@ -16,13 +16,13 @@ import { WaitingStreams } from './waiting-streams.js';
 import { watchStreams } from './watching.js';
 import type { proto } from './wire.js';
 
-/** As etcd; most elections take a tenth of a second. */
+/** How long a call waits for a leader, as in etcd. Most elections take a tenth of a second. */
 const PATIENCE_MS = 5_000;
 const PAUSE_MS = 20;
 /** Methods that describe the node, and not the store. An operator needs them most while the node is not ready. */
 const ABOUT_THE_NODE: ReadonlySet<string> = new Set(['Status', 'MemberList']);
 
-/** Whether nothing was done, and would be if this node knew a leader that it reaches. */
+/** Whether the call had no effect, and failed only because this node reaches no leader. */
 function wantsLeader(error: unknown): boolean {
   if (error instanceof NotLeaderError) return true;
   return error instanceof RaftError && error.code === 'UNAVAILABLE' && error.outcome === 'not_applied';
@@ -32,15 +32,15 @@ export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' |
   readonly memory: NodeMemory;
   readonly watches: WatchService;
   readonly readiness: Readiness;
-  /** Of this node, now. */
+  /** This node's current term. */
   readonly term: () => number;
-  /** Is told what callers are not. */
+  /** Receives the internal errors, which are hidden from callers. */
   readonly onFault: (error: unknown) => void;
-  /** The server ends: nothing is tried again. */
+  /** Aborts when the server closes, and stops retries. */
   readonly signal: AbortSignal;
 }
 
-/** etcd's API for whoever asks, whatever way the messages came. */
+/** etcd's API, independent of the transport. */
 export class EtcdService {
   readonly methods: readonly EtcdMethod[];
   readonly streams: readonly EtcdStream[];
@@ -87,7 +87,7 @@ export class EtcdService {
   async #patiently<T>({ needsLeader }: Pick<Caller, 'needsLeader'>, attempt: () => Promise<T>): Promise<T> {
     const { callers } = this.#options;
     const end = performance.now() + (needsLeader ? 0 : PATIENCE_MS);
-    // A refusal may be due to what this node does not know yet. So it is made once that is looked up.
+    // An auth error may come from stale state. So the node catches up and tries again before it reports one.
     for (let view: 'own' | 'old' | 'fresh' = 'own'; ; ) {
       try {
         if (view === 'old') {
@@ -118,7 +118,7 @@ export class EtcdService {
     return this.#waitingStreams.add(stream, reader, ready, open);
   }
 
-  /** What a caller is told of a failure of its call. */
+  /** The error that the caller receives for a failure. */
   failureOf(error: unknown): EtcdError {
     const told = asEtcdError(error);
     if (told.code === GrpcStatus.INTERNAL) this.#options.onFault(error);

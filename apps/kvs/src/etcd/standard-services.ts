@@ -10,8 +10,8 @@ const REFLECTION = ['v1', 'v1alpha'].map(
 type Methods = ReadonlyMap<string, GrpcStreamMethod>;
 
 /**
- * What every gRPC server has for tools: health, of the server as a whole as with etcd, and reflection, which describes etcd's
- * services. Their libraries are loaded when somebody asks first: most nodes never need them.
+ * The standard gRPC services for tools: health, which covers the entire server as in etcd, and reflection. Their
+ * libraries are loaded on first use, since most nodes never need them.
  */
 export function standardServices(): Methods {
   let loading: Promise<Methods> | undefined;
@@ -25,7 +25,7 @@ async function loadServices(): Promise<Methods> {
   );
   const services = new LibraryServices();
   new HealthImplementation({ '': 'SERVING' }).addToServer(services);
-  // The loader would write these files anew, without their imports. Tools then cannot call Lock and Election.
+  // The loader would regenerate these files without their imports. Tools then cannot call Lock and Election.
   const etcd = { format: 'Protocol Buffer 3 EnumDescriptorProto', type: {} } as const;
   new ReflectionService({
     ...loadSync(protoPath, { keepCase: true }),
@@ -43,7 +43,7 @@ function filesOf(set: Uint8Array): Buffer[] {
   });
 }
 
-/** A method that is there from the beginning on, and answers once it is loaded. */
+/** A method that loads its library on first use, and queues the events of a stream until then. */
 function onceLoaded(path: string, load: () => Promise<Methods>): GrpcStreamMethod {
   return {
     open(caller, reader) {

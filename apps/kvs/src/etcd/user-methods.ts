@@ -25,10 +25,10 @@ const SECRET_BYTES = 32;
 /** What the role `root` allows, whatever it was granted. */
 const EVERYTHING: Permission = { access: 'readwrite', key: '', rangeEnd: '\0' };
 
-/** What the names of this service's messages begin with, as `AuthUserAdd` of `AuthUserAddRequest`. */
+/** The prefix of a message name of this service, such as `AuthUserAdd` for `AuthUserAddRequest`. */
 type Stem<N = MessageName> = N extends `Auth${infer S}Request` ? `Auth${S}` : never;
 
-/** The methods of the service Auth. Who manages users needs the role `admin`, or to be root once they are enabled. */
+/** The methods of the service Auth. Managing users needs the role `admin`, or root once users are enabled. */
 export function userMethods(callers: Callers, revisionOf: () => number): EtcdMethod[] {
   const named = <Q extends object, A extends object>(
     stem: Stem,
@@ -48,7 +48,7 @@ export function userMethods(callers: Callers, revisionOf: () => number): EtcdMet
       const revision = await callers.change(credential, await changeOf(request));
       return { revision, answer: {} };
     });
-  /** What this node has once it has all that there was when it was asked. */
+  /** A method that reads the users after this node has caught up with the leader. */
   const reading = <Q extends object, A extends object>(
     stem: Stem,
     path: string,
@@ -59,7 +59,7 @@ export function userMethods(callers: Callers, revisionOf: () => number): EtcdMet
       const revision = await callers.lookUp();
       return { revision, answer: answerOf(callers.users, request, call) };
     });
-  /** Users may look at themselves, and at their own roles. @throws {EtcdError} */
+  /** A user other than root may read only itself and its own roles. @throws {EtcdError} */
   const checkOwn = (users: Users, { credential }: EtcdCall, isOwn: (user: string) => boolean): void => {
     if (!users.areEnabled) return;
     const user = callers.userOf(credential);
@@ -167,7 +167,7 @@ function coversKeys({ key, rangeEnd }: Permission): boolean {
   return key !== '' && (rangeEnd === '' || rangeEnd === '\0' || key < rangeEnd);
 }
 
-/** An empty password lets nobody in. */
+/** An empty password gives an empty hash, which matches no login. */
 function hashOf({ passwords }: Callers, password: string): Promise<string> {
   return password === '' ? Promise.resolve('') : passwords.hash(password);
 }

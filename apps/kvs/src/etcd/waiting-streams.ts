@@ -2,9 +2,9 @@ import { encodeMessage } from '@lolraft/proto-kit';
 import type { EtcdConversation, EtcdReader, EtcdStream } from './contract.js';
 import { refusal } from './errors.js';
 
-/** Of the requests that all waiting streams hold together. */
+/** The limit for the requests that all waiting streams hold together. */
 export const MAX_HELD_BYTES = 4 * 1024 * 1024;
-/** What a decoded request takes beside its fields. It also bounds how many are passed on in one turn. */
+/** The overhead of a decoded request. It also bounds how many requests are delivered in one turn. */
 const REQUEST_BYTES = 1024;
 
 /** Streams that clients have opened before the node is ready. Their requests are held until it is. */
@@ -28,7 +28,7 @@ export class WaitingStreams {
     };
     const begin = (): void => {
       opened = open();
-      // `open` may have failed the stream, before there was a conversation to end.
+      // `open` may have failed the stream, before there was a handler to end.
       if (stream.hasEnded) opened.end();
       for (const request of release()) if (!stream.hasEnded) opened.receive(request);
       if (stream.hasAllRequests && !stream.hasEnded) opened.heardAll?.();
