@@ -93,7 +93,7 @@ export async function untilRaised<T>(write: () => Promise<T>): Promise<T> {
 /** @throws {InvalidArgumentError} */
 export function numberOf(session: string): number {
   if (/^\d{1,16}$/.test(session)) return Number(session);
-  throw new InvalidArgumentError(`a session has a number, and ${JSON.stringify(session)} is none`);
+  throw new InvalidArgumentError(`a session id must be an integer, not ${JSON.stringify(session)}`);
 }
 
 /** The store of a group on this node, for one caller. */

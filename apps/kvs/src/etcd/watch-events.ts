@@ -6,7 +6,7 @@ import { type Int64, proto } from './wire.js';
 
 const { EventType } = proto.Event;
 
-/** A revision with more than this is sent in fragments, if its reader wants that (bytes). */
+/** A larger revision is sent in fragments, if the client allows that. */
 const FRAGMENT_BYTES = 1024 * 1024;
 
 function shown(kv: KeyValue, { aliases }: WatchedChange): proto.KeyValue.$Properties {

@@ -19,12 +19,12 @@ const FIRST_KEY = Uint8Array.of(0);
 const BATCH_BYTES = 256 * 1024;
 /** A stream remembers so many compacted watches, to respond if its client cancels them. */
 const MAX_COMPACTED = 4_096;
-/** Between two looks whether all watches have caught up (milliseconds). */
+/** The interval between checks of whether all watches have caught up. */
 const LOOK_MS = 10;
 
-/** Who reads a stream of watches. */
+/** Sends the responses of a watch stream to the client. */
 export interface WatchReader {
-  /** @returns false if it has no room for more, until `EtcdWatches.drained` is called. */
+  /** @returns false for backpressure, until `EtcdWatches.drained` is called. */
   send(response: proto.WatchResponse.$Properties): boolean;
   /** See `EtcdReader.pauseIfFull`. */
   pauseIfFull?(): boolean;
@@ -34,13 +34,16 @@ export interface WatchReader {
 export interface WatchSite {
   readonly hub: WatchHub;
   readonly header: (revision: number) => proto.ResponseHeader.$Properties;
-  /** Has the reader refused unless it may read. @throws {RaftError} */
+  /** @throws {RaftError} unless the client may read. */
   readonly admit: () => void;
-  /** The same for the keys of a watch; left out: every reader may read all of them. @throws {EtcdError} */
+  /** Checks that the client may read these keys. Default: all keys are allowed. @throws {EtcdError} */
   readonly permit?: (bounds: Bounds) => void;
   /** Returns another object whenever the rights that `permit` checks have changed. */
   readonly rights?: () => object;
-  /** Takes memory for watches, or gives it back. @throws {OverloadedError} if there is none left: then it takes nothing. */
+  /**
+   * Reserves memory for watches; negative bytes release it.
+   * @throws {OverloadedError} if there is not enough. Nothing is reserved then.
+   */
   readonly reserve: (bytes: number) => void;
 }
 
@@ -79,7 +82,7 @@ export class EtcdWatches {
     this.#rights = site.rights?.();
   }
 
-  /** What the reader wants next. What makes no sense is answered, and harms no other watch. */
+  /** Handles a request. An invalid watch is canceled, and does not affect the others. */
   receive({ create_request, cancel_request, progress_request }: proto.WatchRequest.$Properties): void {
     if (create_request) this.#create(create_request);
     else if (cancel_request) this.#cancel(cancel_request.watch_id ?? 0);
@@ -120,7 +123,7 @@ export class EtcdWatches {
     return this.#nextId++;
   }
 
-  /** @param reason is left out if the client has asked for it. */
+  /** @param reason Omitted if the client requested the cancellation. */
   #cancel(id: Int64, reason?: string): void {
     const watch = this.#watches.get(id);
     if (watch === undefined && !this.#compactedIds.delete(id)) return;
@@ -153,7 +156,7 @@ export class EtcdWatches {
     return true;
   }
 
-  /** If the rights have changed, it has all watches checked after the hub's slice: a sink must not call the hub. */
+  /** If the rights have changed, this schedules a check of all watches: a sink must not call the hub directly. */
   #areRightsChecked(): boolean {
     if (this.#site.rights?.() === this.#rights) return true;
     if (!this.#isCheckDue)
@@ -183,7 +186,7 @@ export class EtcdWatches {
       }
   }
 
-  /** Sends all fragments, whatever room there is: a client cannot use half a revision. */
+  /** Sends all fragments despite backpressure: a client cannot use half a revision. */
   #sendEvents({ id, encoding, isFragmented, catchUpTo }: EtcdWatch, { revision, changes }: WatchedRevision): void {
     const fragments = encoding.fragments(changes);
     const [first] = fragments;
@@ -227,7 +230,7 @@ export class EtcdWatches {
     this.#send({ watch_id: id, canceled: true, compact_revision: hub.oldest, header: header(hub.revision) });
   }
 
-  /** Sends behind the events that were collected before. */
+  /** Sends a response after the batched events. */
   #send(response: proto.WatchResponse.$Properties): void {
     this.#sendBatches();
     this.#write(response);
@@ -242,14 +245,14 @@ export class EtcdWatches {
     return this.#hasRoom;
   }
 
-  /** The reader has room again. */
+  /** Called when the backpressure ends. */
   drained(): void {
     this.#hasRoom = true;
     if (this.#owesProgress) this.#tellProgress();
     this.#blocked.resume();
   }
 
-  /** Once for all watches, as soon as each of them has told all that there is, and the reader has room. */
+  /** Sends one progress response for all watches, once each has caught up and there is no backpressure. */
   #tellProgress(): void {
     clearTimeout(this.#progress);
     this.#owesProgress = true;
@@ -270,7 +273,7 @@ export class EtcdWatches {
     this.#send({ watch_id: NO_WATCH, header: header(revision) });
   }
 
-  /** To be called now and then: says how far quiet watches are, and looks whether the reader still may read. */
+  /** Called periodically. Checks the client's rights again, and sends progress notifications for idle watches. */
   notice(): void {
     this.#checkRights();
     if (!this.#hasRoom) return;
@@ -301,14 +304,14 @@ interface WatchOutput {
   hasRoom(): boolean;
   /** Sends the events if it can. Otherwise it returns false, and resumes or ends the watch later. */
   take(watch: EtcdWatch, revision: WatchedRevision): boolean;
-  /** Sends the events even if the reader has no room. */
+  /** Sends the events despite backpressure. */
   send(watch: EtcdWatch, revision: WatchedRevision): void;
   compacted(watch: EtcdWatch): void;
 }
 
 class EtcdWatch implements WatchSink {
   readonly id: Int64;
-  /** Memory that it takes, about. */
+  /** The approximate memory of the watch. */
   readonly bytes: number;
   readonly encoding: EventEncoding;
   readonly isFragmented: boolean;
@@ -339,7 +342,7 @@ class EtcdWatch implements WatchSink {
     this.#only = noPuts ? 'deletions' : noDeletions ? 'puts' : undefined;
   }
 
-  /** Tells at once what is left of the compacted revision, and the rest after this turn. */
+  /** Sends the remaining events of the compacted revision at once, and later events after this turn. */
   begin(hub: WatchHub, { bounds, from }: Pick<Watch, 'bounds' | 'from'>): void {
     const terms = { bounds, from, only: this.#only };
     this.catchUpTo = hub.revision;
@@ -353,12 +356,12 @@ class EtcdWatch implements WatchSink {
     return this.#watch?.bounds;
   }
 
-  /** Everything up to it has been told. */
+  /** All events up to this revision have been sent. */
   get revision(): number {
     return this.#watch?.revision ?? 0;
   }
 
-  /** Whether it wants to say how far it is, having said nothing since it was last asked. */
+  /** Whether the watch wants progress notifications, and has sent no event since the last call. */
   isQuiet(): boolean {
     const isQuiet = this.#wantsNotices && !this.#hasSpoken;
     this.#hasSpoken = false;

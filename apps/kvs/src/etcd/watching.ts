@@ -7,7 +7,7 @@ import { refusal } from './errors.js';
 import type { EtcdCall, EtcdConversation, EtcdReader, EtcdStream } from './contract.js';
 import { EtcdWatches, type WatchSite } from './watches.js';
 
-/** A reader hears at least so often how far its quiet watches are, if it wants that (milliseconds). */
+/** The interval of progress notifications for idle watches that requested them. */
 const NOTICE_MS = 5_000;
 
 /** As in etcd, a stream that needs a leader ends after so many election timeouts without one. */
@@ -27,7 +27,7 @@ class WatchConversation implements EtcdConversation {
   readonly #watches: EtcdWatches;
   readonly #leave: () => void;
   readonly #notices: NodeJS.Timeout;
-  /** From the news that the leader is lost to the end of the stream (milliseconds). */
+  /** The delay between the notification that the leader is lost and the end of the stream (milliseconds). */
   readonly #leaderTimeout: number;
   #leaderTimer: NodeJS.Timeout | undefined;
 

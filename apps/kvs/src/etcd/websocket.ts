@@ -164,7 +164,7 @@ class WebSocketCall implements TextOutput {
       this.#webSocket.terminate();
   }
 
-  /** A client that reads gets the reason. The server waits for none. */
+  /** Sends the reason and closes the connection, without waiting for the client to read it. */
   stop(): void {
     this.#json.fail(refusal('stopped'));
     this.#webSocket.terminate();

@@ -4,12 +4,12 @@ import type { HttpRequest } from '@lolraft/service-kit';
 import type { HttpStore } from './http-store.js';
 import type { Responses } from './responses.js';
 
-/** What a route has of its request. */
+/** What a route handler gets for one request. */
 export interface Asked {
   readonly store: HttpStore;
   readonly respond: Responses;
   readonly query: Fields;
   readonly request: HttpRequest;
-  /** Has the caller refused unless it has this role too. */
+  /** Rejects unless the caller has this role too. */
   readonly needs: (role: AccessRole) => Promise<void>;
 }

@@ -17,7 +17,7 @@ const STATUS: Readonly<Record<KvsErrorCode, number>> = {
   NOT_ON_SHARDS: 501,
 };
 
-/** A refusal of the store itself; undefined for all other errors. */
+/** The HTTP status and body for an error of the store; undefined for all other errors. */
 export function kvsFailure(thrown: unknown): { readonly status: number; readonly body: FailureBody } | undefined {
   const error = asKvsError(thrown);
   if (error instanceof CrossShardError) {

@@ -2,25 +2,25 @@ import type { RangeRequest, RangeResult } from '@lolraft/kvs-client';
 import type { ReadLevel } from '@lolraft/raft-core';
 import type { StoreCalls } from '../api/store-calls.js';
 
-/** A page of a range, and what to ask for behind it; undefined where no key follows. */
+/** A page of a range. `next` is the request for the next page, or undefined if no key follows. */
 export interface ListedPage {
-  /** That it shows; 0 if the store has shards, each of which counts its own. */
+  /** The revision of the page; 0 if the store has shards, since each has its own revisions. */
   readonly revision: number;
   readonly result: Omit<RangeResult, 'type'>;
   readonly next: RangeRequest | undefined;
 }
 
-/** What the routes need of a store, for one caller. All of it fails with a `RaftError` or a `KvsError`. */
+/** What the routes need of a store, for one caller. All methods fail with a `RaftError` or a `KvsError`. */
 export interface HttpStore extends Pick<StoreCalls, 'change' | 'write' | 'read' | 'renewLease' | 'leaseTime'> {
-  /** @param key one of those that it is for: only a store that has shards asks for it. */
+  /** @param key A key that the session will write. Only a store with shards needs it. */
   openSession(key: string | undefined): Promise<OpenedSession>;
-  /** @returns how long it lives from now on, in milliseconds. */
+  /** @returns the remaining time of the session, in milliseconds. */
   keepSession(session: string): Promise<number>;
   closeSession(session: string): Promise<void>;
   grantLease(ttl: number, id?: number): Promise<{ readonly id: number }>;
   /** `deleted` is undefined if the keys are deleted after the response, and so are not counted. */
   revokeLease(id: number): Promise<RevokedLease>;
-  /** The next page is of the moment of this one, as far as that goes. */
+  /** The next page is read at the same revision as this one, if possible. */
   page(range: RangeRequest, level?: ReadLevel['type']): Promise<ListedPage>;
 }
 
@@ -30,7 +30,7 @@ export interface RevokedLease {
 }
 
 export interface OpenedSession {
-  /** What callers name it by. */
+  /** The id that callers use for the session. */
   readonly session: number | string;
   readonly ttl: number;
 }

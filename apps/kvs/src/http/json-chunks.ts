@@ -3,7 +3,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { bytesToJson } from '@lolraft/cli-kit';
 import { groupsOf, isLong, slicesOf } from '../api/response-size.js';
 
-/** The JSON of a short value. Each `Uint8Array` in it is written as `bytesToJson` has it. */
+/** The JSON of a short value. Each `Uint8Array` in it is converted by `bytesToJson`. */
 export function jsonText(value: unknown): string {
   return JSON.stringify(withBytesShown(value));
 }
@@ -40,7 +40,7 @@ function* listChunks(items: readonly unknown[]): Generator<string> {
 
 function* bytesChunks(bytes: Uint8Array): Generator<string> {
   if (isUtf8(bytes)) {
-    // It keeps the first bytes of a character that goes on in the next slice.
+    // The decoder buffers a character that is split between two slices.
     const decoder = new StringDecoder();
     yield '"';
     for (const slice of slicesOf(bytes)) yield JSON.stringify(decoder.write(slice)).slice(1, -1);

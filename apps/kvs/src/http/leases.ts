@@ -43,7 +43,7 @@ export async function describe({ store, query, request, respond }: Asked): Promi
   return respond.json(200, { lease: id, ttl: time.ttl, left: time.left, count: lease.keys, keys, more });
 }
 
-/** `GET /v1/leases`, in the order of ids; `after` goes on behind the last one. */
+/** `GET /v1/leases`, in the order of ids. `after` takes the last id of the previous page. */
 export async function list({ store, query, respond }: Asked): Promise<HttpAnswer> {
   const [after = 0, limit = 0] = [query.number('after'), query.number('limit')];
   query.end();
@@ -57,7 +57,7 @@ export async function list({ store, query, respond }: Asked): Promise<HttpAnswer
 function leaseOf(text = ''): number {
   const id = Number(text);
   if (/^\d{1,16}$/.test(text) && Number.isSafeInteger(id)) return id;
-  throw new InvalidArgumentError(`a lease has a number, and ${JSON.stringify(text)} is none`);
+  throw new InvalidArgumentError(`a lease id must be an integer, not ${JSON.stringify(text)}`);
 }
 
 function noLease(id: number): KvsError {

@@ -39,13 +39,13 @@ export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpAns
   readonly open: OpenStore;
   readonly maxValueBytes: number;
   readonly memory: NodeMemory;
-  /** Logs a failure that the caller cannot be told of, since its response has begun. */
+  /** Logs a failure that cannot be reported to the caller, since the response has begun. */
   readonly warn: (text: string) => void;
 }
 
 type Handle = (asked: Asked) => Promise<HttpAnswer>;
 
-/** With what passing it on to the leader may take. */
+/** The timeout of a route, including the time to forward the request to the leader. */
 const ROUTE_MS = 3 * CALL_MS;
 const LEVELS = ['linearizable', 'lease', 'local'] as const;
 /** `Responses` encodes bytes while it sends them. */
@@ -71,7 +71,7 @@ export function kvsRoutes({ open, maxValueBytes, memory, warn, ...access }: KvsH
         return handle({ store, query, request, needs, respond: responses(request) });
       }),
   });
-  // Bytes that are no text take a third more in base64, and few texts take twice as many in JSON.
+  // Binary data takes a third more in base64, and JSON escapes rarely double a text.
   const maxTxnBytes = 2 * (maxValueBytes + REQUEST_OVERHEAD_BYTES);
   const KEY = '/v1/keys/:key';
   const SESSION = '/v1/sessions/:session';
@@ -162,7 +162,7 @@ function listedRange(query: Fields): RangeRequest {
   };
 }
 
-/** By which a change that is sent again is made once. */
+/** The session and sequence number that deduplicate a retried write. */
 function placeOf(query: Fields): Pick<ChangeTerms, 'session' | 'sequence'> {
   return { session: query.text('session'), sequence: query.number('sequence') };
 }
@@ -189,7 +189,7 @@ function remove(asked: Asked): Promise<HttpAnswer> {
   );
 }
 
-/** Where `ifRevision` is given, only a key that was last changed then; 0 is one that does not exist. */
+/** With `ifRevision`, the write needs that to be the key's last revision; 0 means that the key must not exist. */
 async function changeKey(
   { store, query, request, respond }: Asked,
   operation: Operation,
@@ -215,7 +215,7 @@ async function changeKey(
   });
 }
 
-/** One that changes nothing is a read, also of the rights that it needs. */
+/** A transaction without writes, guard or session is a read, and needs only the role `read`. */
 async function transact({ store, query, request, needs, respond }: Asked): Promise<HttpAnswer> {
   checkJsonLimits(request.body);
   const { txn, guard } = txnOf(Fields.ofBody(request.body));

@@ -30,7 +30,7 @@ import type { OwnWrites } from './own-writes.js';
 import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from '../api/store-calls.js';
 import { countOnShards } from '../shards/revoked-keys.js';
 
-/** A store with shards, by a client that finds them: so every node answers, whatever it leads. */
+/** A store with shards, accessed through a routing client. So every node can serve every key. */
 export function shardStores(client: KvsClient, writes: OwnWrites): OpenStore {
   return (group, signal) => {
     if (group !== DEFAULT_GROUP)
@@ -56,7 +56,7 @@ class ShardStore extends StoreCalls implements HttpStore {
     this.#signal = signal;
   }
 
-  /** The group of the session, wherever the keys are now: it alone knows whether it has made the change before. */
+  /** The session's group, even if the keys have moved: only that group can detect a duplicate write. */
   protected override homeOf(session: string): SessionHome {
     const { number, group } = homeOf(session);
     const home = groupOf(this.#client, this.#writes, group);
@@ -64,7 +64,7 @@ class ShardStore extends StoreCalls implements HttpStore {
     return { number, group: { ...home, write } };
   }
 
-  /** It belongs to the group that has the key now, and its name says so: any node finds it by that. */
+  /** The session belongs to the group that has the key now. Its id includes the group, so any node can find it. */
   async openSession(key: string | undefined): Promise<OpenedSession> {
     if (key === undefined)
       throw new NotOnShardsError(
@@ -98,7 +98,7 @@ class ShardStore extends StoreCalls implements HttpStore {
     );
   }
 
-  /** Goes on with the next shards until the page is full. */
+  /** Continues into the following shards until the page is full. */
   async page(range: RangeRequest, level: ReadLevel['type'] = 'linearizable'): Promise<ListedPage> {
     const { calls } = this.#client;
     const options = { signal: this.#signal, timeout: CALL_MS, level };
@@ -106,7 +106,7 @@ class ShardStore extends StoreCalls implements HttpStore {
     const isFree = range.revision === 0;
     const kvs: KeyValue[] = [];
     let bytes = 0;
-    /** Those of the last shard that had no place. */
+    /** The keys of the last shard that did not fit into the page. */
     let left = 0;
     let rest: ReadPage['rest'];
     let next: RangeRequest | undefined = range;
@@ -137,11 +137,11 @@ function homeOf(session: string): { readonly number: number; readonly group: str
   const [number = '', group = ''] = session.split('.');
   // No other group has keys.
   if (group !== DEFAULT_GROUP && !isLaterGroup(group))
-    throw new InvalidArgumentError(`a session has a number and a shard, and ${JSON.stringify(session)} has not`);
+    throw new InvalidArgumentError(`a session id must be NUMBER.SHARD, not ${JSON.stringify(session)}`);
   return { number: numberOf(number), group };
 }
 
-/** @throws {RaftError} `SESSION_EXPIRED` if the session cannot be used for these keys, or not any more. */
+/** @throws {RaftError} `SESSION_EXPIRED` if the session's shard does not have these keys, or is gone. */
 async function orExpired<T>(session: number, run: () => Promise<T>): Promise<T> {
   try {
     return await run();
@@ -152,7 +152,7 @@ async function orExpired<T>(session: number, run: () => Promise<T>): Promise<T> 
   }
 }
 
-/** All shards, as if they were one group; or one of them. */
+/** All shards as if they were one group; or only the shard `home`. */
 function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGroup {
   const terms = ({ signal }: { readonly signal?: AbortSignal | undefined }): CallTerms => ({
     timeout: CALL_MS,
@@ -161,7 +161,7 @@ function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGro
   return {
     async write(payload, { session = 0, sequence = 0, ...options } = {}) {
       if (home === undefined && sequence !== 0)
-        throw new InvalidArgumentError('a sequence is that of a session: name both');
+        throw new InvalidArgumentError('a sequence number needs a session');
       const place = { session, sequence };
       const { group, ...result } =
         home === undefined
@@ -185,7 +185,7 @@ function lessorOf({ leases }: KvsClient): Lessor {
   };
 }
 
-/** The first shard has answered as a store without any, and may have others beside it when the next page is asked for. */
+/** The first shard may respond like a store without shards, and be split before the next page is requested. */
 function asOfShard({ revision, ...request }: RangeRequest): RangeRequest {
   return { ...request, revision: 0, ...(revision === 0 ? undefined : { shardRevision: revision }) };
 }

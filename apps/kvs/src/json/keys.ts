@@ -5,9 +5,9 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 const NAMES = ['key', 'prefix', 'from', 'all'] as const;
 
 /**
- * Which keys: one `key`, those with a `prefix`, those `from` one on, up to but without `to`, or `all`. Undefined where none of
- * these is there.
- * @param refusesEmpty whether all keys have to be called `all`: a variable that is not set leaves an empty prefix.
+ * Parses a key range: one `key`, a `prefix`, `from` up to but excluding `to`, or `all`. Returns undefined if none of
+ * these is present.
+ * @param refusesEmpty Whether to reject an empty prefix, which an unset shell variable would produce.
  * @throws {InvalidArgumentError}
  */
 export function keysOf(fields: Fields, refusesEmpty = false): KeyRange | undefined {

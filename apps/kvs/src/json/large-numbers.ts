@@ -16,7 +16,7 @@ export function quoteLargeNumbers(bytes: Uint8Array): Uint8Array {
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const parts: Uint8Array[] = [];
   let copied = 0;
-  // Valid JSON has one colon for each field. Only these are looked at, so the limits bound the work.
+  // Valid JSON has one colon for each field. Only these are examined, so the limits bound the work.
   let isInName = true;
   for (let at = 0; at < source.length; at++) {
     const byte = source[at];

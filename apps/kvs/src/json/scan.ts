@@ -1,7 +1,7 @@
 import { complete, type Stepwise } from '@lolraft/app-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
-/** The deepest transaction has three levels for each of its own. */
+/** Each level of a nested transaction takes three levels of JSON. */
 const MAX_DEPTH = 64;
 /** Objects, lists and their items. The largest transaction has about a third of this. */
 const MAX_ITEMS = 50_000;
@@ -15,7 +15,7 @@ const isClosing = (byte: number | undefined): boolean => byte === 0x7d || byte =
 /**
  * Parses a sequence of JSON objects or lists. Their depth and size are checked first, because `JSON.parse` needs a
  * second and 200 MiB for 4 MB of brackets.
- * @throws {InvalidArgumentError} on what is no JSON, or is beyond these limits.
+ * @throws {InvalidArgumentError} if the input is not JSON, or exceeds these limits.
  */
 export function parseJsonValues(bytes: Uint8Array): unknown[] {
   return complete(parseJsonValuesInSteps(bytes));

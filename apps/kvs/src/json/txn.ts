@@ -21,9 +21,9 @@ const TARGETS = [...NUMBERS, 'value', 'exists'] as const;
 const OPERATIONS = ['put', 'delete', 'get', 'txn'] as const;
 
 /**
- * A transaction as JSON has it, on the command line and over HTTP: `{"if": [...], "then": [...], "else": [...]}`, with a `guard` if
- * it is to have one.
- * @throws {InvalidArgumentError} that says where something is wrong.
+ * Parses the JSON form of a transaction, for the command line and HTTP. It has the lists `if`, `then` and `else`, and
+ * an optional `guard`.
+ * @throws {InvalidArgumentError} that names the invalid field.
  */
 export function txnOf(fields: Fields): TxnForm {
   if (fields.isEmpty) throw new InvalidArgumentError('a transaction has "if", "then" or "else", and this has none');
@@ -72,7 +72,7 @@ function compareOf(fields: Fields): Compare {
   return { ...keys, ...compare };
 }
 
-/** Who is not there has version 0. */
+/** A key that does not exist has version 0. */
 function existence(fields: Fields): Pick<Compare, 'relation' | 'target'> {
   return { relation: fields.flag('exists') === true ? '>' : '=', target: { field: 'version', number: 0 } };
 }

@@ -1,13 +1,13 @@
 import { bytesToJson } from '@lolraft/cli-kit';
 import type { Change, KeyValue, OperationResult, TxnResult } from '@lolraft/kvs-client';
 
-/** A key as JSON has it. @param show how its bytes are written. */
+/** The JSON form of a key. @param show Converts its bytes. */
 export function keyValueView(kv: KeyValue, show: (bytes: Uint8Array) => unknown = bytesToJson): object {
   const { key, value, createRevision, modRevision, version, lease } = kv;
   return { key: show(key), value: show(value), createRevision, modRevision, version, lease };
 }
 
-/** A change of a key, likewise. */
+/** The JSON form of a change. */
 export function changeView(change: Change, show: (bytes: Uint8Array) => unknown = bytesToJson): object {
   const { type, revision, prevKv } = change;
   const previous = prevKv === undefined ? undefined : { prevKv: keyValueView(prevKv, show) };
@@ -15,7 +15,7 @@ export function changeView(change: Change, show: (bytes: Uint8Array) => unknown 
   return { type, revision, ...keyValueView(change, show), ...previous };
 }
 
-/** What a transaction did, and at which revision the store is since. */
+/** The JSON form of a transaction's result, with the store's revision after it. */
 export function txnView(
   revision: number,
   { succeeded, results }: Pick<TxnResult, 'succeeded' | 'results'>,
