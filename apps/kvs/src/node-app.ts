@@ -34,39 +34,39 @@ import { STATS_QUERY } from './state/stats-query.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
-  /** Of all groups together. */
+  /** The quota of all groups together. */
   readonly quotaBytes: number;
-  /** Milliseconds for which the past is kept, while this node leads; undefined: until it is compacted otherwise. */
+  /** How long this node, as leader, keeps history (milliseconds). Default: no compaction by age. */
   readonly historyTime?: number | undefined;
   /** Whether the HTTP server of the node serves keys too. Default: no. */
   readonly httpApi?: boolean;
-  /** Where members do, for those that do not lead. */
+  /** The HTTP URLs of the members, by which a follower reaches the leader. */
   readonly httpMembers?: ReadonlyMap<string, string>;
-  /** Where etcd's API is served; undefined: nowhere. */
+  /** The listen address of etcd's API. Default: the API is off. */
   readonly etcdListen?: string | undefined;
-  /** Where members serve it. */
+  /** The URLs at which the members serve etcd's API. */
   readonly etcdMembers?: ReadonlyMap<string, string>;
   /** Origins of web pages that may use etcd's API, or `*`. Default: none. */
   readonly cors?: readonly string[] | undefined;
-  /** With how many shards the store is founded; undefined: it is one group. */
+  /** The initial number of shards. Default: one group, without shards. */
   readonly shards?: number | undefined;
   /** How many replicas each shard of a new store has. */
   readonly replicas?: number | undefined;
   /** The failure domain of this node. */
   readonly zone?: string | undefined;
-  /** File with the token that nodes show each other to move keys; undefined: they need none. */
+  /** The file with the token that nodes use to move keys between shards. Default: no token. */
   readonly shardTokenFile?: string | undefined;
 }
 
 const NO_URLS: ReadonlyMap<string, string> = new Map();
-/** Whoever asks over HTTP has been let in there. */
+/** The HTTP server has already authorized the caller. */
 const OWN_CALL = { traceparent: undefined, credential: undefined, forwarded: false, isLocal: true } as const;
 const OWN_CALL_MS = 10_000;
 const MAX_REPLICAS = 15;
-/** As the map of shards has it. */
+/** The longest zone name that the shard map accepts. */
 const MAX_ZONE = 63;
 
-/** As many as a service can begin with: each has a group of its own, beside that of the map. */
+/** The maximum initial number of shards. Each has its own group, and the shard map has one more. */
 const MAX_SHARDS = 4_095;
 
 /** Loads the reader of etcd's files only if there is one to read. */
@@ -92,9 +92,7 @@ export const KVS_BACKUP: AppBackup = {
   },
 };
 
-/**
- * Not served unless it is asked for: whoever may reach health and metrics need not be somebody who may reach the data.
- */
+/** The HTTP API is opt-in: a client that may read health and metrics is not always allowed to read the data. */
 function httpApiOf(given: Given): boolean {
   const isWanted = choice(given, 'httpApi', 'false', ['true', 'false']) === 'true';
   if (isWanted && given['httpListen'] === undefined)
@@ -102,7 +100,7 @@ function httpApiOf(given: Given): boolean {
   return isWanted;
 }
 
-/** What a store cannot do that has shards is refused at once, not when somebody needs it. */
+/** Settings that do not work with shards are rejected at startup, not on first use. */
 function shardsOf(given: Given): number | undefined {
   if (given['shards'] === undefined) return undefined;
   const shards = whole(given, 'shards', 1, MAX_SHARDS);
@@ -121,7 +119,7 @@ function placementOf(given: Given): { readonly replicas: number | undefined; rea
   return { replicas, zone };
 }
 
-/** etcd has a URL there, whose scheme says what the certificate of the node does here. */
+/** Also accepts a URL, as etcd does. Its scheme must match whether the node has a TLS certificate. */
 function etcdListenOf(given: Given): string | undefined {
   const value = text(given, 'etcdListen');
   if (value === undefined || !/^https?:/.test(value)) return value;
@@ -167,13 +165,13 @@ export const KVS: NodeApp<KvsSettings> = {
       key: 'quotaBytes',
       flag: '--quota-bytes <bytes>',
       description:
-        'memory for keys, values and their past; beyond it, puts are refused (default: under half of the memory)',
+        'memory for keys, values and history; beyond it, puts are refused (default: under half of the memory)',
     },
     {
       key: 'historyTime',
       flag: '--history-time <time>',
       description:
-        'compact what is older, such as 1h, while this node leads (default: a new store keeps its last 1,000,000 revisions)',
+        'compact history older than this, such as 1h, while this node leads (default: a new store keeps its last 1,000,000 revisions)',
     },
     {
       key: 'httpApi',
@@ -218,7 +216,7 @@ export const KVS: NodeApp<KvsSettings> = {
       description: 'with --shards and --access-file: a token of the role admin, by which nodes move keys',
     },
   ],
-  // etcd's names, for those that mean the same.
+  // etcd's flags for the settings that mean the same.
   aliases: [
     { flag: '--name <id>', key: 'id' },
     { flag: '--initial-cluster <list>', key: 'members' },
@@ -297,7 +295,7 @@ export const KVS: NodeApp<KvsSettings> = {
         service = new KvsService({ events: host.events, stores }, { quotaBytes: quota, historyTime });
         const main = apps.get(DEFAULT_GROUP);
         if (main !== undefined) {
-          // Without users, a local read of the native API only promises a state that there was.
+          // Without users, a local read of the native API may return any earlier state.
           readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
           readiness.follow(host.events, warnings.warn);
         }
@@ -338,7 +336,7 @@ export const KVS: NodeApp<KvsSettings> = {
         }
         return async () => {
           await etcd?.[Symbol.asyncDispose]();
-          // What is still asked for ends with the HTTP server.
+          // Requests in flight end with the HTTP server.
           service?.close();
         };
       },

@@ -36,7 +36,7 @@ export function newProgram(): Command {
   return appProgram({ name: 'kvs', description, version: manifest.version, help: HELP });
 }
 
-/** The commands that ask nodes, and need nothing of what a node is made of. */
+/** The client commands. They load no server code. */
 export function clientCommands(): Command[] {
   return [
     ...dataCommands(),

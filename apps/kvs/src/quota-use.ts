@@ -7,14 +7,14 @@ const FULL_PART = 1 / 100;
 const FULL_BYTES = 2 * 2 ** 20;
 /** With a small quota, that part is less than an ordinary put. So a store is full too if such a put does not fit. */
 const SMALL_PUT_BYTES = 8 * 2 ** 10;
-/** Parts of the quota from which a store is nearly full, and below which that is logged anew. */
+/** The parts of the quota at which a store is nearly full, and below which that warning is re-armed. */
 const NEARLY_FULL_AT = 0.8;
 const REARM_AT = 0.7;
 
 /** A quota and its use on one node, in bytes. */
 export interface QuotaUse {
   readonly quota: number;
-  /** By keys, values, leases and history. */
+  /** The bytes of keys, values, leases and history. */
   readonly used: number;
   /** The part of `used` that is history. */
   readonly history: number;
@@ -46,7 +46,7 @@ export function isFull(use: QuotaUse): boolean {
   return availableBytes(use) < Math.max(least, Math.min(use.quota * FULL_PART, FULL_BYTES));
 }
 
-/** What an operator should know; undefined if there is enough room. */
+/** A warning for the operator; undefined if there is enough free space. */
 export function quotaProblem(use: QuotaUse): string | undefined {
   const needed = neededBytes(use);
   if (needed < use.quota * NEARLY_FULL_AT && !isFull(use)) return undefined;

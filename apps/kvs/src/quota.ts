@@ -10,15 +10,15 @@ import { ATTACHMENT_BYTES, LEASE_BYTES } from './state/leases.js';
 import { KEY_BYTES } from './state/store.js';
 
 /**
- * Keys, values and their past lie outside of the heap of JavaScript, but for this part of them at most: the worst are values of little more than
- * a kilobyte, each of which has an object.
+ * The largest part of keys, values and history that is on the JavaScript heap. The worst case is values of just over a
+ * kilobyte, each of which has its own object.
  */
 const HEAP_SHARE = 1 / 6;
-/** What the state may take of the heap. The rest is for the node itself, and for what the garbage collector has not looked at yet. */
+/** The part of the heap that the state may use. The remainder is for the node itself, and for uncollected garbage. */
 const HEAP_PART = 1 / 2;
-/** What leases may take of it: they lie there as a whole. */
+/** The part of the heap that leases may use. They are entirely on the heap. */
 const LEASES_PART = 1 / 4;
-/** A command that was let in counts for one to two such times, unless it is applied before (milliseconds). */
+/** An admitted command that is not applied keeps its reservation for one to two such periods. */
 const PROMISE_MS = 10_000;
 
 /** What Node.js and the program take with an empty store. */
@@ -33,7 +33,7 @@ const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
 
 /** What the machine or container has, in bytes. */
 function allowedMemory(): number {
-  // Systems without such a limit say 0, or more than there is.
+  // Systems without a limit report 0, or more than the total memory.
   const allowed = process.constrainedMemory();
   return Math.min(totalmem(), allowed > 0 ? allowed : Infinity);
 }
@@ -60,19 +60,19 @@ export function defaultQuotaBytes(): number {
   return Math.floor(Math.min(quotaWithin(allowedMemory()), heapQuotaBytes()));
 }
 
-/** The largest quota for which the heap of this process has room, in bytes. */
+/** The largest quota that fits the heap of this process, in bytes. */
 export function heapQuotaBytes(): number {
   return (getHeapStatistics().heap_size_limit * HEAP_PART) / HEAP_SHARE;
 }
 
-/** What a larger quota needs, for people; undefined where there is room for it. */
+/** A warning if the quota may need a larger heap; otherwise undefined. */
 export function heapWarning(quotaBytes: number): string | undefined {
   if (quotaBytes <= heapQuotaBytes()) return undefined;
   const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_PART / 2 ** 20);
   return `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: start it with NODE_OPTIONS=--max-old-space-size=${needed}`;
 }
 
-/** Memory that a command may add to the state, about, in bytes; 0 where it puts nothing. */
+/** The approximate bytes that a command may add to the state; 0 if it adds no key or lease. */
 export function growthOf(command: Command | Operation): number {
   switch (command.type) {
     case 'put':
@@ -99,29 +99,26 @@ function sumOf(operations: readonly Operation[]): number {
 }
 
 /**
- * Keeps the state of a node from filling its memory. The leader asks it before a command enters the log. What is in
- * the log is applied everywhere, so members may have different quotas, and builds that know none, and still come to
+ * Keeps the state of a node from filling its memory. The leader checks it before a command enters the log. Every
+ * replica applies all commands of the log, so members with different quotas, or with builds without one, still reach
  * the same state.
  */
 export class Quota {
-  /** What is on its way into the log does not count: other bounds keep that small. */
+  /** The quota. The payloads of commands in flight do not count: other limits keep them small. */
   readonly bytes: number;
   readonly #makeRoom: (missing: number) => boolean;
-  /**
-   * What commands may add that were let in and are not applied: since the last turn of `PROMISE_MS`, and in the one
-   * before.
-   */
+  /** The growth of commands that are admitted but not applied, in the current period and in the previous one. */
   #promised = 0;
   #promisedBefore = 0;
   #turnAt = 0;
 
-  /** @param makeRoom frees so many bytes, and says whether it could. */
+  /** @param makeRoom Tries to free so many bytes, and returns whether it could. */
   constructor(bytes: number, makeRoom: (missing: number) => boolean) {
     this.bytes = bytes;
     this.#makeRoom = makeRoom;
   }
 
-  /** @throws {AppError} of code `QUOTA_EXCEEDED` where there are as many leases as the heap has room for. */
+  /** @throws {AppError} with the code `QUOTA_EXCEEDED` if the heap cannot hold another lease. */
   letInLease(leases: number): void {
     const limit = getHeapStatistics().heap_size_limit * LEASES_PART;
     if ((leases + 1) * LEASE_BYTES <= limit) return;
@@ -132,8 +129,8 @@ export class Quota {
   }
 
   /**
-   * @param used is what the state takes now, in bytes.
-   * @throws {AppError} of code `QUOTA_EXCEEDED` where the command puts something and there is no room for it.
+   * @param used The current size of the state, in bytes.
+   * @throws {AppError} with the code `QUOTA_EXCEEDED` if the growth of the command does not fit the quota.
    */
   letIn(command: Command, used: number): void {
     const growth = growthOf(command);
@@ -143,14 +140,14 @@ export class Quota {
     if (missing > 0 && !this.#makeRoom(missing)) {
       throw new AppError(
         QUOTA_EXCEEDED,
-        `the keys, their values and their past take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
+        `the keys, their values and their history take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
           'delete keys and compact, or give all nodes more memory and a larger --quota-bytes',
       );
     }
     this.#promised += growth;
   }
 
-  /** Some that were let in never come: a write may fail. So nothing counts for long. */
+  /** Expires old reservations: a write may fail after it is admitted, and is then never applied. */
   #turn(): void {
     const now = performance.now();
     if (now - this.#turnAt < PROMISE_MS) return;
@@ -159,7 +156,7 @@ export class Quota {
     this.#turnAt = now;
   }
 
-  /** A command has been applied, whoever has let it in. */
+  /** Releases the reservation for an applied command, whichever leader admitted it. */
   applied(command: Command): void {
     if (this.#promised + this.#promisedBefore === 0) return;
     const growth = growthOf(command);

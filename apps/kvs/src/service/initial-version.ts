@@ -2,7 +2,7 @@ import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
 import { CHECKPOINTS_SINCE, USERS_SINCE } from '../state/commands-since.js';
 import type { StoreSite } from './site.js';
 
-/** Between two checks of whether all members are connected. */
+/** The interval between checks of whether all members are connected. */
 const INTERVAL_MS = 100;
 
 /**

@@ -26,7 +26,7 @@ export interface KvsServiceOptions extends HistoryOptions {
 
 export interface KvsServiceHost {
   readonly events: Events<HostEvents>;
-  /** With the app of each. */
+  /** The groups of the node, each with its app. */
   readonly stores: readonly { readonly group: ServedGroup; readonly app: KvsApp }[];
   readonly clock?: Clock;
 }
@@ -38,8 +38,8 @@ interface Served {
 }
 
 /**
- * What a node does for its stores beside their state machines, while it leads them: it keeps leases, gives up the past
- * in time, and raises the cluster version when that is needed.
+ * The work of a leader outside the state machines of its stores: it expires leases, compacts history, and raises the
+ * cluster version on demand.
  */
 export class KvsService implements Disposable {
   readonly mounted: MountedService;
@@ -80,7 +80,7 @@ export class KvsService implements Disposable {
     store?.history.stateChanged();
   }
 
-  /** Nothing expires here any more. Idempotent. */
+  /** Stops all timers, so this node expires no more leases. Idempotent. */
   close(): void {
     for (const end of this.#ends.splice(0)) end();
     for (const { leases, history, version } of this.#stores.values()) {

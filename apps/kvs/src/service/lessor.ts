@@ -2,14 +2,14 @@ import { decodeNamedLeases, encodeLeaseTimes, encodeTtls, LESSOR_METHODS, LESSOR
 import { DEFAULT_GROUP, type GroupId, InvalidArgumentError, type MountedService } from '@lolraft/raft-core';
 import type { StoreLeases } from './store-leases.js';
 
-/** Has the leases of a group answer what is asked about these ids. @throws {GroupNotFoundError} */
+/** Runs a request for these lease ids on the leases of a group. @throws {GroupNotFoundError} */
 export type AskLeases = (
   group: GroupId,
   ask: (leases: StoreLeases) => Promise<Uint8Array>,
   ids: readonly number[],
 ) => Promise<Uint8Array>;
 
-/** The service that renews leases and says how long they live. */
+/** The service that renews leases and reports their remaining time. */
 export function lessorService(askLeases: AskLeases): MountedService {
   const method = (
     name: keyof typeof LESSOR_METHODS,

@@ -1,15 +1,15 @@
 import { ChangeInProgressError, type Clock, ClusterVersionError, type RaftError } from '@lolraft/raft-core';
 import type { ServedGroup } from './site.js';
 
-/** A member that has just started may not have met the leader yet. */
+/** How long to retry: a member that has just started may not be connected to the leader yet. */
 const PATIENCE_MS = 1_000;
 const PAUSE_MS = 50;
-/** So long a failure is told, before it is tried again. */
+/** How long a failure is cached before the next attempt. */
 const MEMORY_MS = 1_000;
 
 /**
- * Raises the cluster version once somebody asks for what needs it, and every member's build knows it. So a new feature
- * works from its first use on, and there is a way back as long as nobody uses it.
+ * Raises the cluster version when a command first needs it, if every member's build supports it. So a new feature
+ * works from its first use, and a downgrade stays possible until then.
  */
 export class NeededVersion {
   readonly #group: ServedGroup;
@@ -22,7 +22,7 @@ export class NeededVersion {
     this.#clock = clock;
   }
 
-  /** Why a command has to wait, which needs a higher version than there is: it is being raised, or cannot be. */
+  /** Starts to raise the version. @returns the error for the command: the raise is in progress, or has failed. */
   refusal(version: number): RaftError {
     const now = this.#clock.now();
     if (this.#failure !== undefined && now - this.#failure.at < MEMORY_MS) return this.#failure.error;

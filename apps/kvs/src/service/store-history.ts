@@ -4,21 +4,21 @@ import { EntryKind, type Timer } from '@lolraft/raft-core';
 import { CHANGE_BYTES } from '../state/history.js';
 import type { StoreSite } from './site.js';
 
-/** The past of a new store takes at most this part of the quota, so that there is always room for keys. */
+/** The history of a new store takes at most this part of the quota, which leaves space for keys. */
 const HISTORY_SHARE = 1 / 4;
-/** A revision is given up after its time, and before this much more of it is over. */
+/** The interval of compaction by age, as a part of `historyTime`. */
 const LATENESS = 1 / 10;
 const MIN_INTERVAL_MS = 100;
 const MAX_INTERVAL_MS = 60_000;
 
 export interface HistoryOptions {
-  /** Milliseconds for which the past is kept at least, however many revisions that are; undefined: for ever. */
+  /** History older than this is compacted (milliseconds). Default: no compaction by age. */
   readonly historyTime?: number | undefined;
-  /** Memory that the store may take, in bytes, by which a new one is told what to keep; undefined: it is not told. */
+  /** The store's quota in bytes, which sets the retention of a new store. Default: the retention is not set. */
   readonly quotaBytes?: number | undefined;
 }
 
-/** What a new store keeps of its past: up to a million revisions. Earlier builds know no more. */
+/** The retention of a new store: up to a million revisions, the most that earlier builds support. */
 export function newRetention(quotaBytes: number): Retention {
   return { revisions: MAX_RETENTION_REVISIONS, bytes: Math.floor(quotaBytes * HISTORY_SHARE) };
 }
@@ -37,15 +37,15 @@ interface Compaction {
 }
 
 /**
- * What a leader does about the past of its store. It decides by its own clock, and the log has only the decision: so all
- * members give up the same revisions.
+ * Compacts the history of a store while this node leads. The leader decides by its own clock, and the log has only the
+ * decision, so all members compact the same revisions.
  */
 export class StoreHistory {
   readonly #site: StoreSite;
   readonly #options: HistoryOptions;
   #term: number | undefined;
   #timer: Timer | undefined;
-  /** Of this leadership, the oldest first: what was before it is as old as its beginning. */
+  /** The marks of this leader term, oldest first. Earlier revisions count as written at the first mark. */
   #marks: Mark[] = [];
   /** The oldest first. */
   #compactions: Compaction[] = [];
@@ -55,7 +55,7 @@ export class StoreHistory {
     this.#options = options;
   }
 
-  /** Told of each change of role, term or leader. */
+  /** Called at each change of role, term or leader. */
   stateChanged(): void {
     const { term } = this.#site.leadership;
     if (term === this.#term) return;
@@ -69,8 +69,8 @@ export class StoreHistory {
   }
 
   /**
-   * Whether nothing was ever asked of the store. What it keeps is then its first command: so it is there, or the store is
-   * still new, whoever leads next. Stores that earlier builds have founded stay as they are.
+   * Whether the log has never had a command. The retention then becomes the first command, so the next leader finds
+   * either the retention or a store that is still new. Stores that earlier builds bootstrapped are not changed.
    */
   get #isNew(): boolean {
     const { log } = this.#site.group.consensusState;
@@ -90,7 +90,7 @@ export class StoreHistory {
     });
   }
 
-  /** @param before which moment everything may go. */
+  /** Records the current revision, and compacts the revisions that are older than the time `before`. */
   #giveUp(before: number): void {
     const { store } = this.#site.app;
     if (store.revision !== this.#marks.at(-1)?.revision)
@@ -136,24 +136,24 @@ export class StoreHistory {
     return bytes;
   }
 
-  /** Gives up all of the past. @throws {NotLeaderError} where this node does not lead. */
+  /** Compacts all history. @throws {NotLeaderError} if this node does not lead. */
   async compact(): Promise<void> {
     const { app, group, leadership } = this.#site;
-    // It then has all that was answered before.
+    // After this, the store has all acknowledged writes.
     await leadership.confirm();
     const { revision, compactRevision } = app.store;
     if (revision > compactRevision)
       await group.write(app.ownCommand({ type: 'compact', revision }), { acknowledge: 'apply' }, NOT_PASSED_ON);
   }
 
-  /** Sets how much past is kept from now on. @throws {NotLeaderError} as `compact`. */
+  /** Sets how much history is kept from now on. @throws {NotLeaderError} as `compact`. */
   async retain(retention: Retention): Promise<void> {
     const { app, group } = this.#site;
     const payload = app.ownCommand({ type: 'setRetention', ...retention });
     await group.write(payload, { acknowledge: 'apply' }, NOT_PASSED_ON);
   }
 
-  /** Never rejects: what fails is decided anew, by this leader or the next one. */
+  /** Never rejects: after a failure, this leader or the next one decides again. */
   async #write(command: Command, acknowledge: 'commit' | 'apply' = 'commit'): Promise<void> {
     const payload = this.#site.app.ownCommand(command);
     await this.#site.group.write(payload, { acknowledge }, NOT_PASSED_ON).catch(() => undefined);

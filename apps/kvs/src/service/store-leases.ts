@@ -48,7 +48,7 @@ export class StoreLeases implements LeaseListener {
     const command = this.#site.app.ownCommand(request);
     const { value } = await this.#site.group.write(command, { acknowledge: 'apply' }, NOT_PASSED_ON);
     const response = value ?? new Uint8Array();
-    // The log has decided: some of the leases have moved, and the keeper goes on with the others.
+    // Some of the leases have moved to another shard. The keeper continues with the others.
     if (isNotHere(response)) return;
     if (decodeUserAnswer(response) !== undefined || decodeResponse(response).result.type === 'failure')
       throw new UnavailableError(`users were changed while a ${request.type} was written: try again`, 'not_applied');
@@ -59,7 +59,7 @@ export class StoreLeases implements LeaseListener {
     return this.#keeper.checkpoint();
   }
 
-  /** Told of each change of role, term or leader. */
+  /** Called at each change of role, term or leader. */
   stateChanged(): void {
     this.#keeper.stateChanged();
   }
@@ -78,8 +78,9 @@ export class StoreLeases implements LeaseListener {
 
   /**
    * Renews leases.
-   * @returns of each how long it lives at least from before the request was sent, in milliseconds; 0: there is none.
-   * @throws {NotLeaderError} where this node does not lead, or cannot be sure of it.
+   * @returns each lease's minimum lifetime in milliseconds, counted from when the request was sent; 0 if the lease
+   * does not exist.
+   * @throws {NotLeaderError} if this node does not lead, or cannot confirm that it does.
    */
   async keepAlive(ids: readonly number[]): Promise<readonly number[]> {
     checkCount(ids);
@@ -87,7 +88,7 @@ export class StoreLeases implements LeaseListener {
   }
 
   /**
-   * How long leases still live if nobody renews them; undefined: there is none.
+   * The remaining time of each lease without a renewal; undefined if the lease does not exist.
    * @throws {NotLeaderError} as `keepAlive`.
    */
   async timeToLive(ids: readonly number[]): Promise<readonly (LeaseTime | undefined)[]> {

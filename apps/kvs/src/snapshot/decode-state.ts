@@ -4,13 +4,13 @@ import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
 import { type RecordSink, StateBuilder } from './state-builder.js';
 
-/** Between two looks at the clock: some thousand items. */
+/** The bytes between two checks of the time slice: a few thousand items. */
 const STEP_BYTES = 64 * 1024;
 
 /**
- * Builds a store from the bytes of a state (see `format.ts`), in slices. Ends well only where they are whole and make sense.
- * @throws {CorruptionError} on damage.
- * @throws {UnknownEntryError} where a newer build wrote them.
+ * Builds a store from an encoded state (see `format.ts`), in slices.
+ * @throws {CorruptionError} if the state is incomplete or inconsistent.
+ * @throws {UnknownEntryError} if a newer build wrote it.
  */
 export function decodeState(source: AsyncIterable<Uint8Array>): Promise<Store> {
   return build(source, new StateBuilder());
@@ -53,7 +53,7 @@ async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): 
   return builder.finish(items.left, slices);
 }
 
-/** No version of a state: a snapshot of a shard begins so, with what the shard serves. */
+/** The first byte of a shard's snapshot, which begins with the shard's ranges. It is not a state version. */
 const SHARD = 0xff;
 
 function checkVersion(version: number): void {

@@ -24,16 +24,16 @@ import { ItemWriter } from './item-writer.js';
 /** The keys of a state, in order. */
 export interface Records {
   readonly size: number;
-  /** Of the keys and their values. */
+  /** The size of the keys and their values. */
   readonly bytes: number;
   walk(): Pick<Walk, 'next'>;
 }
 
 /**
- * The bytes of a state (see `format.ts`) in pieces of at most 64 KiB, each made when it is asked for and valid until
- * the next one is. The store must not change meanwhile: give a clone.
- * @param given sums up these bytes alone, from the first one on.
- * @param records in place of the keys of a store that has no history.
+ * Encodes a state (see `format.ts`) lazily, in pieces of at most 64 KiB. Each piece is valid until the iterator
+ * advances. The store must not change meanwhile: pass a clone.
+ * @param given The consumer's running checksum of exactly these bytes.
+ * @param records Replace the keys of a store that has no history.
  */
 export function* encodeState(
   store: Store,
@@ -53,7 +53,7 @@ export function* encodeState(
       items.varint(store.users.roles.size);
       items.varint(store.users.users.size);
     }
-    // A store that was put together of shards has as many guards as they had, and has never moved a key.
+    // A store that was merged from shards has all their guards, but has never moved a key.
     const leastMoveRevision = store.guards.size > MAX_GUARDS ? 1 : 0;
     if (version >= MOVED_STATE_VERSION) items.varint(Math.max(store.moveRevision, leastMoveRevision));
     for (const section of sections) items.varint(section.count(store.leases));
@@ -95,7 +95,7 @@ export function* encodeState(
 
 // These two loops take nearly all the time. They are plain functions, because a loop in a generator is slower.
 
-/** Writes `first` and those behind it while there is room. @returns the next one that is to be written. */
+/** Writes records from `first` on until the buffer is full. @returns the first record that is not written. */
 function writeRecords(items: ItemWriter, walk: Pick<Walk, 'next'>, first: Version | undefined): Version | undefined {
   let found = first;
   for (; found !== undefined && items.hasRoom(found.size); found = walk.next()) {
@@ -121,7 +121,7 @@ function writeChanges(items: ItemWriter, history: History, first: number): numbe
   }
 }
 
-/** The oldest one that has room for the state: what older builds can read, they are given. */
+/** The oldest format version that can represent the state, so that older builds can read it if possible. */
 function versionOf({ leases, retention, guards, users, moveRevision }: Store): number {
   if (LEASE_SECTIONS.some((section) => section.count(leases) > 0)) return SECTIONS_STATE_VERSION;
   if (hasBcryptHash(users)) return SECTIONS_STATE_VERSION;

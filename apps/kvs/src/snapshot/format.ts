@@ -2,65 +2,65 @@ import { MAX_KEY_BYTES } from '@lolraft/kvs-client';
 import { MAX_ENTRY_BYTES } from '@lolraft/raft-core';
 
 /**
- * The state as bytes: what the app gives to a snapshot, version 1.
+ * The encoding of the state in a snapshot, version 1.
  *
- * First one byte, the version; then items, each behind its length as a 32-bit little-endian number:
+ * The first byte is the version. Items follow, each after its length (32 bits, little-endian):
  *
- * | item | holds |
- * |---|---|
- * | head, 1 | revision, compactRevision, retention.revisions, retention.bytes, keys, bytes, changes, history bytes |
- * | record, one for each key, in the order of keys | length of the key, key, createRevision, modRevision, version, lease, and the value: the rest |
- * | change, one for each of the history, the oldest first | revision, and what was there before: 1 and a record; or 0 and a key, where there was nothing |
- * | end, 1 | CRC-32C of everything before this item, 32 bits, little endian |
+ * - The head: revision, compactRevision, retention.revisions, retention.bytes, keys, bytes, changes, history bytes.
+ * - A record for each key, in key order: key length, key, createRevision, modRevision, version, lease, and the value,
+ *   which fills the item.
+ * - Each change of the history, oldest first: its revision; then 1 and the record that it replaced, or 0 and the key
+ *   if the key did not exist.
+ * - The end: the CRC-32C of everything before this item (32 bits, little-endian).
  *
- * All other numbers are base-128 varints as in Protocol Buffers, in their shortest form. What a change has made of its key is not
- * written: it is what the key's next change has replaced, or what the key is now.
+ * All other numbers are base-128 varints as in Protocol Buffers, in their shortest form. The result of a change is not
+ * written: it is the record that the key's next change replaced, or the key's current record.
  *
- * The bytes follow from the state alone: members that have the same one, whatever led there, write the same bytes.
+ * The encoding is deterministic: members with the same state write the same bytes, however they reached it.
  */
 export const STATE_VERSION = 1;
 
 /**
- * The same with guards: behind the head one more item, the number of them; behind the changes one for each, in the order of names: length of the
- * name in UTF-8, name, and the newest token that was seen. A state without guards is written in version 1, which builds before guards read too.
+ * Adds guards. An item of counts follows the head, with the number of guards. After the changes, each guard has an
+ * item, in name order: the length of its UTF-8 name, the name, and the newest token. A state without guards is written
+ * in version 1, which older builds can read.
  */
 export const GUARDED_STATE_VERSION = 2;
 
 /**
- * The same for a state that has leases, or keeps more revisions than earlier versions can: behind the head one more item, the number of guards and that
- * of leases; behind it one for each lease, in the order of ids: id, time to live in milliseconds, and log index of its grant; behind the changes the
- * guards as in version 2. Which keys are attached to a lease, their records say.
+ * Adds leases, and a retention of more revisions than earlier versions allow. The counts are those of guards and of
+ * leases. After the counts, each lease has an item, in id order: id, TTL in milliseconds, and the log index of its
+ * grant. The records say which keys are attached to a lease.
  */
 export const LEASED_STATE_VERSION = 3;
 
 /**
- * The same for a state that has, or had, etcd's users or roles: the item behind the head has two more numbers, that of roles and that of users; behind
- * the guards there is one item for all of them, and one for each role and for each user, in the order of names:
+ * For a state that has or had etcd's users or roles. The counts also have the numbers of roles and of users. These
+ * items follow the guards:
  *
- * | item | holds |
- * |---|---|
- * | users, 1 | revision of users and roles, and the secret; empty if they are not enabled |
- * | role | name, and each permission: 1 for reading, 2 for writing, 3 for both; key, and end of the range |
- * | user | name, revision of its password, 1 and the hash of the password, or 0 for a user without passwords, and the names of its roles |
+ * - One item with the revision of users and roles, and the secret, which is empty if users are not enabled.
+ * - Each role, in name order: its name, and for each permission the access (1 read, 2 write, 3 both), the key, and the
+ *   end of the range.
+ * - Each user, in name order: its name; the revision of its password; 1 and the password hash, or 0 for a user without
+ *   a password; and the names of its roles.
  *
- * Texts are in UTF-8 behind their lengths.
+ * Strings are UTF-8, each after its length.
  */
 export const USERS_STATE_VERSION = 4;
 
 /**
- * The same for a shard that has given keys to others, or has got some: the item behind the head has one more number, the revision at which it did so last.
- * Before it, a change may be one of these moves: its first number is then higher by 2 than that of another change. Revisions may be left out, and
- * a key may have come with revisions that the history does not lead to. It may also be attached to a lease that another shard decides about.
+ * For a shard that has moved keys in or out. The counts also have the revision of the last move. A change up to that
+ * revision may be a move: its flag, 0 or 1, is then higher by 2. Revisions may be skipped, and a moved key may have
+ * revisions that the history does not explain. It may also be attached to a lease of another shard.
  */
 export const MOVED_STATE_VERSION = 5;
 
-/** The same for a shard that has more guards than a store lets in, since some have come with keys. */
+/** For a shard with more guards than a store accepts, since guards move with their keys. */
 export const CROWDED_STATE_VERSION = 6;
 
 /**
- * The same for a state that has items of `LEASE_SECTIONS`. The item behind the head ends with the number of items of
- * each section, and the sections follow the users. The revision of the last move is 0 if there was none.
- * A state with a password hash of bcrypt has this version too.
+ * For a state that has items of `LEASE_SECTIONS`, or a bcrypt password hash. The counts end with the number of items
+ * of each section, and the sections follow the users. The revision of the last move is 0 if there was none.
  */
 export const SECTIONS_STATE_VERSION = 7;
 
@@ -74,10 +74,10 @@ export interface Head {
   readonly retentionRevisions: number;
   readonly retentionBytes: number;
   readonly keys: number;
-  /** Of the keys and their values. */
+  /** The size of the keys and their values. */
   readonly bytes: number;
   readonly changes: number;
-  /** As retention counts them. */
+  /** The size of the history, as retention counts it. */
   readonly historyBytes: number;
 }
 

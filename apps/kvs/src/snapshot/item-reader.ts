@@ -13,7 +13,7 @@ function malformed(why: string): Error {
   return new CorruptionError(`an item of the state does not decode: ${why}`);
 }
 
-/** Reads the fields of one item after the other. All that it throws is `CorruptionError`. */
+/** Reads the fields of successive items. It throws only `CorruptionError`. */
 export class ItemReader extends ByteReader {
   #source: Uint8Array = NOTHING;
 
@@ -31,8 +31,8 @@ export class ItemReader extends ByteReader {
   }
 
   /**
-   * A record, which is the rest of the item; or only a key that is not there. Nothing has made it yet.
-   * Valid until the next version is encoded.
+   * Reads a record, which fills the item; or only the key, if `exists` is false. The result has the change number 0,
+   * and is valid until the next version is encoded.
    */
   version(exists: boolean): Version {
     const from = this.position;

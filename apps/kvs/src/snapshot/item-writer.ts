@@ -3,37 +3,37 @@ import { crc32c, type GivenBytes } from '@lolraft/raft-core';
 import { copyInto, writeVarint } from '../state/bytes.js';
 import type { Version } from '../state/version.js';
 
-/** Room for an item around the key and value that it holds. */
+/** The maximum size of an item without its key and value. */
 const ITEM_ROOM = 256;
 
-/** Collects whole items until they are worth a piece. */
+/** Buffers complete items, and yields them in pieces. */
 export class ItemWriter {
   #buffer = Buffer.allocUnsafe(PIECE_BYTES);
-  /** End of what is written. */
+  /** The write offset. */
   #at = 0;
-  /** Where the item begins that is being written. */
+  /** The offset of the current item. */
   #start = 0;
   #checksum = 0;
   readonly #given: GivenBytes | undefined;
 
-  /** @param given sums up all that `pieces` gives. Without it, the writer does so. */
+  /** @param given The consumer's running checksum of the pieces. Without it, the writer computes the checksum. */
   constructor(given?: GivenBytes) {
     this.#given = given;
   }
 
-  /** Of all that `pieces` has given. */
+  /** The checksum of all pieces so far. */
   get checksum(): number {
     return this.#given?.checksum ?? this.#checksum;
   }
 
-  /** Whether an item with so much of key and value has its place without `pieces` being called first. */
+  /** Whether an item with so many bytes of key and value fits without a flush. */
   hasRoom(content: number): boolean {
     return this.#at + content + ITEM_ROOM <= this.#buffer.length;
   }
 
   /**
-   * Gives everything that is written, and makes room for an item of this size. Each piece is valid until the next one
-   * is asked for.
+   * Yields the buffered bytes, and makes space for an item of this size. Each piece is valid until the iterator
+   * advances.
    */
   *pieces(content = 0): Generator<Uint8Array, void, undefined> {
     for (let at = 0; at < this.#at; at += PIECE_BYTES) {
@@ -64,7 +64,7 @@ export class ItemWriter {
     this.#at = this.#buffer.writeUInt32LE(value, this.#at);
   }
 
-  /** @param value is a safe integer that is not negative. */
+  /** @param value A non-negative safe integer. */
   varint(value: number): void {
     this.#at = writeVarint(this.#buffer, this.#at, value);
   }
@@ -74,7 +74,7 @@ export class ItemWriter {
     this.#at += this.#buffer.write(key, this.#at, 'latin1');
   }
 
-  /** As it lies in memory; of a key that is not there only its name. */
+  /** Copies a record from memory. For a key that does not exist, that is only the key. */
   record({ bytes, start, recordEnd }: Version): void {
     copyInto(this.#buffer, this.#at, bytes, start, recordEnd);
     this.#at += recordEnd - start;

@@ -1,16 +1,16 @@
-/** Secret numbers that nobody who chooses keys can know, so that they cannot make all of them fall on one place. */
+/** A secret seed, so that a client cannot choose keys that all collide. */
 export type HashSeed = Int32Array;
 
 export function newHashSeed(): HashSeed {
   return crypto.getRandomValues(new Int32Array(2));
 }
 
-/** Rounds at the end (SipHash, Aumasson and Bernstein 2012, section 2). */
+/** The finalization rounds (SipHash, Aumasson and Bernstein 2012, section 2). */
 const FINAL_ROUNDS = 3;
 
 /**
- * HalfSipHash-1-3 with 32 bits: SipHash for short keys in a language that computes with 32 bits. As its authors say, it is good for tables, not for
- * signatures.
+ * HalfSipHash-1-3 with a 32-bit result: the variant of SipHash for 32-bit arithmetic. Its authors recommend it for
+ * hash tables, not for signatures.
  */
 export function hashOf(bytes: Uint8Array, seed: HashSeed, start = 0, length = bytes.length - start): number {
   const k0 = seed[0] as number;
@@ -19,7 +19,7 @@ export function hashOf(bytes: Uint8Array, seed: HashSeed, start = 0, length = by
   let v1 = k1;
   let v2 = 0x6c796765 ^ k0;
   let v3 = 0x74656462 ^ k1;
-  // All whole words, the rest with the length, then rounds without any.
+  // First the complete words, then the remaining bytes with the length, then the finalization rounds.
   const whole = length & ~3;
   for (let at = 0; at <= whole + 4 * FINAL_ROUNDS; at += 4) {
     let m = 0;

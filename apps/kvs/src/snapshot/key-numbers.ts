@@ -4,25 +4,25 @@ import { hashOf, type HashSeed, newHashSeed } from './key-hash.js';
 const FIRST_PLACES = 1_024;
 
 /**
- * A number for each of many keys: a hash table that has numbers only. The keys themselves are elsewhere, where their numbers lead. So a million of them
- * take 16 MB, and the garbage collector has nothing to look at.
+ * A hash table from keys to numbers that stores no keys: the caller finds a key by its number. So a million entries
+ * take 16 MB, and cost the garbage collector nothing.
  */
 export class KeyNumbers {
   readonly #isOf: (number: number, key: Version) => boolean;
   readonly #seed: HashSeed = newHashSeed();
-  /** For each place the hash of a key and its number, beside each other in memory; the number is 0 if the place is free. */
+  /** Each slot has the hash of a key, followed by its number. The number of a free slot is 0. */
   #slots = new Int32Array(2 * FIRST_PLACES);
   #size = 0;
   #hash = 0;
-  /** Of the number that was sought last. */
+  /** The index of the number that `seek` found last. */
   #at = 1;
 
-  /** @param isOf says whether a number that was set belongs to a key. */
+  /** @param isOf Returns whether a stored number belongs to a key. */
   constructor(isOf: (number: number, key: Version) => boolean) {
     this.#isOf = isOf;
   }
 
-  /** Looks for the key of a version, which `set` is about until the next call. @returns its number; 0 if it has none. */
+  /** Finds the slot for the key of a version, which `set` then writes. @returns its number; 0 if it has none. */
   seek(key: Version): number {
     const slots = this.#slots;
     const mask = slots.length - 1;
@@ -37,12 +37,12 @@ export class KeyNumbers {
     return slots[at] as number;
   }
 
-  /** @param number has 32 bits, and is not 0. */
+  /** @param number A 32-bit integer other than 0. */
   set(number: number): void {
     const isNew = this.#slots[this.#at] === 0;
     this.#slots[this.#at - 1] = this.#hash;
     this.#slots[this.#at] = number;
-    // Half of the places stay free.
+    // Half of the slots stay free.
     if (isNew && 4 * ++this.#size > this.#slots.length) this.#grow();
   }
 
