@@ -3,28 +3,28 @@ const MAX_VARINT_BYTES = 8;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Reads fields from bytes that may be damaged. It accepts only the one correct form of each field. */
+/** Reads fields from bytes that may be corrupt. Accepts only the canonical encoding of each field. */
 export class ByteReader {
   #bytes: Uint8Array;
   readonly #malformed: (why: string) => Error;
   #at = 0;
   #end: number;
 
-  /** @param malformed makes the error to throw if the bytes are wrong. */
+  /** @param malformed Creates the error to throw for invalid bytes. */
   constructor(bytes: Uint8Array, malformed: (why: string) => Error) {
     this.#bytes = bytes;
     this.#end = bytes.length;
     this.#malformed = malformed;
   }
 
-  /** Reads `bytes[start, end)` from now on. For millions of items, that is much faster than a view and a reader for each. */
+  /** Switches to `bytes[start, end)`. For millions of items, this is much faster than a view and a reader per item. */
   moveTo(bytes: Uint8Array, start: number, end: number): void {
     this.#bytes = bytes;
     this.#at = start;
     this.#end = end;
   }
 
-  /** Where the next field begins in the array that is read. */
+  /** The offset of the next field in the underlying array. */
   get position(): number {
     return this.#at;
   }
@@ -59,7 +59,7 @@ export class ByteReader {
         unit *= 0x80;
         continue;
       }
-      // The shortest form only, so that a value has one form.
+      // Accept only the shortest encoding, so that each value has exactly one.
       if (!Number.isSafeInteger(value) || byte === 0) break;
       return value;
     }
@@ -77,7 +77,7 @@ export class ByteReader {
     return this.raw(this.#end - this.#at);
   }
 
-  /** Passes over so many bytes, or over all that remain. @returns how many there are. */
+  /** Skips `length` bytes, by default all that remain. @returns the number of bytes skipped. */
   skip(length = this.#end - this.#at): number {
     if (this.#at + length > this.#end) this.fail('it is cut short');
     this.#at += length;

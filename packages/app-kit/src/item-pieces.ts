@@ -1,7 +1,7 @@
 import { crc32c } from '@lolraft/raft-core';
 import { LENGTH_BYTES } from './item-splitter.js';
 
-/** Size of the largest piece in bytes. Few are much smaller. */
+/** The maximum size of a piece. Most pieces are close to it. */
 export const PIECE_BYTES = 64 * 1024;
 
 /**

@@ -1,33 +1,33 @@
 import { CorruptionError, crc32c } from '@lolraft/raft-core';
 
-/** Bytes of the length that comes before each item. */
+/** The size of the length prefix of each item. */
 export const LENGTH_BYTES = 4;
 
 const NOTHING = new Uint8Array(0);
 
-/** Finds the items in a stream whose pieces may be cut anywhere. It holds at most one unfinished item. */
+/** Splits a byte stream, chunked at arbitrary offsets, into items. Buffers at most one incomplete item. */
 export class ItemSplitter {
   #waiting: Uint8Array[] = [];
   #held = 0;
-  /** With how many bytes there is more to be found than there was. */
+  /** The number of buffered bytes needed to make progress. */
   #needed: number;
   #started = false;
-  /** Where the items are that `add` is finding. */
+  /** The buffer being parsed. */
   #bytes: Uint8Array = NOTHING;
   #view: DataView | undefined;
-  /** Where the next item begins. */
+  /** The offset of the next item. */
   #at = 0;
-  /** Where the last item begins that was returned; behind the last one once all are. */
+  /** The offset of the last item returned, or its end once no complete item remains. */
   #last = 0;
-  /** Of all before `#summed`. */
+  /** The checksum of all bytes before `#summed`. */
   #checksum = 0;
   #summed = 0;
   readonly #checkVersion: (version: number) => void;
   readonly #maxItemBytes: number;
 
   /**
-   * @param checkVersion gets the first byte, and throws if it does not know this version.
-   * @param maxItemBytes limits the memory: a longer item counts as damage.
+   * @param checkVersion Receives the first byte, and throws if the version is unknown.
+   * @param maxItemBytes Bounds memory use: a longer item counts as corruption.
    */
   constructor(checkVersion: (version: number) => void, maxItemBytes: number) {
     this.#checkVersion = checkVersion;
@@ -41,13 +41,13 @@ export class ItemSplitter {
     return this.#checksum;
   }
 
-  /** Only when somebody asks, and once for each piece: item by item it takes much longer. */
+  /** Runs on demand and once per piece. Updating the checksum for each item is much slower. */
   #sumUp(): void {
     this.#checksum = crc32c(this.#bytes, this.#summed, this.#last, this.#checksum);
     this.#summed = this.#last;
   }
 
-  /** Number of bytes that are not part of a whole item yet. */
+  /** The number of buffered bytes that do not form a complete item yet. */
   get left(): number {
     return this.#held;
   }
@@ -70,7 +70,7 @@ export class ItemSplitter {
   #take(piece: Uint8Array): void {
     this.#held += piece.length;
     if (this.#held < this.#needed) {
-      // Copied, because its owner may use it again; a Buffer's own slice() would not.
+      // Copy the piece, because the caller may reuse it. `Buffer.slice` would not copy.
       this.#waiting.push(new Uint8Array(piece));
       return;
     }
@@ -82,7 +82,7 @@ export class ItemSplitter {
     this.#view = new DataView(buffer, byteOffset, length);
   }
 
-  /** Goes to the next item. If it is not whole, keeps what there is of it, and returns false. */
+  /** Advances to the next item. If it is incomplete, buffers its bytes and returns false. */
   #next(): boolean {
     if (this.#view === undefined) return false;
     const bytes = this.#bytes;
@@ -110,7 +110,7 @@ export class ItemSplitter {
     return 1;
   }
 
-  /** How long the item is that begins here, its length included, as far as that is known. */
+  /** The size of the item at `at`, including its length prefix. Only the prefix size if the prefix is incomplete. */
   #neededAt(view: DataView, at: number): number {
     if (at + LENGTH_BYTES > this.#bytes.length) return LENGTH_BYTES;
     const length = view.getUint32(at, true);

@@ -1,14 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Stepwise } from './stepwise.js';
 
-/** After so long in one go, the loop is left to others (milliseconds). */
+/** How long work runs before it yields to the event loop. */
 const SLICE_MS = 10;
-/** To look at the clock costs more than a small step. */
+/** Reading the clock costs more than a small step. */
 const STEPS = 64;
 
 /**
- * Splits long work into slices, so that the event loop stays free: `if (slices.areDue()) await slices.pause();` after
- * each step.
+ * Splits long work into time slices, so that it does not block the event loop. After each step, write `if
+ * (slicer.areDue()) await slicer.pause();`.
  */
 export class Slices {
   #steps = 0;
@@ -20,7 +20,7 @@ export class Slices {
     return this.areOver();
   }
 
-  /** As `areDue`, after a step that is long enough for a look at the clock. */
+  /** Like `areDue`, but always reads the clock. Use it after long steps. */
   areOver(): boolean {
     return performance.now() - this.#begun >= SLICE_MS;
   }
@@ -30,7 +30,7 @@ export class Slices {
     this.#begun = performance.now();
   }
 
-  /** Does all steps, and pauses between them as often as it is due. */
+  /** Runs all steps, yielding to the event loop after each slice. */
   async complete<T>(work: Stepwise<T>): Promise<T> {
     for (;;) {
       const step = work.next();

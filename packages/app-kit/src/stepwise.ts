@@ -9,21 +9,21 @@ export function complete<T>(work: Stepwise<T>): T {
   }
 }
 
-/** Work that is done. */
+/** Wraps a value as work that is already complete. */
 export function* ended<T>(value: T): Stepwise<T> {
   return value;
 }
 
-/** What it costs to visit something, by the bytes that are copied or compared in the same time. */
+/** The cost of visiting one item, as the number of bytes that could be copied or compared in the same time. */
 const VISIT_BYTES = 256;
-/** A step is over when it has cost so much: some tenth of a millisecond. */
+/** The budget of one step: roughly a tenth of a millisecond. */
 const STEP_BYTES = 64 * 1024;
 
-/** Tells stepwise work when to yield: `if (effort.spend(bytes)) yield;` for each thing that it visits. */
+/** Decides when stepwise work should yield. For each item visited, write `if (budget.spend(bytes)) yield;`. */
 export class Effort {
   #spent = 0;
 
-  /** @param bytes that are copied or compared. */
+  /** @param bytes The number of bytes copied or compared. */
   spend(bytes = 0): boolean {
     this.#spent += VISIT_BYTES + bytes;
     if (this.#spent < STEP_BYTES) return false;

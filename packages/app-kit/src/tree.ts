@@ -1,13 +1,13 @@
 import btree from 'sorted-btree';
 
-/** A sorted map. `clone` takes the same short time for every size, and the copies do not see changes of each other. */
+/** A sorted map. `clone` takes constant time, and the copies are independent. */
 export type Tree<K, V> = btree.default<K, V>;
 
 export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
   return new btree.default<K, V>(undefined, compare);
 }
 
-/** What is read of a node of the tree: an inner one has children, and all know how many keys lie below. */
+/** The parts of a B+ tree node used here. Only inner nodes have children. `size` counts the keys in the subtree. */
 interface Node<K> {
   readonly keys: readonly K[];
   readonly children?: readonly Node<K>[];
@@ -33,7 +33,7 @@ export function rank<K, V>(tree: Tree<K, V>, key: K, compare: (a: K, b: K) => nu
   }
 }
 
-/** The key at this place in the order, from 0; undefined if there are not so many. The opposite of `rank`. */
+/** The key at this 0-based position, or undefined if it is out of range. The inverse of `rank`. */
 export function keyAt<K, V>(tree: Tree<K, V>, index: number): K | undefined {
   let node = (tree as unknown as { readonly _root: Node<K> })._root;
   let left = index;

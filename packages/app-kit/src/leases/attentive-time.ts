@@ -1,15 +1,16 @@
 import type { Clock } from '@lolraft/raft-core';
 
 export interface AttentionOptions {
-  /** Milliseconds between two beats. */
+  /** The tick interval, in milliseconds. */
   readonly beat: number;
-  /** A beat that is later than this, in milliseconds, says that the node stood still. */
+  /** A tick that is more than this many milliseconds late counts as a stall. */
   readonly tolerance: number;
 }
 
 /**
- * Time in which this node could hear its clients: the monotonic clock without the times in which the process, or its event loop, stood still. It is
- * found out by a beat that comes late, so it is never ahead of what the clock says, and what was due by it before is due that much later.
+ * Measures the time during which this node could receive client requests: the monotonic clock minus stalls of the
+ * process or its event loop. A late tick reveals a stall. This time is never ahead of the monotonic clock, and each
+ * stall postpones existing deadlines by its duration.
  */
 export class AttentiveTime {
   readonly #clock: Clock;
@@ -24,20 +25,20 @@ export class AttentiveTime {
     this.#lastBeat = clock.now();
   }
 
-  /** Milliseconds. Goes back where a stall is noticed. */
+  /** In milliseconds. Moves backwards when a stall is detected. */
   now(): number {
     return this.#clock.now() - this.#stoodStill;
   }
 
-  /** All stalls that were noticed, in milliseconds. */
+  /** The total duration of detected stalls, in milliseconds. */
   get stoodStill(): number {
     return this.#stoodStill;
   }
 
   /**
-   * Called once for each beat.
-   * @returns whether what is due may be acted on now. Not right after a stall: what has come in meanwhile is heard first, for a beat; but a node
-   * whose beats are always late gets on all the same.
+   * Call once per tick.
+   * @returns whether expired deadlines may be acted on. False for one tick after a stall, so that queued requests are
+   * handled first. Consecutive late ticks return true, so that a node that is always late still makes progress.
    */
   beat(): boolean {
     const now = this.#clock.now();

@@ -1,19 +1,21 @@
 import { RaftError } from '@lolraft/raft-core';
 
-/** A lease gets a checkpoint after this part of its time to live without a renewal. Clients renew after a third. */
+/** A lease gets a checkpoint after this fraction of its TTL without a renewal. Clients renew after a third. */
 const IDLE_PART = 0.6;
-/** Milliseconds that a new leader gives the owner of a lease to find it, if the time to live is not shorter. */
+/** How long a lease's owner has to find a new leader. Capped by the TTL. */
 const GRACE_MS = 5_000;
-/** The longest time between two commands while there are checkpoints. A leader that is killed loses so much. */
+/**
+ * The maximum interval between clock updates while checkpoints exist. A leader crash loses up to this much clock time.
+ */
 const CLOCK_INTERVAL_MS = 5_000;
-/** Checkpoints that one command sets at most, and that it clears at most. */
+/** The most checkpoints that one command sets, and the most that it clears. */
 const BATCH = 1_024;
 /** Leases that are checked in one turn of the event loop. */
 const SCAN_SLICE = 16_384;
-/** Commands that `flush` writes at most. */
+/** The maximum number of commands that `flush` writes. */
 const MAX_FLUSH_COMMANDS = 64;
 
-/** What the log records. Under another term than `term` it must have no effect. */
+/** A checkpoint command. It must have no effect if its entry has a term other than `term`. */
 export interface LeaseCheckpoints<Id> {
   readonly term: number;
   /** The new value of the lease clock, in milliseconds. */
@@ -34,7 +36,7 @@ export interface CheckpointSite<Id> {
   clock(): number;
   /** Undefined if the lease has no checkpoint. */
   deadline(id: Id): number | undefined;
-  /** Through the log, here and not at another leader. Resolves when it is applied here. */
+  /** Proposes the command on this node, without forwarding. Resolves when this node has applied it. */
   write(checkpoints: LeaseCheckpoints<Id>): Promise<void>;
 }
 
@@ -44,7 +46,7 @@ export interface TimedLease<Id> {
   readonly epoch: number;
   /** Its deadline. */
   readonly at: number;
-  /** From then on it needs a checkpoint. */
+  /** The time from which the lease needs a checkpoint. */
   checkpointAt: number;
 }
 
@@ -58,21 +60,22 @@ export interface CheckpointTerm<Id> {
 }
 
 /**
- * Records deadlines in the log during one term, so that the next leader does not give idle leases their full time.
+ * Records deadlines in the log during one term, so that the next leader does not restart the TTL of idle leases.
  *
- * The state has a **lease clock**, which counts the time in which a leader could take renewals. A **checkpoint** is a
- * deadline on that clock. So an idle lease is written once, and one small command counts down all of them. A lease gets
- * a checkpoint if it is idle for long, or if it was not renewed since the leader changed: terms may be too short for
- * the former. One command is in flight at a time. Only renewals and `flush` cause more than one for each beat.
+ * The state has a **lease clock**, which counts the time during which a leader could accept renewals. A **checkpoint**
+ * is a deadline on that clock. So an idle lease is written once, and one small command counts down all leases. A lease
+ * gets a checkpoint if it has been idle for long, or, because terms may be too short for that, if it was not renewed
+ * since the leader changed. One command is in flight at a time. Only renewals and `flush` cause more than one per
+ * tick.
  *
- * This keeps the promise of `LeaseKeeper`:
+ * This preserves the guarantee of `LeaseKeeper`:
  *
- * - A checkpoint minus the clock is at least the time that was left when the last command was made. The next leader
+ * - A checkpoint minus the clock is at least the time that remained when the last command was created. The next leader
  *   counts that time from a later moment.
  * - A renewal is acknowledged only while `mustClear` is false. So every checkpoint that the log has or will have was
- *   made after the last acknowledged renewal, from a deadline that includes it.
+ *   created after the last acknowledged renewal, from a deadline that includes it.
  * - A checkpoint in flight, or of unknown outcome, counts as written until a later command is applied.
- * - A checkpoint of a former term is applied before this leader is confirmed, or has no effect.
+ * - A checkpoint of an earlier term is applied before this leader is confirmed, or has no effect.
  */
 export class Checkpointer<Id> {
   readonly #site: CheckpointSite<Id>;
@@ -87,7 +90,7 @@ export class Checkpointer<Id> {
   #writing: Promise<void> | undefined;
   #clockWrittenAt: number;
 
-  /** The leadership must be confirmed: the state has all commands of former terms. */
+  /** Leadership must be confirmed first, so that the state includes all commands of earlier terms. */
   constructor(site: CheckpointSite<Id>, term: CheckpointTerm<Id>) {
     this.#site = site;
     this.#term = term;
@@ -97,8 +100,8 @@ export class Checkpointer<Id> {
   }
 
   /**
-   * The deadline of a lease from a former term. Its owner gets a grace period to find this leader. All grace periods
-   * together extend a checkpoint by one of them at most, so that frequent elections do not keep a lease.
+   * The deadline of a lease from an earlier term. Its owner gets a grace period to find this leader. Across all
+   * elections, a checkpoint is extended by at most one grace period, so frequent elections cannot keep a lease alive.
    */
   inheritedDeadline(id: Id, ttl: number): number {
     const now = this.#term.now();
@@ -109,7 +112,9 @@ export class Checkpointer<Id> {
     return Math.min(now + ttl, Math.max(deadline, Math.min(now, deadline) + grace));
   }
 
-  /** When a lease that is renewed now needs a checkpoint. Within the grace period, one would gain nothing. */
+  /**
+   * When a lease renewed now will need a checkpoint. Never if its TTL is within the grace period: that gains nothing.
+   */
   idleAt(ttl: number): number {
     return ttl <= GRACE_MS ? Infinity : this.#term.now() + ttl * IDLE_PART;
   }
@@ -120,7 +125,7 @@ export class Checkpointer<Id> {
   }
 
   /**
-   * Resolves after the next command, which may not have had room for these leases: check `mustClear` again.
+   * Resolves after the next command, which may not include these leases: check `mustClear` again.
    * @throws {RaftError} if that command fails.
    */
   clear(ids: readonly Id[]): Promise<void> {
@@ -128,7 +133,7 @@ export class Checkpointer<Id> {
     return this.#writing ?? this.#write([]);
   }
 
-  /** Called at each beat. */
+  /** Called on each tick. */
   beat(): void {
     if (this.#writing !== undefined) return;
     const now = this.#term.now();
@@ -136,7 +141,7 @@ export class Checkpointer<Id> {
     // The interval doubles from the start of the term, so that a short term counts too.
     const interval = Math.min(CLOCK_INTERVAL_MS, this.#clockWrittenAt - this.#begunAt);
     const isClockDue = !this.#site.isEmpty() && now - this.#clockWrittenAt >= interval;
-    // After a failure the same leases are still due, and a later beat writes them.
+    // After a failure the same leases are still due, and a later tick writes them.
     if (due.length > 0 || isClockDue) this.#write(due).catch(() => undefined);
   }
 
@@ -197,12 +202,12 @@ export class Checkpointer<Id> {
       .write({ term: this.#term.term, clock: Math.floor(clock), leases, cleared })
       .then(
         () => {
-          // The log is in order, so all former commands are decided too.
+          // Entries are applied in order, so all earlier commands are decided too.
           this.#undecided.clear();
           this.#clockWrittenAt = now;
         },
         (error: unknown) => {
-          // Otherwise renewals would need the log too, which may refuse them as well: its disk may be full.
+          // Otherwise renewals would need a log write, which could fail too, for example on a full disk.
           if (error instanceof RaftError && error.outcome === 'not_applied')
             for (const id of added) this.#undecided.delete(id);
           throw error;

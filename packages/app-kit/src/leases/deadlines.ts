@@ -1,10 +1,10 @@
-/** Something with a deadline. `slot` belongs to the `Deadlines` that it is in: -1 while it is in none. */
+/** An item with the deadline `at`. `Deadlines` maintains `slot`, the item's heap index: -1 while it is in no heap. */
 export interface Dated {
   at: number;
   slot: number;
 }
 
-/** Things by their deadlines: a binary heap that knows where each one is. Each change costs a logarithm of their number. */
+/** An indexed binary min-heap, ordered by deadline. Each change takes O(log n). */
 export class Deadlines<T extends Dated> {
   readonly #heap: T[] = [];
 
@@ -12,12 +12,12 @@ export class Deadlines<T extends Dated> {
     return this.#heap.length;
   }
 
-  /** The one with the earliest deadline. */
+  /** The item with the earliest deadline. */
   get first(): T | undefined {
     return this.#heap[0];
   }
 
-  /** Gives it this deadline, whether it had one before or not. */
+  /** Inserts the item, or updates its deadline. */
   put(item: T, at: number): void {
     item.at = at;
     if (item.slot < 0) {
@@ -28,7 +28,7 @@ export class Deadlines<T extends Dated> {
     this.#down(item);
   }
 
-  /** Does nothing to what is not in here. */
+  /** Does nothing if the item is in no heap. */
   remove(item: T): void {
     if (item.slot < 0) return;
     const last = this.#heap.pop();

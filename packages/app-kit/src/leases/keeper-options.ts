@@ -1,9 +1,9 @@
 import type { AttentionOptions } from './attentive-time.js';
 
 export interface KeeperOptions extends AttentionOptions {
-  /** Commands that expire leases and are not decided yet, at once. */
+  /** The maximum number of expiry commands in flight. */
   readonly expiriesInFlight: number;
-  /** Leases that one such command names at most. */
+  /** The maximum number of leases in one expiry command. */
   readonly expiryBatch: number;
   /** Leases that a new leader takes over in one turn of the event loop. */
   readonly slice: number;

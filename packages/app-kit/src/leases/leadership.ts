@@ -1,31 +1,31 @@
 import { type Clock, NotLeaderError, type RaftGroup } from '@lolraft/raft-core';
 
-/** What is asked of the group. */
+/** The parts of a group that `Leadership` uses. */
 export type LedGroup = Pick<RaftGroup, 'read' | 'consensusState' | 'failure'>;
 
-/** Whether this node leads the group, now and as others see it. */
+/** Checks whether this node leads the group, either from local state or with a quorum. */
 export class Leadership {
   readonly #group: LedGroup;
   readonly #query: Uint8Array;
   readonly #clock: Clock;
-  /** Confirmation that has not begun yet: whoever asks by then shares it. */
+  /** The scheduled confirmation. All callers that arrive before it starts share it. */
   #next: Promise<void> | undefined;
   #confirmations = 0;
 
-  /** @param query that the app can always answer, at no cost. */
+  /** @param query A cheap query that succeeds in any state. */
   constructor(group: LedGroup, query: Uint8Array, clock: Clock) {
     this.#group = group;
     this.#query = query;
     this.#clock = clock;
   }
 
-  /** The term in which this node leads, as far as it knows; undefined where it does not. */
+  /** The current term if this node considers itself leader; otherwise undefined. */
   get term(): number | undefined {
     const { consensusState, failure } = this.#group;
     return consensusState.role === 'leader' && failure === undefined ? consensusState.term : undefined;
   }
 
-  /** Reads that were made for it. */
+  /** The number of reads made to confirm leadership. */
   get confirmations(): number {
     return this.#confirmations;
   }
@@ -42,10 +42,11 @@ export class Leadership {
   }
 
   /**
-   * Makes sure that this node led after the call, by one linearizable read for all who ask within a turn. When it resolves, the machine has applied
-   * everything that any leader has answered before, and an entry of this node's own term.
+   * Confirms that this node was leader at some point after the call. All calls in one event loop turn share one
+   * linearizable read. When it resolves, the state machine has applied everything that any leader acknowledged
+   * earlier, and an entry of this node's term.
    * @returns the term.
-   * @throws {NotLeaderError} where it does not lead, or has led in another term meanwhile.
+   * @throws {NotLeaderError} if this node is not the leader, or its term has changed meanwhile.
    */
   async confirm(): Promise<number> {
     const term = this.require();
@@ -57,7 +58,7 @@ export class Leadership {
       });
     });
     await this.#next;
-    // The core leads once at most in each term: where it leads in the same one, it has led all the time.
+    // A node becomes leader at most once per term, so an unchanged term means uninterrupted leadership.
     if (this.term !== term) throw this.notLeader();
     return term;
   }

@@ -4,59 +4,59 @@ import { Checkpointer, type CheckpointSite } from './checkpointer.js';
 import { Deadlines } from './deadlines.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
 
-/** A lease, as the replicated state has it: a session, say, or whatever else lives only as long as its owner shows up. */
+/** A lease in the replicated state: a session, or anything else that lives only while its owner renews it. */
 export interface LeaseTerms {
-  /** Changes with each command of the owner: an expiry that was decided before has no effect. */
+  /** Changes with each command of the owner, which invalidates any expiry decided earlier. */
   readonly epoch: number;
-  /** Milliseconds that it lives after a sign of life. */
+  /** How long the lease lives after a renewal, in milliseconds. */
   readonly ttl: number;
 }
 
-/** What the log is asked to decide. Under another term than this one it must have no effect, nor on a lease of another epoch. */
+/** An expiry command. It must have no effect if its entry has another term, and none on a lease with another epoch. */
 export interface Expiry<Id> {
   readonly term: number;
   readonly leases: readonly { readonly id: Id; readonly epoch: number }[];
 }
 
-/** What a keeper needs of its node. */
+/** The dependencies of a `LeaseKeeper`. */
 export interface KeeperSite<Id> {
   readonly clock: Clock;
-  /** As of the last command that was applied here; undefined: there is no such lease. */
+  /** The lease as of the last locally applied command, or undefined if it does not exist. */
   terms(id: Id): LeaseTerms | undefined;
-  /** All leases as of the call: commands may be applied meanwhile. */
+  /** All leases at the time of the call. Commands may be applied during the iteration. */
   ids(): Iterable<Id>;
-  /** The term in which this node leads, as far as it knows. */
+  /** The current term if this node considers itself leader. */
   term(): number | undefined;
   /** See `Leadership.confirm`. */
   confirm(): Promise<number>;
   notLeader(): RaftError;
-  /** Through the log, here and not at another leader. Resolves when it is applied here. */
+  /** Proposes the expiry on this node, without forwarding. Resolves when this node has applied it. */
   expire(expiry: Expiry<Id>): Promise<void>;
   /**
-   * Without checkpoints, each new leader gives every lease its full time. With them, only `keepAlive` may renew, or a
-   * command that changes the lease's epoch and clears its checkpoint.
+   * Without checkpoints, each new leader restarts the TTL of every lease. With them, a lease may be renewed only by
+   * `keepAlive`, or by a command that changes its epoch and clears its checkpoint.
    */
   readonly checkpoints?: CheckpointSite<Id>;
 }
 
 interface Kept<Id> {
   readonly id: Id;
-  /** The lease's epoch when it was last heard of. */
+  /** The lease's last known epoch. */
   epoch: number;
   at: number;
   slot: number;
   checkpointAt: number;
 }
 
-/** What is known under one leadership: nothing of it outlives that. */
+/** The state of one leader term. It is discarded when the term ends. */
 class Reign<Id> {
   readonly term: number;
-  /** Whether the leadership is confirmed, and the leases are taken over. */
+  /** Whether leadership is confirmed and the takeover of leases has started. */
   hasBegun = false;
   checkpointer: Checkpointer<Id> | undefined;
   readonly leases = new Map<Id, Kept<Id>>();
   readonly deadlines = new Deadlines<Kept<Id>>();
-  /** What the log decides about just now; resolves when that is known, or when this reign is over. */
+  /** Leases with an expiry in flight. Each promise resolves when the outcome is known or the term ends. */
   readonly expiring = new Map<Id, Promise<void>>();
   readonly time: AttentiveTime;
   batches = 0;
@@ -72,28 +72,32 @@ class Reign<Id> {
 }
 
 /**
- * Knows, while this node leads, which leases still live, and expires the others. Signs of life are kept in its
- * memory; only expiries and checkpoints are entries of the log.
+ * Tracks lease deadlines while this node is leader, and expires overdue leases. Keep-alives stay in memory; only
+ * expiries and checkpoints are written to the log.
  *
- * **Promise.** A client that was answered a time to live counts it from the moment before it *sent* that request. Its lease does not end before
- * that time is over, unless somebody closes it. Whatever takes longer than it should makes an expiry later, never earlier:
+ * **Guarantee.** A client that receives a TTL counts it from just before it *sent* the request. Its lease does not end
+ * before that time has passed, unless it is closed. Delays can only make an expiry later, never earlier:
  *
- * - *At the leader that answered.* The deadline is the moment at which the request was worked on, plus the time to live: later than what the client counts
- *   from. Each sign of life gives the full time from then on, and stalls are added to it (`AttentiveTime`).
- * - *A deposed leader that does not know it* may decide to expire a lease which has given signs of life to its successor. Its entry can be committed
- *   only if the successor has it in its log below the first entry of its own term. The successor answers a sign of life only when it has applied
- *   an entry of its own term: by then the lease is gone there too, and the answer says so. Otherwise the entry is overwritten and never applied.
- * - *A successor* gives every lease its full time from when it has confirmed its leadership, or later. What its predecessors have answered, they
- *   have confirmed as leaders first; the votes that made the successor leader came after that, and its confirmation after those.
- *   A lease with a checkpoint gets less: see `Checkpointer` for why that is enough.
- * - *Elected again in a later term*, the node has forgotten everything that it knew as a leader before, and is its own successor. An expiry that was
- *   decided in the former term and appended only now names that term, and the machine refuses it.
- * - *A command of the lease's owner* that is in the log before the expiry has changed the lease's epoch, and the machine refuses the expiry.
- * - *In flight*: once an expiry is on its way, nothing can take it back, so a sign of life is not answered before its outcome is known. Where a write
- *   fails and may have been appended all the same, the expiry is written again until one is applied: then, the log being in order, all former ones are decided
- *   too.
- * - *A stall* of this process breaks nothing of this, since no deadline comes earlier by it. But a client that was not heard for no fault of its
- *   own should not lose its lease: after a stall what has come in is heard first, and all have that much more time.
+ * - *The leader that responded* sets the deadline to the time at which it handled the request, plus the TTL. That is
+ *   later than the client's deadline. Each keep-alive restarts the TTL, and stalls extend it (`AttentiveTime`).
+ * - *A deposed leader that has not noticed* may expire a lease whose keep-alives go to its successor. That entry can
+ *   commit only if it is in the successor's log before the first entry of the successor's term. The successor responds
+ *   to a keep-alive only after applying an entry of its own term: by then the lease is gone there too, and the
+ *   response says so. Otherwise the entry is overwritten and never applied.
+ * - *A successor* gives every lease its full TTL, starting no earlier than the confirmation of its leadership. Its
+ *   predecessors confirmed their leadership before each response. The votes for the successor came after those
+ *   confirmations, and its own confirmation after the votes. A lease with a checkpoint gets less time: see
+ *   `Checkpointer` for why that is safe.
+ * - *A node that is re-elected in a later term* has discarded its earlier leader state, and acts as its own successor.
+ *   An expiry decided in the earlier term but appended only now carries that term, so the state machine rejects it.
+ * - *A command of the lease's owner* that precedes the expiry in the log changes the lease's epoch, so the state
+ *   machine rejects the expiry.
+ * - *An expiry in flight* cannot be recalled, so a keep-alive gets no response until its outcome is known. If a write
+ *   fails but may have been appended, the expiry is written again until one is applied. Entries are applied in order,
+ *   so all earlier attempts are then decided too.
+ * - *A stall* of this process moves no deadline earlier, so it is safe. But a client should not lose its lease because
+ *   the leader could not receive its keep-alives. So after a stall, queued requests are handled first, and all
+ *   deadlines are extended by the duration of the stall.
  */
 export class LeaseKeeper<Id> {
   readonly #site: KeeperSite<Id>;
@@ -106,22 +110,22 @@ export class LeaseKeeper<Id> {
     this.#options = { ...DEFAULT_KEEPER_OPTIONS, ...options };
   }
 
-  /** Leases that have a deadline here, or are about to end. */
+  /** The number of tracked leases, including those with an expiry in flight. */
   get size(): number {
     return this.#reign?.leases.size ?? 0;
   }
 
-  /** Whether expiries are decided here. */
+  /** Whether this node has confirmed its leadership and expires leases. */
   get hasBegun(): boolean {
     return this.#reign?.hasBegun ?? false;
   }
 
-  /** Stalls that were noticed in this leadership, in milliseconds. */
+  /** The total stall time detected in this leader term, in milliseconds. */
   get stoodStill(): number {
     return this.#reign?.time.stoodStill ?? 0;
   }
 
-  /** Told of each change of role, term or leader. */
+  /** Call after each change of role, term or leader. */
   stateChanged(): void {
     const term = this.#isClosed ? undefined : this.#site.term();
     if (term === this.#reign?.term) return;
@@ -146,7 +150,7 @@ export class LeaseKeeper<Id> {
     for (const go of reign.onBeat.splice(0)) go();
   }
 
-  /** Until it succeeds or this leadership is over; the next beat tries again. */
+  /** Confirms leadership, retrying on the next tick until it succeeds or the term ends. */
   #confirm(reign: Reign<Id>): void {
     this.#site.confirm().then(
       (term) => {
@@ -170,7 +174,10 @@ export class LeaseKeeper<Id> {
     this.#keepAll(reign, this.#site.ids()[Symbol.iterator](), (id) => this.#takeOver(reign, id));
   }
 
-  /** In slices, so that a million of them do not hold the loop; those that come or go meanwhile are told of. */
+  /**
+   * Works in slices, so that a million leases do not block the event loop. Leases created or removed meanwhile are
+   * reported through `begun` and `ended`.
+   */
   #keepAll(reign: Reign<Id>, ids: Iterator<Id>, keep: (id: Id) => void): void {
     for (let left = this.#options.slice; left > 0; left--) {
       const next = ids.next();
@@ -200,17 +207,17 @@ export class LeaseKeeper<Id> {
     await this.#reign?.checkpointer?.flush();
   }
 
-  /** The state has another lease. */
+  /** Call when a lease was added to the state. */
   begun(id: Id): void {
     this.heard(id);
   }
 
-  /** The state does not have it any more. */
+  /** Call when a lease was removed from the state. */
   ended(id: Id): void {
     if (this.#reign !== undefined) forget(this.#reign, id);
   }
 
-  /** Another state has taken the place of the former one. */
+  /** Call when the entire state was replaced. */
   replaced(): void {
     const reign = this.#reign;
     if (reign?.hasBegun !== true) return;
@@ -224,13 +231,13 @@ export class LeaseKeeper<Id> {
     reign.resets--;
   }
 
-  /** A sign of life: a request of the lease's owner is worked on. */
+  /** Renews a lease in memory. Call when handling a request from its owner. */
   heard(id: Id): void {
     const reign = this.#reign;
     if (reign?.hasBegun === true) this.#prolong(reign, id);
   }
 
-  /** A command was the service's own, and no sign of life: the epoch has moved, and the deadline stays. */
+  /** Call after a command that the service wrote itself. Records the new epoch without renewing the lease. */
   wasOwn(id: Id): void {
     const kept = this.#reign?.leases.get(id);
     const terms = this.#site.terms(id);
@@ -238,17 +245,17 @@ export class LeaseKeeper<Id> {
   }
 
   /**
-   * Signs of life that are answered.
-   * @returns of each lease how long it lives at least from before the request was sent (milliseconds); 0: it is gone.
-   * @throws {NotLeaderError} also where leadership was lost meanwhile.
+   * Renews leases, so that the renewal can be acknowledged.
+   * @returns each lease's minimum lifetime in milliseconds, from before the request was sent; 0 if the lease is gone.
+   * @throws {NotLeaderError} if this node is not the leader, or loses leadership meanwhile.
    * @throws {RaftError} if a checkpoint cannot be cleared.
    */
   async keepAlive(ids: readonly Id[]): Promise<number[]> {
-    // Already now: whether the client is well does not depend on whether we lead.
+    // Renew before confirming leadership: the client is alive either way.
     for (const id of ids) this.heard(id);
     const reign = await this.#decided(ids);
     for (;;) {
-      // In one turn with the check: a checkpoint that is made later has the new deadline.
+      // Renew in the same turn as the check, so that any later checkpoint has the new deadline.
       const ttls = ids.map((id) => this.#prolong(reign, id));
       const recorded = ids.filter((id) => reign.checkpointer?.mustClear(id));
       if (recorded.length === 0) return ttls;
@@ -258,8 +265,9 @@ export class LeaseKeeper<Id> {
   }
 
   /**
-   * How long leases still live, in milliseconds, if nothing is heard of them: 0 where one is about to end, and undefined where there is none.
-   * @throws {NotLeaderError} also where leadership was lost meanwhile.
+   * The milliseconds that each lease has left without a renewal: 0 if it is about to expire, undefined if it does not
+   * exist.
+   * @throws {NotLeaderError} if this node is not the leader, or loses leadership meanwhile.
    */
   async timeLeft(ids: readonly Id[]): Promise<(number | undefined)[]> {
     const reign = await this.#decided(ids);
@@ -271,7 +279,7 @@ export class LeaseKeeper<Id> {
     });
   }
 
-  /** Once it is sure that this node has led after the call, and no expiry of these is on its way. */
+  /** Confirms leadership, then waits until none of these leases has an expiry in flight. */
   async #decided(ids: readonly Id[]): Promise<Reign<Id>> {
     const term = await this.#site.confirm();
     const reign = this.#reign;
@@ -281,7 +289,7 @@ export class LeaseKeeper<Id> {
     return reign;
   }
 
-  /** @throws {NotLeaderError} if this leadership is over. */
+  /** @throws {NotLeaderError} if the leader term has ended. */
   async #expiriesDecided(reign: Reign<Id>, ids: readonly Id[]): Promise<void> {
     for (;;) {
       if (this.#reign !== reign) throw this.#site.notLeader();
@@ -291,7 +299,7 @@ export class LeaseKeeper<Id> {
     }
   }
 
-  /** @returns the lease's time to live; 0 where it is gone. */
+  /** @returns the lease's TTL, or 0 if the lease is gone. */
   #prolong(reign: Reign<Id>, id: Id): number {
     const terms = this.#site.terms(id);
     if (terms === undefined) return 0;
@@ -311,7 +319,7 @@ export class LeaseKeeper<Id> {
 
   #beatLater(reign: Reign<Id>): void {
     reign.timer = this.#site.clock.setTimer(this.#options.beat, () => {
-      // Nobody tells of the end of the node.
+      // `stateChanged` is not called when the node stops.
       if (this.#site.term() !== reign.term) {
         this.stateChanged();
         return;
@@ -320,7 +328,7 @@ export class LeaseKeeper<Id> {
       this.#beatLater(reign);
       for (const go of reign.onBeat.splice(0)) go();
       if (!mayAct || !reign.hasBegun) return;
-      // What has come in by now is heard first.
+      // Handle requests that have already arrived first.
       this.#site.clock.defer(() => {
         if (this.#reign !== reign) return;
         this.#expireDue(reign);
@@ -346,7 +354,7 @@ export class LeaseKeeper<Id> {
       if (due.length >= this.#options.expiryBatch) break;
       const terms = this.#site.terms(next.id);
       if (terms === undefined) forget(reign, next.id);
-      // A command of its owner that was written past this service.
+      // A command of the owner was written without going through this service.
       else if (terms.epoch !== next.epoch) this.#prolong(reign, next.id);
       else {
         reign.deadlines.remove(next);
@@ -363,15 +371,15 @@ export class LeaseKeeper<Id> {
     reign.batches--;
     for (const { id } of due) reign.expiring.delete(id);
     if (this.#reign !== reign) return;
-    // Those that are still there: a command came before, or nothing was appended. The latter are due as before.
+    // A lease survives if a command preceded the expiry, or if nothing was appended. In the latter case it stays due.
     for (const kept of due)
       if (this.#site.terms(kept.id) === undefined) forget(reign, kept.id);
-      // Another lease may have got its id.
+      // A new lease may have reused the id.
       else if (isDecided || reign.leases.get(kept.id) !== kept) this.#prolong(reign, kept.id);
       else reign.deadlines.put(kept, kept.at);
   }
 
-  /** @returns whether the machine has decided; otherwise nothing of it is in the log, or this reign is over. */
+  /** @returns whether the expiry was applied. If not, it was never appended, or the term has ended. */
   async #decide(reign: Reign<Id>, expiry: Expiry<Id>): Promise<boolean> {
     let mayBeAppended = false;
     while (this.#reign === reign) {

@@ -1,6 +1,6 @@
 import type { CallContext } from '@lolraft/raft-core';
 
-/** For what a leader decides by itself: written here, or not at all. No host passes it on to another leader. */
+/** The call context for a leader's own commands. They are appended on this node or fail, and are never forwarded. */
 export const NOT_PASSED_ON: CallContext = {
   signal: new AbortController().signal,
   remaining: undefined,

@@ -9,7 +9,7 @@ import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
 import { watch, type WatchOptions, type WatchSource } from './watch.js';
 
-/** Brings the requests of a client to its cluster. `key` is the shard key, or undefined without shards. */
+/** Sends a client's requests to its cluster. `key` is the shard key, or undefined without shards. */
 export interface Route<K extends string | undefined> {
   /** The shard key of a call of a command or query. */
   keyOf(name: string, input: unknown): K;
@@ -22,23 +22,23 @@ export interface Route<K extends string | undefined> {
 export interface DeclaredClientOptions {
   /** The name of the cluster. By default the name of the app. Other clusters refuse the calls. */
   readonly cluster?: string | undefined;
-  /** Milliseconds for which a call waits for a deploy, unless it has a timeout of its own: 10,000. */
+  /** How long a call without its own timeout waits for a deploy, in milliseconds. Default: 10,000. */
   readonly timeout?: number | undefined;
 }
 
-/** Milliseconds between two attempts of a call that waits for a deploy: at first, and at most. */
+/** The initial and maximum retry delay of a call that waits for a deploy. */
 const FIRST_PAUSE = 25;
 const LAST_PAUSE = 400;
 /**
- * Open streams of one client, over all its shards. They share a connection with its calls, and a node allows 4,096 of
- * both together. Further watches poll.
+ * The maximum number of open streams per client, across all shards. Streams share a connection with calls, and a node
+ * allows 4,096 of both together. Further watches poll.
  */
 const MAX_STREAMS = 1_024;
 const clock = systemClock();
 
 /** The calls of a typed client, with or without shards. */
 export class Caller<K extends string | undefined> {
-  /** A method for each command. The clients give it its type, as they do for the next two. */
+  /** A method for each command. The client classes supply the types of this and the next two fields. */
   readonly commands: unknown;
   readonly queries: unknown;
   readonly watch: unknown;
@@ -97,7 +97,7 @@ export class Caller<K extends string | undefined> {
     this.#closed.abort();
   }
 
-  /** Repeats a call that the cluster has refused because the client's version is not in force yet. */
+  /** Retries a call that the cluster has rejected because the client's version is not active yet. */
   async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<Uint8Array> {
     const deadline = clock.now() + (options.timeout ?? this.#timeout);
     let pause = FIRST_PAUSE;
@@ -145,7 +145,7 @@ const CALL_OPTIONS = {
   tracestate: true,
 };
 
-/** In JavaScript, a second input would be dropped in silence. */
+/** Without this check, a JavaScript caller's second input would be silently dropped. */
 function checkCallOptions(name: string, options: unknown): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidArgumentError(`${name} takes one input, and then options: pass several values as one object`);

@@ -35,18 +35,18 @@ export type Watches<F, I> = {
   readonly [N in keyof F]: Method<InputOf<F[N], I, N>, WatchOptions, AsyncGenerator<ResultOf<F[N]>, void, undefined>>;
 };
 
-/** A typed client of a declared app. It finds the leader, follows it, and repeats what is safe to repeat. */
+/** A typed client of a declared app. It finds and follows the leader, and retries calls if that is safe. */
 export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /**
    * A method for each command. The command is applied once, however often it has to be sent.
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
   readonly commands: Calls<A['commands'], A['input'], CallerOptions>;
-  /** A method for each query. Its result includes all writes acknowledged before, unless `level` asks less. */
+  /** A method for each query. Its result includes all previously acknowledged writes, unless `level` is weaker. */
   readonly queries: Calls<A['queries'], A['input'], ReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */
   readonly watch: Watches<A['queries'], A['input']>;
-  /** The Raft client below, for the status of nodes and for members. */
+  /** The underlying Raft client, for node status and membership. */
   readonly client: RaftClient;
   readonly #caller: Caller<undefined>;
 
@@ -65,7 +65,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
     return this.#caller.read('status', '', undefined, undefined, options) as Promise<AppStatus>;
   }
 
-  /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
+  /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ReadOptions): Promise<Failure[]> {
     const failures = await this.#caller.read('failures', '', undefined, undefined, options);
     return (failures as EncodedFailure[]).map(decodeFailure);
