@@ -13,14 +13,14 @@ type TimerInput<I, N> = N extends keyof I
     : never
   : [input?: unknown];
 
-/** What a command gets beside the state and its input. All of it is equal on all nodes, and at each replay. */
+/** The third argument of a command. It is identical on all nodes and in every replay. */
 export interface Context<Name extends string = string, I = object, E extends Schemas = Schemas> {
   /**
    * The date at which the leader received the command. It does not go back, unless the leader's clock is behind by
    * more than a minute.
    */
   readonly now: Date;
-  /** A random number from 0, included, to 1, excluded. */
+  /** A random number from 0 (inclusive) to 1 (exclusive). */
   readonly random: () => number;
   /** A random UUID, version 4. */
   readonly uuid: () => string;
@@ -30,7 +30,7 @@ export interface Context<Name extends string = string, I = object, E extends Sch
   readonly at: <N extends Name>(date: Date, command: N, ...input: TimerInput<I, N>) => string;
   /** Cancels a timer. Returns false if it has fired or was cancelled before. */
   readonly cancel: (timer: string) => boolean;
-  /** Has the handler of an effect run at least once, after this command has succeeded. Returns the effect's key. */
+  /** Schedules an effect. Its handler runs at least once if this command succeeds. Returns the effect's key. */
   readonly emit: <N extends keyof E & string>(
     effect: N,
     ...input: InputArguments<StandardSchemaV1.InferInput<E[N]>>
@@ -62,7 +62,7 @@ export interface ClassVersion<S = unknown> {
 export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends string, QueryName extends string, Old> {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
   readonly name: string;
-  /** An integer from 1 on; 1 by default. Raise it if a command or the form of the state changes. */
+  /** A positive integer; 1 by default. Raise it if a command or the shape of the state changes. */
   readonly version?: number;
   /** Creates the state of a new cluster: a plain object. */
   readonly state: () => S;

@@ -44,7 +44,7 @@ const MAX_COMMANDS = 256;
 // eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type
 type None = Record<never, never>;
 
-/** Kept beside the app, so that `{ ...shop, version: 3 }` does not inherit the migration to version 2. */
+/** Stored outside the app object, so that `{ ...shop, version: 3 }` does not inherit the migration to version 2. */
 const versions = new WeakMap<object, Version>();
 
 export function isDeclaredApp(value: unknown): value is DeclaredApp {
@@ -60,7 +60,7 @@ export function versionOf(app: DeclaredApp): Version {
 
 /**
  * Declares a replicated app: its state, the commands that change it, and the queries that read it.
- * @throws {InvalidArgumentError} that says which part cannot work.
+ * @throws {InvalidArgumentError} naming the invalid part of the definition.
  */
 export function defineApp<
   S extends object,

@@ -1,6 +1,6 @@
 import { AppError, type AppErrorOptions } from '@lolraft/raft-core';
 
-/** The code of a call that has to wait for a deploy. A client repeats such a call until its timeout. */
+/** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
 
 /** Error messages are cut to this many characters, because they are stored and sent. */

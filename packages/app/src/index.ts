@@ -8,6 +8,6 @@ export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOption
 export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
 export type { WatchOptions } from './client/watch.js';
 export type { AppStatus, Failure } from './status.js';
-// The type of an app names it, so a program that emits declarations must reach it.
+// An app's type refers to this one, so programs that emit declarations must be able to import it.
 export type { StandardSchemaV1 } from '@standard-schema/spec';
 export { AppError } from '@lolraft/raft-core';

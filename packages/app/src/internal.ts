@@ -1,4 +1,4 @@
-// For other packages of lol only. Nothing here is promised to stay.
+// For other lol packages only. This API is not stable.
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';

@@ -8,7 +8,7 @@ export interface WatchOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Errors that another connection would bring again. */
+/** Errors that reconnecting would not fix. */
 const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'APP_ERROR',
   'IDENTITY_MISMATCH',
@@ -18,7 +18,7 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'UNAUTHENTICATED',
 ]);
 
-/** Milliseconds before a broken stream is opened again: at first, and at most. */
+/** The initial and maximum delay before a broken stream is reopened, without jitter. */
 const FIRST_PAUSE = 100;
 const LAST_PAUSE = 1_000;
 const clock = systemClock();
@@ -72,13 +72,13 @@ async function* latestResults(
     received.text = textOf(bytes);
     wake?.();
   };
-  // Clients and nodes limit their streams. A watch that gets none would keep an old result in silence.
+  // Clients and nodes limit their streams. Without polling, a watch that gets no stream would silently go stale.
   const poll = async (): Promise<void> => {
     try {
       take(await source.read(signal));
     } catch (error) {
       if (isPermanent(error)) throw error;
-      // A read goes on at another node if one closes, so this is the Raft client itself.
+      // A read fails over if a node closes, so `CLOSED` means that the Raft client itself is closed.
       if (error instanceof RaftError && error.code === 'CLOSED') end();
     }
   };

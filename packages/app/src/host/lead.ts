@@ -16,7 +16,7 @@ export async function runLead(
       await work({ token, signal });
       return;
     } catch (error) {
-      // Work that passes the signal on ends with an error.
+      // Work that forwards the signal throws when the term ends, which is not a failure.
       if (hasEnded()) return;
       log(`the work of lead() has failed, and is started again: ${errorStack(error)}`);
     }

@@ -7,7 +7,7 @@ import type { Requests } from './requests.js';
 export interface AppClock extends Clock {
   /** Milliseconds since 1970. */
   date(): number;
-  /** Milliseconds after which the scheduler reads the date again, in case it has jumped: 10,000. */
+  /** Milliseconds after which the scheduler reads the date again, in case it has jumped. Default: 10,000. */
   readonly maxSleep?: number;
 }
 
@@ -22,13 +22,13 @@ export interface Leader {
   readonly signal: AbortSignal;
 }
 
-/** Milliseconds before a refused entry is written again. */
+/** The delay before a rejected entry is written again. */
 const RETRY_PAUSE = 100;
 
 /**
- * Writes an entry, again and again until it is applied or the term ends. Entries are idempotent.
- * Resolves with false if the term has ended.
- * @throws {AppError} if the entry was applied, and its response is an error.
+ * Writes an entry, retrying until it is applied or the term ends. Entries are idempotent. Resolves with false if the
+ * term has ended.
+ * @throws {AppError} if the entry was applied and its response is an error.
  */
 export async function writeEntry(
   { host, requests, signal }: Leader,

@@ -3,9 +3,9 @@ import type { AppHost } from '@lolraft/raft-core';
 import { textOf } from '../machine/messages.js';
 import type { Manifest } from '../manifest.js';
 
-/** What a member tells the leader about its code. */
+/** The description of its code that a member reports to the leader. */
 export interface Description extends Manifest {
-  /** Differs at each start of the member. */
+  /** A random id that changes each time the member starts. */
   readonly start: string;
 }
 

@@ -30,7 +30,7 @@ export interface ReplicaOptions {
   readonly workers: Workers;
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
-  /** The source of the random numbers of commands. By default it is random. */
+  /** The seed for the random numbers of commands. Random by default. */
   readonly seed?: string | undefined;
   /** On shards: a runner with more rules. It replaces `guard`. */
   readonly runner?: Runner | undefined;
@@ -38,7 +38,10 @@ export interface ReplicaOptions {
   readonly serves?: ((key: string) => boolean) | undefined;
 }
 
-/** Change it with any change of the bytes of responses or snapshots, so that builds of lol raise no false alarm. */
+/**
+ * Change this whenever the encoding of responses or snapshots changes, so that mixed builds report no false
+ * divergence.
+ */
 const COMPARISON_FORMAT = 'declared app 1';
 
 /** A declared app in one group on one node: its state machine, and the work of its leader. */
@@ -46,9 +49,9 @@ export class Replica {
   readonly machine: Machine;
   readonly requests: Requests;
   readonly watches = new Watches();
-  /** What the node runs. */
+  /** The app that the node runs. */
   readonly app: CodedApp<Uint8Array, Uint8Array>;
-  /** Of the last term in which this node led. */
+  /** The scheduler of this node's most recent leader term. */
   scheduler: Scheduler | undefined;
   readonly #options: ReplicaOptions;
   readonly #clock: AppClock;
@@ -123,7 +126,10 @@ export class Replica {
     return responses;
   }
 
-  /** Once for each start. A replay may pass older texts, so only an entry from after the start counts. */
+  /**
+   * Checks once per start. A replay may pass through older source hashes, so only an entry from after the start
+   * counts.
+   */
   #warnOfOtherSource(): void {
     const { meta, rules, latest } = this.machine;
     if (this.#hasCheckedSource || meta.now < this.#startedAt) return;

@@ -23,7 +23,7 @@ import type { AppStatus, EncodedFailure } from '../status.js';
 export const MAX_FAILURES = 100;
 const MAX_FAILURE_BYTES = 256 * 1024;
 
-/** Turns the writes of clients into log entries, and answers their queries. */
+/** Turns client writes into log entries, and runs client queries. */
 export class Requests {
   /** Known once the group has started. */
   clusterName: string | undefined;
@@ -67,11 +67,12 @@ export class Requests {
     const app = this.#rules(request);
     if (type === 'retry' || type === 'dismiss') return this.#stamp({ type, id: name, key });
     const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
-    // The Raft client repeats the write within its session, and so learns the result of an earlier attempt.
+    // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
     if (!manifest.commands.includes(name)) {
       if (request.version < app.version) throw unknownFunction('command', request, app);
-      // The log refuses it. That response is final also for a retry, so the client may send the command anew.
+      // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
+      // command.
       return this.#stamp({ type: 'command', name: name.slice(0, MAX_NAME + 1), version: UNCHECKED, key });
     }
     return this.#stamp({ type: 'command', name, version: app.version, key }, checkedInput(app, name, input));
@@ -145,7 +146,7 @@ export class Requests {
   }
 }
 
-/** The first of these failed tasks, as many as one response lists. */
+/** Lists the first failed tasks, up to the limits of one response. */
 export function listFailures(tasks: Iterable<Task>): EncodedFailure[] {
   const failures: EncodedFailure[] = [];
   let bytes = 0;

@@ -9,24 +9,24 @@ import { decode } from '../state/codec.js';
 import { type Leader, writeEntry } from './leader.js';
 import type { Handler, Workers } from './workers.js';
 
-/** Timers whose entries are under way at once. */
+/** The maximum number of timer entries in flight. */
 const TIMER_CONCURRENCY = 256;
-/** Milliseconds. The date may jump while the leader waits, so it looks again after this long. */
+/** The date may jump while the leader sleeps, so it checks again after this many milliseconds. */
 const MAX_SLEEP = 10_000;
 /** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
 const HANDLER_GRACE = 5_000;
 /**
- * A handler that ends its process would end each next leader too. So a task that this many leaders have begun is a
- * suspect. After `MAX_STARTS` it has failed.
+ * A handler that crashes its process would crash every following leader too. So a task that this many leaders have
+ * started is a suspect. After `MAX_STARTS` it has failed.
  */
 const SUSPECT_STARTS = 3;
 const MAX_STARTS = 9;
 /**
- * Milliseconds that suspects wait after the start of the term, so that the cluster serves between two crashes. Then
- * they run one at a time, so that those which only ran beside the one that crashes can end.
+ * Milliseconds that suspects wait after the start of the term, so that the cluster is available between crashes.
+ * Suspects then run one at a time, so that harmless tasks that ran alongside the crashing one can finish.
  */
 const SUSPECT_DELAY = 10_000;
-/** Milliseconds. A suspect may run for hours. After this long, other tasks pass the suspects that wait for it. */
+/** A suspect may run for hours. After this many milliseconds, other tasks overtake the suspects that wait for it. */
 const LONG_SUSPECT = 60_000;
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
@@ -46,17 +46,17 @@ export class Scheduler {
   readonly #workers: Workers;
   readonly #serves: ((key: string) => boolean) | undefined;
   readonly #startedAt: number;
-  /** By queue: the ids of the tasks that run. */
+  /** The ids of running tasks, by queue. */
   readonly #running = new Map<string, Set<string>>();
   /** Queues for which the missing handler is logged. */
   readonly #warned = new Set<string>();
-  /** The attempts of handlers that are under way. */
+  /** The handler attempts in progress. */
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
-  /** The date at which the suspect that runs has started, if one runs. */
+  /** The start date of the running suspect, if any. */
   #suspectSince: number | undefined;
-  /** Tasks without a `begin` entry wait for the last one, so that all start in order. */
+  /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
   /** @param serves on shards: whether this group has a key. It may also hold copies of the tasks of other groups. */
@@ -74,7 +74,7 @@ export class Scheduler {
     return !this.#isAwake && [...this.#running.values()].every(({ size }) => size === 0);
   }
 
-  /** Tasks or handlers have changed. */
+  /** Call when tasks or handlers have changed. */
   wake(): void {
     if (this.#isAwake) return;
     this.#isAwake = true;
@@ -206,7 +206,7 @@ export class Scheduler {
     const key = this.#serves && task.key;
     const starts = (task.starts ?? 0) + 1;
     const endsLeaders = starts > MAX_STARTS;
-    // Only a task that was due before this term can have been interrupted. The others save this entry.
+    // Only a task that was due before this term can have been interrupted. Other tasks skip this entry.
     if (!endsLeaders && (task.due <= this.#startedAt || starts > 1)) {
       const begun = writeEntry(this.#leader, { type: 'begin', id: task.id, due: task.due, starts, key });
       this.#lastBegin = Promise.allSettled([begun]);

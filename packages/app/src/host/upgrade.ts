@@ -6,18 +6,18 @@ import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom 
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
 
-/** Milliseconds between two rounds that ask the members for their code. */
+/** Milliseconds between polls of the members' code descriptions. */
 const POLL_INTERVAL = 250;
-/** The same if no deploy seems to be under way. */
+/** The poll interval if no deploy seems to be in progress. */
 const SLOW_POLL_INTERVAL = 5_000;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
 const FIRST_RETRY = 60_000;
 const LAST_RETRY = 3_600_000;
 /** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
 const MEMBER_GRACE = 2_000;
-/** Trials in one pause. Each member needs one at most, unless its process ends. */
+/** The maximum number of trials in one pause. Each member needs at most one, unless its process crashes. */
 const MAX_TRIALS = 9;
-/** Lines about members that the upgrade waits for, in one term. */
+/** The maximum number of log lines per term about members that the upgrade waits for. */
 const MAX_LINES = 100;
 
 /** The result of a migration on a copy of the state. */
@@ -91,13 +91,13 @@ export class Upgrader {
     await writeEntry(leader, { type: 'pause', target: leader.machine.latest.manifest });
   }
 
-  /** Ends a pause for the leader's own code: by the upgrade, or else the old version goes on. */
+  /** Ends a pause for the leader's own code, either by upgrading or by resuming the old version. */
   async #endPause(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
     const trial = await this.#try(leader);
     if (trial === undefined) return;
-    // Members may have gone back since the pause began, or may be busy with a trial of their own.
+    // Members may have rolled back since the pause began, or may be busy with their own trial.
     const deadline = host.clock.now() + MEMBER_GRACE + 2 * trial.milliseconds;
     let members = await describeMembers(host);
     while (members.some(([, code]) => code === undefined) && host.clock.now() < deadline && !signal.aborted) {
@@ -120,7 +120,7 @@ export class Upgrader {
   async #try(leader: Leader): Promise<Trial | undefined> {
     const { machine, host } = leader;
     if (this.#trial !== undefined && this.#trial.pause === machine.meta.pause?.index) return this.#trial;
-    // A migration that ends the process leaves only this entry behind.
+    // If the migration crashes the process, this entry is the only record of the attempt.
     if (!(await writeEntry(leader, { type: 'trial' }))) return undefined;
     const { pause } = machine.meta;
     const begun = host.clock.now();
@@ -168,7 +168,10 @@ function newFailure(
   return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts };
 }
 
-/** All members run the version in force. It has more commands or another source text, or a deploy was taken back. */
+/**
+ * Updates the manifest of the version in force, which all members run, after added commands, changed source text or a
+ * rollback.
+ */
 async function amend(leader: Leader, inForce: Manifest): Promise<void> {
   const target = leader.machine.latest.manifest;
   if (!(await writeEntry(leader, { type: 'upgrade', target }))) return;

@@ -4,7 +4,7 @@ import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
 /** Milliseconds after which a query runs again without a change, so that a node without a leader ends the watch. */
 const RECHECK_INTERVAL = 1_000;
 const READ_TIMEOUT = 3_000;
-/** Milliseconds between two runs of one query, at least. */
+/** The minimum pause between two runs of one query, in milliseconds. */
 const MIN_PAUSE = 10;
 /** The pause grows by this many milliseconds for each watch, so all of them make at most 5,000 reads a second. */
 const PAUSE_PER_WATCH = 0.2;
@@ -24,13 +24,13 @@ export class Watches {
     },
   };
 
-  /** The state may have changed. */
+  /** Call when the state may have changed. */
   changed(): void {
     this.#changes++;
     for (const wake of this.#waiters) wake();
   }
 
-  /** Each read is linearizable, so the results of a watch never go back, also if the client changes its node. */
+  /** Each read is linearizable, so a watch never returns an older result, even if the client switches nodes. */
   async *watch(request: Uint8Array, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     const { host } = this;
     if (host === undefined) throw new UnavailableError('the app has not started on this node', 'not_applied');

@@ -13,7 +13,7 @@ import { decode } from '../state/codec.js';
 export interface Run {
   /** The same for all attempts, on all nodes. Use it as an idempotency key. */
   readonly key: string;
-  /** From 1 on. An attempt that a change of leader has interrupted is not counted. */
+  /** Starts at 1. An attempt interrupted by a leader change is not counted. */
   readonly attempt: number;
   /** Fires at the timeout, and when this node stops leading. */
   readonly signal: AbortSignal;
@@ -25,28 +25,32 @@ export interface CronRun extends Run {
 }
 
 export interface RetryOptions {
-  /** Attempts before the failure is final: 10. The pause between two doubles from 1 second up to 5 minutes. */
+  /**
+   * Attempts before the failure is final. Default: 10. The delay between attempts doubles from 1 second to 5 minutes.
+   */
   readonly attempts?: number | undefined;
-  /** Milliseconds after which an attempt counts as failed: 30,000 for an effect, and an hour for a cron job. */
+  /**
+   * Milliseconds after which an attempt counts as failed. Default: 30,000 for an effect, and an hour for a cron job.
+   */
   readonly timeout?: number | undefined;
 }
 
 export interface EffectOptions extends RetryOptions {
-  /** Effects of this name that run at once: 16. They start in the order in which they are due. */
+  /** How many effects of this name run concurrently. Default: 16. They start in the order in which they are due. */
   readonly concurrency?: number | undefined;
 }
 
 export interface CronOptions extends RetryOptions {
-  /** An IANA time zone, such as `Europe/Paris`: `UTC`. */
+  /** An IANA time zone, such as `Europe/Paris`. Default: `UTC`. */
   readonly timeZone?: string | undefined;
-  /** Whether all runs that were missed are made up for, one after the other: true. If false, only the first is. */
+  /** Whether all missed runs are made up, in order. If false, only the first is. Default: true. */
   readonly catchUp?: boolean | undefined;
 }
 
 export interface Lead {
   /** The leader's term: a fencing token, which is higher for each later leader. */
   readonly token: number;
-  /** Fires when this node stops leading. Another node may lead before it does, so pass `token` to other systems. */
+  /** Fires when this node stops leading. Another node may already lead by then, so pass `token` to other systems. */
   readonly signal: AbortSignal;
 }
 
@@ -66,7 +70,8 @@ export interface Background<A extends DeclaredApp> {
     options?: EffectOptions,
   ): void;
   /**
-   * Runs `job` at least once for each date of a cron pattern, such as `0 3 * * *`. A run starts after the one before.
+   * Runs `job` at least once for each date of a cron pattern, such as `0 3 * * *`. Each run waits for the previous
+   * one.
    * @throws {InvalidArgumentError}
    */
   cron(name: string, pattern: string, job: (run: CronRun) => unknown, options?: CronOptions): void;
