@@ -11,7 +11,9 @@ export interface Manifest {
   readonly commands: readonly string[];
   /** Sorted paths of the fields of the initial state: see `fieldsOf`. */
   readonly fields: readonly string[];
-  /** Hashes of source texts: of each command, and last of `migrate`. A build tool may change them, so no node stops. */
+  /**
+   * Source text hashes of each command, then of `migrate`. A build tool may change them, so a mismatch stops no node.
+   */
   readonly sources: readonly string[];
 }
 

@@ -3,7 +3,7 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
 import { errorMessage } from './errors.js';
 
-/** Issues that an error message lists. */
+/** The maximum number of issues in an error message. */
 const MAX_ISSUES = 5;
 
 /** Declares an effect whose input has the type `T`, without a check at run time. */

@@ -41,13 +41,13 @@ export class Machine implements Contents {
   tasks = new Tasks();
   /** The declaration of the version in force. */
   rules: Version | undefined;
-  /** Set by an upgrade: a snapshot spares the next start the migration. */
+  /** Set by an upgrade, so that the next start does not have to replay the migration. */
   wantsSnapshot = false;
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
   readonly #runner: Runner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
-  /** The same, as long as the rules of the class app are in force. */
+  /** `#classHost` while the class app is in force; otherwise undefined. */
   #class: ReturnType<ClassVersion['host']> | undefined;
   /** The result of `tryMigration` during a pause. */
   #migrated: { readonly from: StoredState; readonly state: StoredState } | undefined;
@@ -90,7 +90,7 @@ export class Machine implements Contents {
     this.#migrated = undefined;
   }
 
-  /** A class app keeps its own format until the upgrade begins, so that going back to its code stays possible. */
+  /** A class app keeps its own format until the upgrade begins, so that a rollback to its code stays possible. */
   snapshot(): SnapshotSource {
     const { classApp } = this;
     if (classApp === undefined) return writeSnapshot(this);
@@ -117,7 +117,9 @@ export class Machine implements Contents {
     return digestOf(this.state) ^ this.tasks.digest;
   }
 
-  /** @throws {AppFailedError} if this code cannot apply the entry. A command that throws is a response. */
+  /**
+   * @throws {AppFailedError} if this code cannot apply the entry. An error thrown by a command becomes its response.
+   */
   apply(command: AppliedCommand): Uint8Array {
     try {
       return isMessage(command.payload) ? this.#applyEntry(command) : this.#applyToClass(command);
@@ -143,7 +145,7 @@ export class Machine implements Contents {
     const behind = this.meta.now - entry.now;
     if (behind < 0 || behind > MAX_CLOCK_SKEW) this.meta = { ...this.meta, now: entry.now };
     const response = this.#perform(entry, input, { index, now: this.meta.now, seed: entry.seed, key: entry.key });
-    // The snapshot of a class app has no place for more.
+    // The snapshot format of a class app cannot store this metadata.
     if (this.#class !== undefined && this.meta.pausedFor === undefined) this.meta = NO_META;
     return response instanceof AppError ? encodeError(response) : (response ?? NO_RESPONSE);
   }
@@ -188,7 +190,9 @@ export class Machine implements Contents {
     }
   }
 
-  /** Why a command cannot run now, although it may run later. `version` has checked its input. */
+  /**
+   * Returns why a command cannot run now, although it may later. `version` is the version that validated its input.
+   */
   #refusal(name: string, version: number): AppError | undefined {
     const { pausedFor } = this.meta;
     if (pausedFor !== undefined) return migrating(pausedFor);
@@ -229,7 +233,7 @@ export class Machine implements Contents {
           })
         : new AppError('INVALID_INPUT', entry.error);
     if (!(result instanceof AppError)) return result;
-    // Of an error in the command only the code is stored: the message may differ between versions of Node.
+    // Store only the code of a command's error, because the message may differ between Node versions.
     this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: entry.error ?? result.appCode });
     return result;
   }

@@ -18,7 +18,7 @@ export interface Message<H> {
   readonly input: string;
 }
 
-/** What a client sends. `name` is that of the command or query, or the key of a failure. Only shards know `locate`. */
+/** A client request. `name` is the command, the query, or the key of a failure. Only shards support `locate`. */
 export interface Request {
   readonly type: 'call' | 'retry' | 'dismiss' | 'query' | 'status' | 'failures' | 'locate';
   readonly app: string;
@@ -30,11 +30,11 @@ export interface Request {
   readonly key?: string | undefined;
 }
 
-/** What the leader adds to each entry. */
+/** The fields that the leader adds to each entry. */
 export interface Stamp {
   /** Milliseconds since 1970. */
   readonly now: number;
-  /** With the index of the entry, the source of its random numbers. */
+  /** Seeds the entry's random numbers, together with its index. */
   readonly seed: string;
   /** The leader's code, if the leader has not seen a version in force. The first such entry sets the version. */
   readonly init?: Manifest | undefined;
@@ -51,7 +51,7 @@ export interface Settlement {
   readonly retryAt?: number | undefined;
   /** For a cron job: the date of its next run. */
   readonly next?: number | undefined;
-  /** The `starts` with which that run begins. A job that has ended leaders may do so again. */
+  /** The initial `starts` of that run. A job that has crashed leaders may do so again. */
   readonly nextStarts?: number | undefined;
 }
 
@@ -62,14 +62,14 @@ export interface UpgradeFailure {
   readonly date: number;
   /** Failures in a row. */
   readonly count: number;
-  /** The starts of the members at that time: see `Description`. Undefined if `migrate` was not the cause. */
+  /** The members' start ids at that time: see `Description`. Undefined if `migrate` was not the cause. */
   readonly starts?: readonly string[] | undefined;
 }
 
 export type Operation = { readonly key?: string | undefined } & (
   | {
       readonly type: 'command';
-      readonly name: string /** Its schemas have checked the input. */;
+      readonly name: string /** The version whose schemas validated the input. */;
       readonly version: number;
     }
   | { readonly type: 'init' }
@@ -82,7 +82,7 @@ export type Operation = { readonly key?: string | undefined } & (
   | {
       readonly type: 'fire';
       readonly id: string;
-      /** Its schemas have checked the timer's input. */
+      /** The version whose schemas validated the timer's input. */
       readonly version: number;
       /** Whether the entry has the output of a schema, which replaces the timer's input. */
       readonly hasInput?: boolean | undefined;
@@ -110,7 +110,7 @@ export function encodeMessage(header: object, input = ''): Uint8Array {
   return bytes;
 }
 
-/** Under load, messages in a row have the same header. Not parsing it again saves a tenth of the time of a command. */
+/** Under load, consecutive messages have the same header. Caching it saves a tenth of a command's time. */
 let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */

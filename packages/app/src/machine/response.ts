@@ -5,8 +5,8 @@ import { textOf } from './messages.js';
 const LINE_FEED = 0x0a;
 
 /**
- * The response to a command: its encoded result, a line feed, and a digest of that result and of the state after it.
- * So replicas and replays notice a command that stores something else and returns the same.
+ * The response to a command: its encoded result, a line feed, and a digest of that result and of the new state. The
+ * digest lets replicas and replays detect a command that returns the same result but stores different data.
  */
 export function encodeResponse(result: string, stateDigest: number): Uint8Array {
   return Buffer.from(`${result}\n${hashEncoded(result, stateDigest)}`);

@@ -8,7 +8,7 @@ import { type CommandInfo, CommandScope } from './context.js';
 import type { Contents } from './snapshot.js';
 import { migrate } from './versions.js';
 
-/** Each command decodes and encodes all fields that are no tables. From this many bytes on, that is slow. */
+/** Each command decodes and encodes all non-table fields, which is slow above this many bytes. */
 const LARGE_FIELDS = 64 * 1024;
 /** Milliseconds between two log lines about bugs in one function. */
 const BUG_LOG_INTERVAL = 10_000;
@@ -21,7 +21,7 @@ export interface CommandCall {
   /** The names of the commands in force. The code may have more. */
   readonly commands: readonly string[];
   readonly name: string;
-  /** The leader has checked it. Schemas never run here, because they may change without a new version. */
+  /** Already validated by the leader. Schemas never run here, because they may change without a new version. */
   readonly input: string;
   readonly info: CommandInfo;
 }
@@ -32,7 +32,7 @@ export interface CommandResult {
   readonly scope: CommandScope;
 }
 
-/** Runs the functions of an app, each in a transaction, with one rule for errors. */
+/** Runs the functions of an app, each in a transaction, with uniform error handling. */
 export class Runner {
   readonly log: (line: string) => void;
   readonly guard: Guard;
@@ -64,7 +64,7 @@ export class Runner {
       transaction.end();
       scope.end();
     }
-    // The command is applied by now, so a failure of the log must not pass for its own.
+    // Outside the `try`: the command is already applied, so a logger error must not be reported as its failure.
     this.#warnIfLarge(done.state);
     return done;
   }

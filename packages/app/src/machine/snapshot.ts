@@ -5,7 +5,7 @@ import { cloneState, type StoredState } from '../state/transaction.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { type Task, Tasks } from './tasks.js';
 
-/** The small part of the replicated state. */
+/** The metadata of the replicated state. */
 export interface Meta {
   /** The version in force. Undefined before the first entry, and while a class app runs. */
   readonly manifest?: Manifest | undefined;

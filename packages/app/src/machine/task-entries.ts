@@ -24,7 +24,7 @@ export function begin(tasks: Tasks, entry: Extract<Operation, { type: 'begin' }>
   if (task?.due === due && task.error === undefined && starts > (task.starts ?? 0)) tasks.put({ ...task, starts });
 }
 
-/** Records the result of a handler: the task is done, is tried again, or has failed for good. */
+/** Records the result of a handler: the task is done, will be retried, or has failed permanently. */
 export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo): void {
   const { id, due, error, retryAt, next, nextStarts } = settlement;
   const begun = tasks.get(info.key ?? '', id);
@@ -43,7 +43,7 @@ export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo):
   if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0, starts: nextStarts });
 }
 
-/** A job that always fails would fill the state. The ids of its runs sort by date, so the oldest go. */
+/** Deletes the oldest failed runs, so that a job that always fails cannot fill the state. Run ids sort by date. */
 function pruneFailedRuns(tasks: Tasks, { key, name }: Task): void {
   const runs = tasks.byId.getRange(encodeKey([key, `${name}@`]), encodeKey([key, `${name}@\uffff`]));
   for (const [, { id }] of runs.slice(0, -MAX_FAILED_RUNS)) tasks.delete(key, id);

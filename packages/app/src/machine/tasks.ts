@@ -10,7 +10,7 @@ export interface Task {
   /** On shards: the key that the task belongs to. Otherwise empty. */
   readonly key: string;
   readonly kind: 'timer' | 'effect' | 'cron';
-  /** Of the command, effect or job. */
+  /** The name of the command, effect or job. */
   readonly name: string;
   /** Encoded by the codec. For a cron job: the scheduled date of the run. */
   readonly input: string;
@@ -18,9 +18,9 @@ export interface Task {
   readonly due: number;
   /** Orders tasks with the same due date by their creation. */
   readonly sequence: number;
-  /** Attempts that have failed. */
+  /** The number of failed attempts. */
   readonly attempts: number;
-  /** Leaders that have begun the present attempt after a change of leader. Undefined if none has. */
+  /** How many leaders have started the current attempt after a leader change. Undefined if none has. */
   readonly starts?: number | undefined;
   /** Only for the recurring task of a cron job: its pattern and time zone. */
   readonly schedule?: string | undefined;
@@ -37,7 +37,7 @@ export function queueOf({ kind, name, error }: Pick<Task, 'kind' | 'name' | 'err
   return kind === 'timer' ? TIMERS : `${kind} ${name}`;
 }
 
-/** Characters. The input of a timer must fit in a log entry. */
+/** In characters. The input of a timer must fit in a log entry. */
 const MAX_TASK_INPUT = 256 * 1024;
 
 /** @param what names the task. @throws {AppError} `INVALID_VALUE` */
@@ -64,7 +64,7 @@ export class Tasks {
   readonly byId = newTree<string, Task>(compareStrings);
   /** Grows with each change on this node. */
   changes = 0;
-  /** Equal for equal tasks, however they came about. */
+  /** Depends only on the current tasks, not on their history. */
   digest = 0;
   readonly #queues = new Map<string, Tree<Task, undefined>>();
 
@@ -83,7 +83,7 @@ export class Tasks {
     this.setQueued(task, isQueued);
   }
 
-  /** Adds a stored task to its queue, or takes it out. The queues are no part of the replicated state. */
+  /** Adds a stored task to its queue, or removes it. The queues are not replicated. */
   setQueued(task: Task, isQueued: boolean): void {
     const name = queueOf(task);
     const queue = this.#queues.get(name) ?? newTree<Task, undefined>(byDueDate);

@@ -18,7 +18,7 @@ export function classVersionOf(latest: Version): ClassVersion | undefined {
   return historyOf(latest)[0]?.previous as ClassVersion | undefined;
 }
 
-/** The code cannot apply this log. The node stops, because it would differ from the others. */
+/** The error for code that cannot apply this log. The node stops, because it would otherwise diverge. */
 export function wrongCode(message: string): AppError {
   return new AppError('WRONG_CODE', message);
 }

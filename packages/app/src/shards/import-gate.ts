@@ -5,7 +5,7 @@ import type { Machine } from '../machine/machine.js';
 import { rulesFor } from '../machine/versions.js';
 import { type Manifest, missingFrom } from '../manifest.js';
 
-/** Milliseconds between two rounds that ask the members of a new group for their code. */
+/** Milliseconds between polls of the code descriptions of a new group's members. */
 const POLL_INTERVAL = 50;
 /** Milliseconds for which a new group waits for members that do not respond. They may not have started it yet. */
 const MEMBER_GRACE = 5_000;
@@ -16,7 +16,7 @@ const MEMBER_GRACE = 5_000;
  */
 export class ImportGate {
   readonly #machine: Machine;
-  /** Of the last term in which this node led, and had applied all entries of earlier terms. */
+  /** The signal of the last term in which this node was leader and had applied all entries of earlier terms. */
   #leadership: AbortSignal | undefined;
   /** While the group has no version: the code of its members, by their ids. */
   #members: (readonly [string, Manifest | undefined])[] | undefined;

@@ -15,14 +15,16 @@ import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
  * on top, with the three limits below.
  */
 
-/** Bytes of all rows of one shard key. A replay applies these two limits again, so they cannot change. */
+/** The maximum size of all rows of one shard key. Replays enforce this limit and the next, so neither can change. */
 export const MAX_ROW_BYTES = 1024 * 1024;
-/** Bytes of all timers, effects and failures of one shard key, without error messages. */
+/** The maximum size of all timers, effects and failures of one shard key, without error messages. */
 export const MAX_TASK_BYTES = 256 * 1024;
-/** Bytes of the error messages of one shard key. No write can be refused for them, so a piece shortens them. */
+/**
+ * The maximum size of one shard key's error messages. Writes cannot be rejected for them, so a piece truncates them.
+ */
 const MAX_ERROR_BYTES = 128 * 1024;
 
-/** Upper bounds for the bytes of a head beside its strings. */
+/** Upper bounds for the size of a head, excluding its strings. */
 const ROW_HEAD_BYTES = 16;
 const TASK_HEAD_BYTES = 176;
 /** A key counts as at least this many bytes. Each key takes time, and a piece is written and read in one step. */
@@ -38,7 +40,7 @@ export interface PieceHeader {
   readonly sequence: number;
   readonly fields: string;
   readonly tables: readonly string[];
-  /** The move has the range too, and counts it by characters. Its copy here makes the move count its bytes. */
+  /** The move also stores the range, but measures it in characters. This copy makes the move account for its bytes. */
   readonly range: ShardKeyRange;
 }
 
@@ -53,22 +55,22 @@ type TaskHead = Omit<Task, 'input'>;
 
 const jsonBytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
-/** What a row takes in a piece, at most. */
+/** An upper bound for the size of a row in a piece. */
 export function rowBytes(key: string, text: string): number {
   return ROW_HEAD_BYTES + jsonBytes(key) + Buffer.byteLength(text);
 }
 
-/** What the rows of a shard key take in a piece, at most. */
+/** An upper bound for the size of a shard key's rows in a piece. */
 export function rowBytesOf({ tables }: StoredState, key: string): number {
   let bytes = 0;
   for (const tree of tables.values()) for (const row of entriesOf(tree, key)) bytes += rowBytes(...row);
   return bytes;
 }
 
-/** Each command that adds a task sums up those of its key. Tasks never change in place. */
+/** Cached, because each command that adds a task sums the task sizes of its key. Tasks are immutable. */
 const taskSizes = new WeakMap<object, number>();
 
-/** What a task takes in a piece, at most, without its error message. */
+/** An upper bound for the size of a task in a piece, without its error message. */
 export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input'>): number {
   const bytes =
     taskSizes.get(task) ?? TASK_HEAD_BYTES + jsonBytes([task.id, task.key, task.name]) + Buffer.byteLength(task.input);

@@ -2,13 +2,13 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Tree } from '../state/tree.js';
 import { decodeKey, encodeKey, type Key, prefixEnd } from '../state/keys.js';
 
-/** Shard keys from `from`, included, to `to`, excluded. Without `to`, all from there on. */
+/** Shard keys from `from` (inclusive) to `to` (exclusive). Without `to`, the range is unbounded. */
 export interface ShardKeyRange {
   readonly from: string;
   readonly to?: string | undefined;
 }
 
-/** Characters. The limit keeps the bounds of the ranges in a piece of a move small. */
+/** In characters. The limit keeps the range bounds in a move's pieces small. */
 const MAX_SHARD_KEY = 256;
 
 /** @throws {InvalidArgumentError} unless `key` can be the shard key of a call. Cron jobs have the empty key. */
@@ -41,7 +41,7 @@ export function* shardKeysIn(
       for (const tree of trees) {
         const encoded = tree.getPairOrNextHigher(low)?.[0];
         const key = encoded === undefined ? undefined : shardKeyOf(decodeKey(encoded));
-        // Behind the last tuple comes the first plain key, which may be lower.
+        // The last tuple is followed by the first plain key, which may be lower.
         if (key !== undefined && key >= from && (least === undefined || key < least)) least = key;
       }
     if (least === undefined || !isInRange(range, least)) return;

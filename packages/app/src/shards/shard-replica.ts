@@ -29,7 +29,7 @@ const UNSHARDED_DATA = 'the data was written without shards: start the shards on
 /** Tasks whose queue is updated in one turn of the event loop. */
 const TASKS_PER_TURN = 500;
 
-/** What an entry without a key is about. */
+/** The key ranges of an entry without a key. */
 const NO_KEYS: readonly ShardKeyRange[] = [];
 
 /** A declared app in one group of a sharded service, on one host. Its methods are those of a `PartedApp`. */
@@ -97,8 +97,9 @@ export class ShardReplica {
     const { type, name, key } = decodeRequest(payload, ['call', 'retry', 'dismiss']).header;
     if (type === 'call' || key !== '') checkRequestKey(key, name);
     if (this.#options.serves(key)) return requests.prepare(payload);
-    // Only the log may refuse a key, because this may repeat a write that was applied before the key left. The version
-    // here says nothing about the key. If the key arrives meanwhile, the client repeats the call.
+    // Only the state machine may reject a key, because this may be a retry of a write that was applied before the key
+    // moved. This group's version says nothing about the key. If the key arrives meanwhile, the client retries the
+    // call.
     return requests.entry({ type: 'command', name, version: UNCHECKED, key });
   }
 
@@ -109,7 +110,7 @@ export class ShardReplica {
     });
   }
 
-  /** The group has begun or ended to serve these ranges. */
+  /** Call when the group has started or stopped serving these ranges. */
   servingChanged(ranges: readonly ShardKeyRange[]): void {
     this.#staleRanges.push(...ranges);
     this.#updateQueues();
@@ -164,7 +165,7 @@ export class ShardReplica {
       for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);
     }
     if (bytes !== undefined) this.#add(readPiece(bytes));
-    // The trees have changed in place. What was computed from a state is kept by the identity of this object.
+    // The trees were changed in place. Derived values are cached by the identity of this object, so replace it.
     machine.state = { ...machine.state };
   }
 
@@ -173,7 +174,7 @@ export class ShardReplica {
     const { manifest, now, sequence } = piece.header;
     if (manifest === undefined) return;
     if (machine.meta.manifest === undefined) machine.initialize(manifest);
-    // The gate lets such a piece pass only if another one, which has set the version, was under way.
+    // The gate admits a newer piece only if another piece, which has since set the version, was in flight.
     else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest);
     for (const [name, tree] of this.#rowsOf(piece).tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
     for (const task of piece.tasks) machine.tasks.put(task, false);
