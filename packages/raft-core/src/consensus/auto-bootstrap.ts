@@ -35,12 +35,12 @@ export function isPending(s: Readonly<ConsensusState>): boolean {
   return !s.late && !hasRecord(s);
 }
 
-/** Whether the nodes of an older cluster may not have dialled this node yet. */
+/** Whether this node is still waiting for the nodes of a possible older cluster to dial it. */
 export function isListening(s: ConsensusState): boolean {
   return isPending(s) && s.now < s.listenUntil;
 }
 
-/** The event loop was blocked, so connections may wait unread. They get the time for a handshake, once. */
+/** After the event loop was blocked, connections may be unread. Extends the wait once, to allow a handshake. */
 export function prolongListening(s: ConsensusState): void {
   if (!isPending(s) || s.listenUntil === 0 || s.now < s.listenUntil || s.excused) return;
   s.excused = true;
@@ -109,7 +109,7 @@ export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
   s.stop(error, s.appliedIndex);
 }
 
-/** Only a member of a bootstrapped cluster says this. */
+/** Whether only a member of a bootstrapped cluster could have sent the message. */
 function provesCluster(m: ConsensusMessage): boolean {
   return m.type === 'storeRefused' ? m.outdated !== true : 'standing' in m && m.standing === 'taken';
 }
@@ -133,8 +133,8 @@ export function onOlderCluster(s: ConsensusState, from: NodeId): void {
 }
 
 /**
- * Whether another cluster under the same id counts on this node's address: a member that this node has never heard of
- * has committed another store under this node's id. Within one cluster, that means that this store was replaced.
+ * Whether another cluster with the same id expects this node's address: an unknown member has committed another store
+ * under this node's id. Within one cluster, that means that this store was replaced.
  */
 export function isSecondCluster(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
   if (!provesCluster(m)) return false;

@@ -6,8 +6,8 @@ import { isVoter } from './quorum.js';
 import type { ConsensusState } from './state.js';
 
 /**
- * The cluster version goes up only where every member, learners too, is connected and its build known to support the new one: who
- * does not, stops at the first entry that says so (rule 20).
+ * The cluster version is raised only if every member, including learners, is connected and supports the new version. A
+ * member that does not would stop at the entry that raises it (rule 20).
  * @throws {ClusterVersionError}
  */
 export function checkRaise(
@@ -38,13 +38,13 @@ function knows(id: NodeId, s: ConsensusState): string {
   return build === undefined ? id : `the build of ${id} knows ${rangeText(build)}`;
 }
 
-/** Whether the node is known to run a build that can have no part in the cluster as it is. */
+/** Whether the node is known to run a build that does not support the current cluster version. */
 export function isOutdated(s: ConsensusState, id: NodeId): boolean {
   const build = s.peerBuilds.get(id);
   return build !== undefined && !supports(build, s.configuration.clusterVersion);
 }
 
-/** Why it gets no vote. */
+/** The error for a node whose build prevents it from becoming a voter. */
 export function outdated(s: ConsensusState, id: NodeId, outcome: Outcome): ClusterVersionError {
   return new ClusterVersionError(
     `the cluster has version ${s.configuration.clusterVersion}, and ${knows(id, s)}: run another build there, then ask again`,
@@ -52,7 +52,7 @@ export function outdated(s: ConsensusState, id: NodeId, outcome: Outcome): Clust
   );
 }
 
-/** Nobody gets a vote who could not read the log. @throws {ClusterVersionError} */
+/** Rejects new voters whose build could not read the log. @throws {ClusterVersionError} */
 export function checkNewVoters(s: ConsensusState, goal: Configuration): void {
   for (const { id } of goal.voters) {
     if (!isVoter(s.configuration, id) && isOutdated(s, id)) throw outdated(s, id, 'not_applied');

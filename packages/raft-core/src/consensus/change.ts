@@ -4,14 +4,15 @@ import type { NodeId } from '../model/ids.js';
 import { isOutdated, outdated } from './builds.js';
 import type { Change, ConsensusState, Leadership } from './state.js';
 
-/** Rounds in which a learner may come near enough to the end of the log (thesis §4.2.1). */
+/** Maximum number of catch-up rounds for a learner (thesis §4.2.1). */
 const MAX_ROUNDS = 10;
 
 /**
- * Whether a learner is near enough to the end of the log to become a voter: a whole round took it no longer than an
- * election timeout, so that commits will not wait for it longer than for a change of leader (thesis §4.2.1). Where it is forced,
- * it is enough that it knows of its membership: who has nothing votes for nobody, and too many of those would leave a cluster that
- * can never elect a leader again.
+ * Whether a learner has caught up enough to become a voter: a full round took at most an election timeout, so it
+ * delays commits no longer than a leader change would (thesis §4.2.1).
+ *
+ * A forced change still requires that the learner has the configuration. An empty node grants no votes, so too many
+ * empty voters would leave the cluster unable to elect a leader.
  */
 export function isReady(s: ConsensusState, l: Leadership, change: Change, id: NodeId): boolean {
   if (id === s.identity.node) return true;
@@ -42,7 +43,7 @@ export function isReady(s: ConsensusState, l: Leadership, change: Change, id: No
   return c.ready;
 }
 
-/** Why the leader waits no longer for these; undefined while they get on. */
+/** The reason to stop waiting for these learners, or `undefined` while they make progress. */
 export function gaveUp(
   s: ConsensusState,
   l: Leadership,
@@ -56,18 +57,18 @@ export function gaveUp(
     if (s.now - (c?.progressAt ?? change.since) >= snapshotPatience)
       return new LearnerBehindError(
         c === undefined
-          ? `${id} has not been met: start it, then ask again`
-          : `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} and does not get on: look at it, then ask again`,
+          ? `${id} has not connected: start it, then retry`
+          : `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} and makes no progress: check it, then retry`,
       );
     if (c !== undefined && c.round > MAX_ROUNDS)
       return new LearnerBehindError(
-        `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} after ${MAX_ROUNDS} rounds, and the log grows faster than it catches up: ask again when there is less to do`,
+        `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} after ${MAX_ROUNDS} rounds, and the log grows faster than it catches up: retry under less load`,
       );
   }
   return undefined;
 }
 
-/** The change ends here; what is appended of it stays. */
+/** Fails the current change. Entries that it has appended stay in the log. */
 export function endChange(s: ConsensusState, l: Leadership, error: RaftError): void {
   const { change } = l;
   if (change === undefined) return;
@@ -75,7 +76,7 @@ export function endChange(s: ConsensusState, l: Leadership, error: RaftError): v
   s.emit({ type: 'membershipRefused', id: change.id, error });
 }
 
-/** Leadership has ended: a later leader may finish what was begun. */
+/** Fails the current change on step-down. A later leader may still complete it. */
 export function abandonChange(s: ConsensusState, l: Leadership): void {
-  endChange(s, l, new LeadershipLostError('leadership was lost during the change: look at what has become of it'));
+  endChange(s, l, new LeadershipLostError('leadership was lost during the change: check the current configuration'));
 }

@@ -5,8 +5,8 @@ import { type ConsensusState, type Leadership } from './state.js';
 import { noteCommit } from './thrift.js';
 
 /**
- * The leader's rule (Raft §5.3, §5.4.2; rules 2, 4): the largest index that is durable at a majority of every active half
- * of the configuration, and whose entry is of the own term. The own log counts only as far as it is synced.
+ * The leader's commit rule (Raft §5.3, §5.4.2; rules 2, 4): commit the highest index of the current term that is
+ * durable on a majority of each active half of the configuration. The leader's log counts only as far as it is synced.
  */
 export function advanceCommit(s: ConsensusState, l: Leadership): void {
   const candidate = quorumValue(s.configuration, (id) =>
@@ -20,12 +20,12 @@ export function advanceCommit(s: ConsensusState, l: Leadership): void {
   releaseReads(s, l);
 }
 
-/** The follower's rule: never beyond what is verified against this leader in this term (rule 5). */
+/** The follower's commit rule: never commit beyond the index verified against this leader in this term (rule 5). */
 export function followCommit(s: ConsensusState, leaderCommit: number): void {
   const index = Math.min(leaderCommit, s.verifiedIndex);
   if (index > s.commitIndex) setCommit(s, index);
   if (s.fetching !== undefined && s.fetching.record.index <= s.commitIndex && !s.needsSnapshot) {
-    // The log has brought it meanwhile.
+    // The log now covers the snapshot that is being fetched.
     s.fetching = undefined;
     s.emit({ type: 'cancelFetch' });
   }

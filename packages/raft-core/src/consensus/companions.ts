@@ -3,11 +3,15 @@ import type { Progress } from './progress.js';
 import type { ConsensusState, Leadership } from './state.js';
 
 /**
- * Whom a group at rest counts on: the hosts that it has to hear from in its stead, and that have to hear when it wakes. For a leader those of the
- * followers that it has let rest, until its term ends; for a follower that of the leader, until it has another one. See `rest.ts`.
+ * Companions are the peer hosts whose heartbeats replace those of a quiescent group, and that must be notified when it
+ * wakes. A leader's companions are the followers that it has allowed to rest, until its term ends. A follower's
+ * companion is its leader, until the leader changes. See `rest.ts`.
  */
 
-/** A heartbeat leaves that lets this follower rest. Its host is named before, so that it hears of the end whatever comes next. */
+/**
+ * Call before sending a heartbeat that lets the follower rest. Its host becomes a companion first, so that it is
+ * always notified when the rest ends.
+ */
 export function letRest(s: ConsensusState, l: Leadership, p: Progress): void {
   p.restRound ??= l.round;
   if (p.isCompanion) return;
@@ -21,14 +25,14 @@ export function restWith(s: ConsensusState, leader: NodeId): void {
   s.emit({ type: 'companions', peers: [leader] });
 }
 
-/** The follower has no leader any more, or another one. */
+/** Drops a follower's companion if that node is no longer its leader. */
 export function leaveCompanion(s: ConsensusState): void {
   if (s.companion === undefined || s.companion === s.leader) return;
   s.companion = undefined;
   s.emit({ type: 'companions', peers: [] });
 }
 
-/** Leadership has ended. */
+/** Drops a leader's companions on step-down. */
 export function leaveCompanions(s: ConsensusState, l: Leadership): void {
   if ([...l.peers.values()].some((p) => p.isCompanion)) s.emit({ type: 'companions', peers: [] });
 }

@@ -14,15 +14,15 @@ import type { GroupSettings } from '../model/group-settings.js';
 import type { NodeId } from '../model/ids.js';
 import { BUILD_VERSIONS, checkVersion, type VersionRange } from '../model/versions.js';
 
-/** A configuration, and what is often asked of it. */
+/** A configuration with precomputed properties. */
 export interface KnownConfiguration {
   readonly configuration: Configuration;
   /** Every member is bound to its store (rule 19). */
   readonly bound: boolean;
-  /** It binds a store: it is the bootstrap record, or follows from it (rule 21). */
+  /** Whether any store is bound, so that this is the bootstrap record or a successor of it (rule 21). */
   readonly agreed: boolean;
   readonly settings: GroupSettings;
-  /** `configuration.removed`, to be asked at every message. */
+  /** `configuration.removed` as a set, because every message is checked against it. */
   readonly removed: ReadonlySet<NodeId>;
 }
 
@@ -32,12 +32,12 @@ export interface IndexedConfiguration extends KnownConfiguration {
 
 let latest: { readonly text: string; readonly known: KnownConfiguration } | undefined;
 
-/** Thousands of groups on the same hosts have the same members. So all of it is the same object as the last time if it says the same. */
+/** Reuses the previous result for an equal configuration: thousands of groups on a host have the same members. */
 function knownOf(given: Configuration): KnownConfiguration {
   if (given === latest?.known.configuration) return latest.known;
   const text = JSON.stringify(plainConfiguration(given));
   if (text !== latest?.text) {
-    // A copy: whoever gave it may change it later.
+    // Copy, because the caller may mutate the input later.
     const configuration = parseConfiguration(JSON.parse(text), 'allowed');
     const members = membersOf(configuration);
     const known: KnownConfiguration = {
@@ -55,7 +55,7 @@ function knownOf(given: Configuration): KnownConfiguration {
 let latestEntry: { readonly payload: Uint8Array; readonly known: KnownConfiguration } | undefined;
 
 /**
- * What an entry says, given its payload. Shared between groups: only for what stays inside the core, since nobody may ever change it.
+ * Decodes the payload of a configuration entry. Groups share the result, so it must not be mutated or leave the core.
  * @throws as `decodeConfiguration`.
  */
 export function readConfiguration(payload: Uint8Array): KnownConfiguration {
@@ -67,20 +67,21 @@ export function readConfiguration(payload: Uint8Array): KnownConfiguration {
   return known;
 }
 
-/** A configuration that is shared between groups. Only for what stays inside the core, since nobody may ever change it. */
+/** Returns an equal configuration that groups share. It must not be mutated or leave the core. */
 export function shareConfiguration(configuration: Configuration): Configuration {
   return knownOf(configuration).configuration;
 }
 
 /**
- * The configurations of the log in order: the last one is in effect, from the moment it is appended (Raft §6). Truncation
- * rolls back to the one before; the base is the snapshot's. None gets in whose cluster version the build does not know (rule 20).
+ * The configurations in the log, in order, starting with the snapshot's. The last one is in effect as soon as it is
+ * appended (Raft §6), and truncation rolls back to the previous one. A configuration with an unsupported cluster
+ * version is rejected (rule 20).
  */
 export class Configurations {
   readonly #build: VersionRange;
   #history: IndexedConfiguration[];
 
-  /** @throws {UnknownEntryError} as all that takes configurations. */
+  /** @throws {UnknownEntryError} on an unsupported cluster version, like every method that adds a configuration. */
   constructor(index: number, configuration: Configuration, build = BUILD_VERSIONS) {
     this.#build = build;
     this.#history = [this.#known(index, configuration)];
@@ -96,7 +97,7 @@ export class Configurations {
     return this.#history[this.#history.length - 1] as IndexedConfiguration;
   }
 
-  /** The one that was in effect when the entry at `index` was the last. It is kept from the last `forgetBefore` on. */
+  /** The configuration in effect at `index`. Valid for indexes from the last `forgetBefore` on. */
   at(index: number): IndexedConfiguration {
     for (let i = this.#history.length - 1; i > 0; i--) {
       const found = this.#history[i] as IndexedConfiguration;
@@ -105,27 +106,29 @@ export class Configurations {
     return this.#history[0] as IndexedConfiguration;
   }
 
-  /** From which entry on every configuration up to the one in effect lets reads rest on a lease; Infinity where that one does not. */
+  /** The index since which all configurations have enabled leader leases. `Infinity` if the current one does not. */
   get leasesSince(): number {
     let since = Infinity;
     for (let i = this.#history.length - 1; i >= 0; i--) {
       const { index, agreed, settings } = this.#history[i] as IndexedConfiguration;
-      // Before a leader has appended a configuration, the members may have been given different settings.
+      // Until a leader has appended a configuration, the members may have different settings.
       if (!agreed || index === 0 || !settings.leases) break;
       since = index;
     }
     return since;
   }
 
-  /** Those that may be in effect for a node that knows of commits up to `index`: the one there, and all later ones. */
+  /**
+   * The configurations that may be in effect on a node with commit index `index`: the one there and all later ones.
+   */
   possibleFrom(index: number): readonly IndexedConfiguration[] {
     const first = this.#history.findLastIndex((each) => each.index <= index);
     return this.#history.slice(Math.max(first, 0));
   }
 
   /**
-   * Takes the configuration entries of a batch that was appended, but not what the base knows already. Returns whether
-   * another one is in effect.
+   * Records the configuration entries of an appended batch, except those that the base covers. Returns whether the
+   * current configuration changed.
    */
   append(batch: EntryBatch): boolean {
     let changed = false;
@@ -138,14 +141,14 @@ export class Configurations {
     return changed;
   }
 
-  /** Rolls back what stood at or above `index`. Returns whether another one is in effect. */
+  /** Rolls back the configurations at or after `index`. Returns whether the current one changed. */
   truncateFrom(index: number): boolean {
     const before = this.#history.length;
     while (this.#history.length > 1 && this.current.index >= index) this.#history.pop();
     return this.#history.length !== before;
   }
 
-  /** Forgets what the configuration at `index`, which is applied, has replaced for good. */
+  /** Drops the configurations that precede the one in effect at the applied `index`. */
   forgetBefore(index: number): void {
     let keep = 0;
     while (keep + 1 < this.#history.length && (this.#history[keep + 1] as IndexedConfiguration).index <= index) keep++;
@@ -153,8 +156,8 @@ export class Configurations {
   }
 
   /**
-   * A snapshot at `index` brings its own; what the log holds behind it stays where `kept`. Returns whether another one is in
-   * effect.
+   * Resets to the configuration of a snapshot at `index`. Later configurations stay if `kept`. Returns whether the
+   * current one changed.
    */
   restartAt(index: number, base: { index: number; configuration: Configuration }, kept: boolean): boolean {
     const before = this.current;

@@ -68,14 +68,17 @@ import {
 import { BUILDS, ConsensusState, STORES, type Identity, type Leadership, type Recovered } from './state.js';
 import { advanceTransfer, onTargetDown, onTransfer } from './transfer.js';
 
-/** The term that a message proves its sender to have; a question about a future term proves nothing (rule 8). */
+/**
+ * The term that a message makes the receiver adopt, or 0. A pre-vote names only a future term (rule 8), and
+ * `onVoteRequest` handles its term itself.
+ */
 function provenTerm(m: ConsensusMessage): number {
   if (m.type === 'preVoteRequest' || m.type === 'voteRequest') return 0;
   if (m.type === 'preVoteReply' && m.granted) return 0;
   return m.term;
 }
 
-/** What a leader of a former term is told, in the form that it waits for. */
+/** The rejection for a leader of an earlier term, in the response type that it expects. */
 function staleReply(term: number, m: AppendRequest | Heartbeat | SnapshotOffer): ConsensusMessage {
   switch (m.type) {
     case 'append':
@@ -88,11 +91,12 @@ function staleReply(term: number, m: AppendRequest | Heartbeat | SnapshotOffer):
 }
 
 /**
- * One group's Raft, as a synchronous, deterministic function: an input in, effects out. It holds no promise, timer or
- * randomness of its own; the same inputs give the same effects on every machine.
+ * The Raft protocol of one group, as a synchronous, deterministic function from inputs to effects. It has no promises,
+ * timers or unseeded randomness, so the same inputs give the same effects on every machine.
  *
- * After construction the driver calls `recover` for every stored entry in order, then `start` once, then `step`.
- * A throw from any of these is a broken invariant or damaged data: the group must stop, and the effects of that call are void.
+ * After construction the driver calls `recover` for all stored entries in order, then `start` once, then `step`. A
+ * throw from any of these means a broken invariant or corrupt data: the group must stop and discard that call's
+ * effects.
  */
 export class Consensus {
   readonly #s: ConsensusState;
@@ -101,25 +105,25 @@ export class Consensus {
     this.#s = new ConsensusState(identity, recovered, options, seed, now);
   }
 
-  /** The state, to be looked at only: by status, invariants and tests. */
+  /** Read-only state, for status, invariant checks and tests. */
   get state(): Readonly<ConsensusState> {
     return this.#s;
   }
 
-  /** Takes stored entries, which follow each other from the base on. */
+  /** Loads stored entries, which must be consecutive from the log's base on. */
   recover(batch: EntryBatch): void {
     this.#s.recover(batch);
   }
 
   /**
-   * Gives up the memory of entries up to `index`, as far as they are in storage and those who follow closely have got them. Changes nothing else: who
-   * needs them later asks for them by `readLog`.
+   * Evicts entries up to `index` from the cache, if they are durable and were sent to all up-to-date followers. They
+   * are fetched with `readLog` if needed again.
    */
   uncacheLog(index: number): void {
     this.#s.log.uncache(Math.min(index, sentToAll(this.#s.leadership)));
   }
 
-  /** Whether there is nothing to do, and everything that there was is applied. */
+  /** Whether the group is quiescent and all entries are applied. */
   get isAtRest(): boolean {
     const { leadership, atRest, appliedIndex, log } = this.#s;
     return appliedIndex === log.lastIndex && (leadership === undefined ? atRest : leadership.heartbeatAt === Infinity);
@@ -130,7 +134,7 @@ export class Consensus {
     return isCampaigning(this.#s);
   }
 
-  /** Begins: a follower of nobody. A sole voter has nobody to wait for. */
+  /** Starts as a follower without a leader. A sole voter skips the election timeout. */
   start(): Effect[] {
     const s = this.#s;
     s.emitConfiguration();
@@ -143,7 +147,7 @@ export class Consensus {
     return this.#take();
   }
 
-  /** What a snapshot at `index`, which is applied, has to say beside the state. */
+  /** The metadata for a snapshot at the applied `index`. */
   describe(index: number): { term: number; configuration: Configuration; configurationIndex: number } {
     const term = this.#s.log.termAt(index);
     invariant(term !== undefined, () => `no term known at ${index}`);
@@ -175,7 +179,7 @@ export class Consensus {
     return this.#take();
   }
 
-  /** What a leader has to do after whatever happened. */
+  /** Runs on the leader after every input. */
   #lead(l: Leadership, before: Configuration): void {
     const s = this.#s;
     for (let known = before; ; ) {
@@ -183,14 +187,14 @@ export class Consensus {
       if (s.configuration === known) break;
       followConfiguration(s, l, known);
       known = s.configuration;
-      // Fewer voters may make a majority of what is there already.
+      // With fewer voters, the existing acknowledgements may form a majority.
       advanceCommit(s, l);
     }
     if (advanceTransfer(s, l)) scheduleHeartbeats(s, l);
     else becomeFollower(s);
   }
 
-  /** Who gets a vote has to watch for a leader. */
+  /** Starts the election timer of a node that has become a voter. */
   #followMembership(): void {
     const s = this.#s;
     if (s.electionAt === Infinity && s.isElectable()) armElection(s);
@@ -368,7 +372,7 @@ export class Consensus {
   #peerDown(peer: NodeId): void {
     const s = this.#s;
     s.peerStores = STORES.without(s.peerStores, peer);
-    // Hosts begin anew with each connection.
+    // Hosts reset their companions with each connection.
     if (s.companion === peer) s.companion = undefined;
   }
 
@@ -405,8 +409,8 @@ export class Consensus {
   }
 
   /**
-   * Whether one of the two nodes may bootstrap, or have bootstrapped, beside the cluster of the other. A pre-vote
-   * request and its response let it find out.
+   * Whether either node may bootstrap, or may have bootstrapped, a cluster separate from the other's. A pre-vote
+   * exchange detects that.
    */
   #mayDifferInCluster(peer: NodeId, store: StoreId): boolean {
     const s = this.#s;
@@ -416,8 +420,9 @@ export class Consensus {
   }
 
   /**
-   * A committed configuration binds this node's store, so that every true leader, and whoever can become one, has that in its log. A
-   * sender that lacks it is of another cluster, or of stores that have lost what they had: not even its term counts.
+   * Rejects a sender that does not know this node's store. A committed configuration binds the store, so every
+   * legitimate leader or electable node has that binding. The sender is from another cluster, or from stores that have
+   * lost data, so even its term is ignored.
    */
   #answerStranger(from: NodeId, m: Extract<ConsensusMessage, { seat?: unknown }>): void {
     const s = this.#s;
@@ -440,7 +445,7 @@ export class Consensus {
   #message(from: NodeId, store: StoreId, m: ConsensusMessage | NotUnderstood): void {
     const s = this.#s;
     if (m.type === 'notUnderstood') {
-      // What a deposed leader, or that of another cluster, had to say is none of this node's concern.
+      // Ignore unreadable entries from a deposed leader or from another cluster.
       if (m.term >= s.term && !isImpostor(s, from, store)) s.stop(new UnknownEntryError(m.why), s.appliedIndex);
       return;
     }
@@ -452,7 +457,7 @@ export class Consensus {
     if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;
     if (s.leadership === undefined && dismissLost(s, from, m)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
-      // A deposed leader may lack what its successors have committed.
+      // A deposed leader may lack entries that its successors have committed.
       if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);
       else if (s.leadership !== undefined) onContradiction(s, s.leadership, from, store, m);
       return;
@@ -465,12 +470,12 @@ export class Consensus {
       this.#answerStranger(from, m);
       return;
     } else if ((m.type === 'voteReply' || m.type === 'preVoteReply') && seatOf(s, from, store) === 'none') {
-      // It may be what is left of a voter that has lost its log, and not know that it should refuse (rule 19).
+      // The sender may be a voter that has lost its log and does not know that it must not vote (rule 19).
       return;
     }
     const newer = provenTerm(m) > s.term;
     if (isForeignStore(s, from, store) && !newer) {
-      // Questions are answered whoever asks (rule 8); answers count only from the store that the cluster knows (rule 19).
+      // Any sender gets a response (rule 8), but votes count only from the bound store (rule 19).
       if (s.leadership !== undefined) {
         refuseStore(s, s.leadership, from);
         return;
@@ -496,7 +501,7 @@ export class Consensus {
       case 'heartbeat':
       case 'snapshotOffer':
         if (m.term < s.term) {
-          // Tells a deposed leader, or one that we have outrun, about the newer term.
+          // Notify the stale leader of the newer term.
           s.send(from, staleReply(s.term, m));
         } else if (s.leadership !== undefined) {
           s.emit({ type: 'peerFault', peer: from, why: `claims to lead term ${m.term}, which this node leads` });

@@ -13,13 +13,13 @@ export function onDiverged(s: ConsensusState, index: number, mark: number, expec
   if (s.leadership !== undefined) s.leadership.priorityAt = s.now;
 }
 
-/** From now on the node asks its leader for a snapshot. */
+/** Starts requesting a snapshot from the leader. */
 export function onRepair(s: ConsensusState): void {
   const { divergence } = s;
   if (divergence === undefined) return;
   divergence.isAsking = true;
   divergence.needed = Math.max(divergence.needed, s.commitIndex);
-  // It asks again at each heartbeat, and a quiescent follower gets none.
+  // The request is repeated at each heartbeat, and a quiescent follower gets none.
   if (s.atRest) armElection(s);
   if (s.leader !== undefined && s.leadership === undefined) askForSnapshot(s, s.leader);
 }

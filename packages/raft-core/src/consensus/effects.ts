@@ -11,26 +11,26 @@ import type { PeerBuild } from '../model/versions.js';
 import type { ConsensusOptions } from './options.js';
 import type { HardState, SnapshotRecord, SnapshotTag, TaggedRecord } from '../model/state.js';
 
-/** Why a proposal was not taken. */
+/** Why a proposal was rejected. */
 export type Refusal =
   | { readonly reason: 'notLeader'; readonly leader: LeaderHint | undefined }
   | { readonly reason: 'overloaded' }
-  /** Leadership is being handed over: nothing is appended until that has succeeded or failed. */
+  /** Nothing is appended until the leadership transfer has succeeded or failed. */
   | { readonly reason: 'transferring' };
 
-/** How much of the log is kept behind a snapshot, for followers that are a little behind. */
+/** How much of the log before a snapshot is retained for slightly lagging followers. */
 export interface Trailing {
   readonly entries: number;
   readonly bytes: number;
-  /** What is kept at most for a follower that fetches a snapshot, so that it can go on from there. */
+  /** Maximum bytes retained for a follower that is fetching a snapshot, so that it can continue from the log. */
   readonly fetchingBytes: number;
 }
 
-/** What happens to a node. Each carries `now`, monotonic milliseconds that never fall. */
+/** An input event. Each carries `now`, in monotonic milliseconds. */
 export type Input =
-  /** The deadline that the core named has come. */
+  /** `Consensus.deadline` has been reached. */
   | { readonly type: 'tick'; readonly now: number }
-  /** A peer said something; `store` is what its connection's handshake said. */
+  /** A message from a peer. `store` comes from the connection's handshake. */
   | {
       readonly type: 'message';
       readonly now: number;
@@ -38,36 +38,39 @@ export type Input =
       readonly store: StoreId;
       readonly message: ConsensusMessage | NotUnderstood;
     }
-  /** What is taken of it is copied before the step ends. */
+  /** Accepted proposals are copied before the step returns. */
   | { readonly type: 'propose'; readonly now: number; readonly proposals: EntryDraft | readonly Proposal[] }
   /**
-   * Linearizable reads that arrived together; `id` is the driver's and rises. With `lease` they may rest on one, and `now` is not
-   * before they arrived.
+   * A batch of linearizable reads. The driver assigns increasing ids. With `lease` they may use the leader lease, and
+   * `now` must not precede their arrival.
    */
   | { readonly type: 'read'; readonly now: number; readonly id: number; readonly lease?: boolean }
-  /** Changes the membership, or what the members agree on; `id` is the driver's. With `expected`, only if the configuration is that of this index. */
+  /**
+   * Changes the membership, the settings or the cluster version. The driver assigns `id`. If `expected` is set, it
+   * must be the index of the current configuration.
+   */
   | {
       readonly type: 'changeMembership';
       readonly now: number;
       readonly id: number;
       readonly changes: readonly ConfigurationChange[];
       readonly expected: number | undefined;
-      /** Takes a learner as soon as it knows that it is one, and takes no notice of who is not reachable. */
+      /** Promotes a learner as soon as it has the configuration, and skips the reachability checks. */
       readonly force: boolean;
-      /** The id of a change whose caller has gone. If that change is still under way, this one takes its place. */
+      /** The id of a change whose caller has gone. If that change is still in progress, this one replaces it. */
       readonly supersedes?: number | undefined;
     }
-  /** Hands leadership over, to the best voter where no `target` is named; `id` is the driver's. */
+  /** Transfers leadership to `target`, or else to the best voter. The driver assigns `id`. */
   | { readonly type: 'transfer'; readonly now: number; readonly id: number; readonly target: NodeId | undefined }
-  /** Other settings from now on; `electionTimeoutMin` and `logCacheBytes` stay as they are. */
+  /** Replaces the options. `electionTimeoutMin` and `logCacheBytes` cannot change. */
   | { readonly type: 'tune'; readonly now: number; readonly options: ConsensusOptions }
-  /** Messages may have this many bytes of entries: what the transport carries, and every peer receives. */
+  /** Sets the maximum bytes of entries per message that the transport and all peers accept. */
   | { readonly type: 'fitMessages'; readonly now: number; readonly maxMessageBytes: number }
   /** Storage writes up to number `write` are durable. They complete in order. */
   | { readonly type: 'written'; readonly now: number; readonly write: number }
-  /** The hard states of writes up to number `write` are durable, though older writes, of entries, wait for room on the disk. */
+  /** The hard states of writes up to `write` are durable, although earlier writes of entries await disk space. */
   | { readonly type: 'hardStateWritten'; readonly now: number; readonly write: number }
-  /** The disk has refused entries for want of room, and is well otherwise; said again with each refusal. Or it has room again. */
+  /** The disk is healthy but rejected entries for lack of space (sent on each rejection), or has space again. */
   | { readonly type: 'diskFull'; readonly now: number; readonly full: boolean }
   | { readonly type: 'applied'; readonly now: number; readonly index: number }
   | {
@@ -75,7 +78,7 @@ export type Input =
       readonly now: number;
       readonly peer: NodeId;
       readonly store: StoreId;
-      /** The cluster versions that its build knows. */
+      /** The cluster versions that the peer's build supports. */
       readonly build: PeerBuild;
       /** See `PeerIdentity`. */
       readonly incarnation?: number;
@@ -89,14 +92,14 @@ export type Input =
   | { readonly type: 'smallerCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt from `peer`, outside this group, that the group has been bootstrapped. */
   | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
-  /** The host has learnt, outside this group, that it has bootstrapped again in place of an older cluster. */
+  /** The host has learnt, outside this group, that it has bootstrapped a second cluster beside an older one. */
   | { readonly type: 'secondCluster'; readonly now: number }
   /** A peer has found another process that runs with this node's store. */
   | { readonly type: 'originalRunning'; readonly now: number }
   | { readonly type: 'peerDown'; readonly now: number; readonly peer: NodeId }
   /**
-   * The host of `peer`, one of those that a `companions` effect has named, does not vouch for it any more. `silentSince`: it was not heard since then;
-   * absent: it is heard, and says so.
+   * The host of the companion `peer` no longer vouches for it. `silentSince` is the last contact with that host. It is
+   * absent if the host reported this itself.
    */
   | {
       readonly type: 'notVouched';
@@ -104,21 +107,23 @@ export type Input =
       readonly peer: NodeId;
       readonly silentSince?: number | undefined;
     }
-  /** A snapshot of the applied state is recorded, durably: what it covers may go, but for `trailing`. */
+  /**
+   * A snapshot of the applied state is durably recorded. The entries it covers may be compacted, except `trailing`.
+   */
   | {
       readonly type: 'snapshotRecorded';
       readonly now: number;
       readonly record: TaggedRecord;
       readonly trailing: Trailing;
     }
-  /** Bytes of the snapshot that is being fetched, so far. */
+  /** Bytes received so far of the snapshot that is being fetched. */
   | { readonly type: 'snapshotProgress'; readonly now: number; readonly received: number }
   /**
-   * What a `fetchSnapshot` effect asked for is in the own snapshot store, verified; `record` has the own tag. The app is at
-   * rest, no log read is under way, and it stays so until `installSnapshot` or `dropSnapshot`.
+   * The snapshot of a `fetchSnapshot` effect is in the local store and verified. `record` has the local tag. The
+   * applier is paused and no log read is in flight until `installSnapshot` or `dropSnapshot`.
    */
   | { readonly type: 'snapshotFetched'; readonly now: number; readonly record: TaggedRecord }
-  /** It cannot be had. */
+  /** The snapshot could not be fetched. */
   | { readonly type: 'snapshotFailed'; readonly now: number }
   /** The app has the state of the newest snapshot: after an `installSnapshot` effect, or at the start. */
   | { readonly type: 'snapshotInstalled'; readonly now: number }
@@ -138,15 +143,15 @@ export type Input =
   | { readonly type: 'divergenceEnded'; readonly now: number }
   /** The state that came from a peer's snapshot is that of the majority. */
   | { readonly type: 'copyConfirmed'; readonly now: number }
-  /** Answers a `readLog` effect. */
+  /** The result of a `readLog` effect. */
   | { readonly type: 'logRead'; readonly now: number; readonly peer: NodeId; readonly batch: EntryBatch };
 
-/** What the driver has to do, in this order. Plain values. */
+/** An action for the driver, as a plain value. Effects must be carried out in order. */
 export type Effect =
   /**
-   * Write to storage. Numbers rise by one; the driver may join waiting writes but reports completions in order.
-   * Within one write: hard state, then truncation, then entries, then the snapshot, with which everything up to its index
-   * goes; where it lies beyond the end, the log restarts behind it.
+   * Write to storage. Writes are numbered consecutively. The driver may merge pending writes, but reports completions
+   * in order. The order within a write is hard state, truncation, entries, snapshot. A snapshot removes all entries up
+   * to its index. If that is past the end of the log, the log restarts after it.
    */
   | {
       readonly type: 'write';
@@ -159,8 +164,8 @@ export type Effect =
       readonly notes?: Uint8Array;
     }
   /**
-   * Send a message. It depends on the hard state of write number `after`, which is durable when the effect is emitted: the core holds
-   * a message back until then, because one whose term has passed meanwhile must not leave. The driver asserts it again.
+   * Send a message. It depends on the hard state of write number `after`, which is already durable. The core holds the
+   * message until then, because it must be dropped if the term changes meanwhile. The driver asserts this again.
    */
   | { readonly type: 'send'; readonly to: NodeId; readonly message: ConsensusMessage; readonly after: number }
   /** Fetch entries that are not cached, for a follower that is behind. One at a time per peer. */
@@ -173,61 +178,63 @@ export type Effect =
     }
   /** Entries up to `index` are committed and may be applied. */
   | { readonly type: 'commit'; readonly index: number }
-  /** The first `count` proposals of the input were appended as `firstIndex`... in `term`; the rest is overload. */
+  /** The first `count` proposals were appended from `firstIndex` on in `term`. The others are rejected as overload. */
   | { readonly type: 'proposed'; readonly term: number; readonly firstIndex: number; readonly count: number }
   | { readonly type: 'proposalRefused'; readonly refusal: Refusal }
-  /** Read `id` may be answered once `index` is applied. */
+  /** Read `id` may be served once `index` is applied. */
   | { readonly type: 'readReady'; readonly id: number; readonly index: number }
-  /** Read `id` has failed, since nobody here can tell its index; `leader` may. */
+  /** This node cannot determine the index for read `id`. `leader` may be able to. */
   | { readonly type: 'readFailed'; readonly id: number; readonly leader: LeaderHint | undefined }
-  /** Role, term or leader changed. A driver settles its open proposals as unknown when the role stops being leader. */
+  /** The role, term or leader changed. On step-down the driver settles pending proposals with an unknown outcome. */
   | { readonly type: 'state'; readonly role: Role; readonly term: number; readonly leader: NodeId | undefined }
   /** Another configuration is in effect (appended, not necessarily committed; or rolled back). */
   | { readonly type: 'configuration'; readonly configuration: Configuration; readonly index: number }
-  /** Who is to be connected: the members, and removed ones that have not heard of it. */
+  /** The nodes to connect to: the members, and removed members that have not learnt of their removal. */
   | { readonly type: 'contacts'; readonly members: readonly Member[] }
   /**
-   * The hosts of these peers, in place of those that were named before, count on this one while the group rests: they are to hear that this host lives,
-   * and whom this effect does not name any more, that it is over. `notVouched` says the same of them. It comes before the message that lets anybody rest.
+   * Replaces the group's companions. Their hosts need keep-alives from this host while the group rests, and hosts that
+   * are no longer listed must be notified. `notVouched` is the reverse direction. Precedes any message that lets a
+   * node rest.
    */
   | { readonly type: 'companions'; readonly peers: readonly NodeId[] }
-  /** Change `id` is made, and the configuration of `index` committed. */
+  /** Change `id` is complete, and the configuration at `index` is committed. */
   | {
       readonly type: 'membershipChanged';
       readonly id: number;
       readonly index: number;
       readonly configuration: Configuration;
     }
-  /** Change `id` was not made, or not in this leadership. */
+  /** Change `id` was rejected, or did not complete in this leader term. */
   | { readonly type: 'membershipRefused'; readonly id: number; readonly error: RaftError }
-  /** Transfer `id` has begun: it succeeds when `target` is heard as the leader of a later term. */
+  /** Transfer `id` has begun. It succeeds when `target` is seen as the leader of a later term. */
   | { readonly type: 'transferBegun'; readonly id: number; readonly target: NodeId }
-  /** Transfer `id` was not possible, or came to nothing: this node leads as before. */
+  /** Transfer `id` was rejected or has failed. This node keeps its role. */
   | { readonly type: 'transferFailed'; readonly id: number; readonly error: RaftError }
-  /** Entries up to `to` are not needed any more: remove them once no read of them is under way. */
+  /** Remove the entries up to `to`, once no read of them is in flight. */
   | { readonly type: 'compact'; readonly to: number }
-  /** Bring this snapshot into the own store, in place of any other that is on its way. */
+  /** Fetch this snapshot into the local store. Replaces any fetch in progress. */
   | {
       readonly type: 'fetchSnapshot';
       readonly from: NodeId;
       readonly record: TaggedRecord;
       readonly realm: string | undefined;
     }
-  /** What is on its way is not needed any more. */
+  /** Cancel the snapshot fetch in progress. */
   | { readonly type: 'cancelFetch' }
-  /** What was fetched is not needed any more. */
+  /** Delete the fetched snapshot, which is no longer needed. */
   | { readonly type: 'dropSnapshot'; readonly tag: SnapshotTag }
-  /** The record is durable: give the state to the app, then say `snapshotInstalled`. */
+  /** The record is durable. Load the snapshot into the app, then report `snapshotInstalled`. */
   | { readonly type: 'installSnapshot'; readonly record: TaggedRecord }
-  /** A follower needs a newer snapshot than there is. */
+  /** A follower needs a newer snapshot than the current one. */
   | { readonly type: 'snapshotWanted' }
   /**
-   * `peer` has a seat in a cluster that was founded without this node's store, which is new: it waits until a leader takes it in, or refuses it.
+   * `peer` has a seat in a cluster that was bootstrapped without this node's new store. This node waits until a leader
+   * admits or rejects it.
    */
   | { readonly type: 'latecomer'; readonly peer: NodeId }
   /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
   | { readonly type: 'bootstrapBlocked'; readonly peer: NodeId }
-  /** A peer broke the protocol; it was ignored. */
+  /** A peer violated the protocol, and its message was ignored. */
   | { readonly type: 'peerFault'; readonly peer: NodeId; readonly why: string }
-  /** The group stops on this node, once the app has got what is committed up to `after`: it may not go on. */
+  /** Stop the group on this node, once the committed entries up to `after` are applied. */
   | { readonly type: 'stop'; readonly error: RaftError; readonly after: number };

@@ -26,7 +26,7 @@ import { isVoter, tally } from './quorum.js';
 import { comesFirst, isLeaderless, lookForLeader, noteSeeker } from './restart.js';
 import { VOTES, type ConsensusState } from './state.js';
 
-/** A live leader of this term was heard. Who rests because of it goes on doing so. */
+/** Handles contact from the leader of this term. A quiescent follower of that leader stays quiescent. */
 export function heardLeader(s: ConsensusState, leader: NodeId): void {
   const news = s.leader !== leader || s.role !== 'follower';
   if (s.leader !== leader) s.phi.reset();
@@ -46,7 +46,7 @@ export function heardLeader(s: ConsensusState, leader: NodeId): void {
   if (news || !s.atRest) armElection(s);
 }
 
-/** Steps down without a leader in sight; the term may have grown before. */
+/** Steps down with no known leader. The caller may have raised the term. */
 export function becomeFollower(s: ConsensusState): void {
   if (s.role === 'leader') leaveLeadership(s);
   s.role = 'follower';
@@ -56,7 +56,7 @@ export function becomeFollower(s: ConsensusState): void {
   armElection(s);
 }
 
-/** A peer has a higher term. */
+/** Adopts a peer's higher term and steps down. */
 export function catchUpTerm(s: ConsensusState, term: number): void {
   countRest(s);
   if (s.leadership !== undefined) countOwnLeadership(s, s.leadership);
@@ -65,33 +65,35 @@ export function catchUpTerm(s: ConsensusState, term: number): void {
 }
 
 /**
- * Whether a voter still keeps faith with a leader (rule 9). A leader keeps faith with itself: when it has lost its
- * quorum, check-quorum deposes it. That the own connection to a leader has closed ends a promise only where no lease may rest
- * on it.
+ * Leader stickiness: whether this voter's promise to a leader still holds (rule 9). A leader is always sticky;
+ * check-quorum deposes it if it loses its quorum. A closed connection to the leader ends the promise only if leases
+ * are off.
  */
 function isSticky(s: ConsensusState, candidate: NodeId): boolean {
   const { electionTimeoutMin } = s.options;
   if (s.role === 'leader') return true;
-  // The leader's host vouches for it; that it stands for election itself proves that it does not lead any more.
+  // The leader's host vouches for it. But a leader that campaigns has evidently stepped down.
   if (s.atRest && s.leader !== candidate) return true;
-  // Also from what it had promised before it was started: it has found the leader since, and lost it.
+  // This also ends a promise from before the restart: the node has since found the leader and lost it.
   if (s.leaderLost && !s.settings.leases) return false;
   if (s.leaderContact !== undefined && s.now - s.leaderContact < electionTimeoutMin) return true;
-  // In term 0 nobody can have been promised anything.
+  // No promise can have been made in term 0.
   return s.term > 0 && s.now - s.startedAt < electionTimeoutMin && !isLeaderless(s);
 }
 
 /** Raft §5.4.1: lexicographic, last term first. */
 function isUpToDate(s: ConsensusState, lastTerm: number, lastIndex: number): boolean {
-  // Whoever lacks what is committed is behind, whatever its last term.
+  // A candidate that lacks committed entries is behind, whatever its last term.
   if (lastIndex < s.commitIndex) return false;
   return lastTerm > s.log.lastTerm || (lastTerm === s.log.lastTerm && lastIndex >= s.log.lastIndex);
 }
 
 /**
- * The election deadline has come. Where this node comes late to it, its own loop was blocked or its process paused, and
- * the silence may be its own: the leader gets one more heartbeat interval, once. Where its own disk hangs or has no
- * room, it is not fit to lead (rules 10, 17): whoever has room needs no vote of a log that is longer only in memory.
+ * Handles the election timeout. If the timer fired late, a local stall may explain the silence, so the leader gets one
+ * more heartbeat interval, once.
+ *
+ * A node whose disk is stalled or full does not campaign (rules 10, 17). Nodes with free space do not need the vote of
+ * a log that is longer only in memory.
  */
 export function onElectionTimeout(s: ConsensusState): void {
   const { heartbeatInterval } = s.options;
@@ -122,7 +124,7 @@ export function onElectionTimeout(s: ConsensusState): void {
   else campaign(s, false, proposed);
 }
 
-/** Puts the first election off until the node has listened. The voters keep their order. */
+/** Postpones the first election until after `listenUntil`. The voters keep their order. */
 function waitForOlderCluster(s: ConsensusState): void {
   const { listenUntil } = s;
   s.electionAt = listenUntil + (s.isAlone ? 0 : s.random.between(0.5, 1) * s.options.electionTimeoutMin);
@@ -138,14 +140,14 @@ export function isCampaigning(s: ConsensusState): boolean {
   return s.role === 'candidate' || hasRecord(s);
 }
 
-/** Whoever may not stand for election gives up a silent leader as others do: callers are told, and do not wait for the dead. */
+/** A node that cannot campaign still forgets a silent leader, so that callers do not wait for a dead node. */
 function loseSightOfLeader(s: ConsensusState): void {
   if (s.leader === undefined) return;
   s.leader = undefined;
   s.emitState();
 }
 
-/** Nobody leads: ask whether an election could succeed, without disturbing anybody (thesis §9.6). */
+/** Checks whether an election could succeed, without disrupting the cluster (thesis §9.6). */
 function startPreVote(s: ConsensusState): void {
   if (s.role === 'preCandidate') s.writeOwedNotes();
   s.role = 'preCandidate';
@@ -158,7 +160,7 @@ function startPreVote(s: ConsensusState): void {
   for (const { id } of s.others()) requestPreVote(s, id);
 }
 
-/** The request also tells the receiver how this node knows both stores, and the response how the receiver does. */
+/** The request also carries this node's view of both seats, and the response carries the receiver's view. */
 export function requestPreVote(s: ConsensusState, to: NodeId): void {
   const { lastIndex, lastTerm } = s.log;
   const store = s.peerStores.get(to);
@@ -174,7 +176,7 @@ function campaignIfAllowed(s: ConsensusState): boolean {
   return true;
 }
 
-/** Raft §5.2. The own vote counts, and requests leave, once it is durable. */
+/** Raft §5.2. The self-vote counts, and the requests are sent, only once that vote is durable. */
 function campaign(s: ConsensusState, transfer: boolean, proposed?: Proposed): void {
   s.role = 'candidate';
   s.votes = VOTES.empty;
@@ -194,7 +196,7 @@ function campaign(s: ConsensusState, transfer: boolean, proposed?: Proposed): vo
   }
 }
 
-/** The write of the own vote may have become durable. */
+/** Counts the self-vote if it has become durable. */
 export function ownVoteWritten(s: ConsensusState): void {
   if (s.ownVoteAfter === undefined || s.ownVoteAfter > s.durableHardState) return;
   invariant(s.role === 'candidate' && s.votedFor === s.identity.node, 'a vote for itself outside of a candidacy');
@@ -215,7 +217,7 @@ function countVote(s: ConsensusState, from: NodeId, granted: boolean): void {
   else campaignIfAllowed(s);
 }
 
-/** Candidates introduce themselves. */
+/** The seat fields of a vote or pre-vote request. */
 function acquaintance(s: ConsensusState, to: NodeId): Acquaintance {
   return { seat: peerSeat(s, to), standing: standingOf(s) };
 }
@@ -230,14 +232,14 @@ function standingOf(s: ConsensusState): Seat {
   return seat === 'none' && hasRecord(s) ? 'offered' : seat;
 }
 
-/** An asker without a seat learns whether the cluster is founded. */
+/** Lets a requester without a seat learn whether the cluster is bootstrapped. */
 function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?: Seat } {
   return standing === 'none' ? { standing: standingOf(s) } : {};
 }
 
 /**
- * A pure question: nothing is written, and neither term nor vote changes (rule 8). Answered without the own
- * configuration.
+ * A pre-vote writes nothing and changes neither term nor vote (rule 8). The response does not depend on membership in
+ * the local configuration.
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   noteSeeker(s, from);
@@ -251,9 +253,9 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
 }
 
 /**
- * Two pre-candidates that grant each other's request would both stand, and split the vote. So the one with the older
- * log, or else the later one in the order of the voters, ends its own pre-vote. The other one's request arrives before
- * its grant, so this happens in time. Refusing instead would let a node that cannot win block one that can.
+ * Two pre-candidates that grant each other's request would both campaign and split the vote. So the one with the older
+ * log, or else the later one in voter order, ends its pre-vote. The other's request arrives before its grant, so this
+ * happens in time. Rejecting instead would let a node that cannot win block one that can.
  */
 function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   if (s.role !== 'preCandidate') return;
@@ -264,9 +266,9 @@ function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
 }
 
 /**
- * A voter that has lost the leader is refused only because its log is older. It may not be able to win, so this node
- * does not wait for its own timeout. A pre-candidate asks again only if that voter has refused it, while it still
- * followed the leader.
+ * If a voter was rejected only for its older log, it may be unable to win, so this node starts a pre-vote without
+ * waiting for its timeout. A pre-candidate retries only if that voter had rejected it while still following the
+ * leader.
  */
 function standInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   if (m.term <= s.term || isSticky(s, from) || isUpToDate(s, m.lastTerm, m.lastIndex)) return;
@@ -276,12 +278,15 @@ function standInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void 
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
   if (s.role !== 'preCandidate') return;
-  // A grant echoes the asked term; one of an older question does not count.
+  // A grant echoes the requested term. Ignore grants for earlier requests.
   if (m.granted && m.term !== s.term + 1) return;
   countVote(s, from, m.granted);
 }
 
-/** Raft §5.2 and §5.4.1, with stickiness (thesis §4.2.3). Answered without the own configuration (rule 8). */
+/**
+ * Raft §5.2 and §5.4.1, with leader stickiness (thesis §4.2.3). The response does not depend on membership in the
+ * local configuration (rule 8).
+ */
 export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): void {
   rouse(s, from);
   const sticky = !m.transfer && isSticky(s, from);
@@ -289,8 +294,8 @@ export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): 
     if (sticky) return;
     catchUpTerm(s, m.term);
   }
-  // A voter may have heard of the candidate's term from a third before it was asked, and its promise stands all the same. Where no
-  // lease rests on that, an election need not wait for it.
+  // The promise holds even if the voter has already learnt the candidate's term from a third node. Without leases, the
+  // election need not wait for it.
   const promised = sticky && s.settings.leases;
   const free = s.votedFor === undefined || s.votedFor === from;
   const granted =
@@ -311,7 +316,7 @@ export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): 
 export function onVoteReply(s: ConsensusState, from: NodeId, m: VoteReply): void {
   if (m.term < s.term || s.role !== 'candidate') return;
   countVote(s, from, m.granted);
-  // Another candidate may have won. It gets the time to say so.
+  // Another candidate may have won. Give it time to announce that.
   if (isSplit(s)) lookSoon(s, s.options.heartbeatInterval / 2 + s.voteTime);
 }
 
@@ -328,20 +333,20 @@ function isSplit(s: ConsensusState): boolean {
   return tally(s.configuration, votes) === 'lost';
 }
 
-/** Who looks for a leader is awake: if this is one, it is heard with the next heartbeats. */
+/** A peer that requests a vote is awake. If this node leads, the peer gets heartbeats again. */
 function rouse(s: ConsensusState, from: NodeId): void {
   s.leadership?.peers.get(from)?.rouse(s.now);
 }
 
 /**
- * The own connection to the leader closed: a hint that is faster than any timeout, and harmless by pre-vote. Where leases may rest
- * on this node's promise, it is kept to the end all the same.
+ * A closed connection to the leader signals failure faster than a timeout, and pre-vote makes a false alarm harmless.
+ * If leases are on, the node still waits for its promise to expire.
  */
 export function onLeaderConnectionClosed(s: ConsensusState): void {
   if (s.atRest) countLeadership(s, s.now);
   s.leaderLost = true;
   wake(s);
-  // A learner has nothing to win by haste.
+  // A learner cannot campaign, so it gains nothing from a shorter timer.
   if (s.role !== 'follower' || !s.isElectable()) return;
   lookSoon(s, 0);
 }
@@ -352,14 +357,15 @@ function lookSoon(s: ConsensusState, delay: number): void {
 }
 
 /**
- * The host of the leader does not vouch for it any more. Other followers hear of that within a heartbeat interval, and refuse who asks before.
+ * The leader's host no longer vouches for it. The pre-vote waits one heartbeat interval, because other followers may
+ * take that long to notice and would reject it until then.
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
   countRest(s);
   if (s.atRest) lookSoon(s, s.options.heartbeatInterval);
 }
 
-/** The leader of this term wants this node to take over. A node without a state, or without room, leads nobody. */
+/** The leader is transferring leadership to this node. Ignored if the node needs a snapshot or its disk is full. */
 export function onTimeoutNow(s: ConsensusState, from: NodeId, m: TimeoutNow): void {
   if (m.term < s.term || s.leadership !== undefined || s.needsSnapshot || s.diskFull || !s.isElectable()) return;
   if (s.leader !== undefined && s.leader !== from) {

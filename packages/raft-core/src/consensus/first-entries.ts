@@ -4,16 +4,16 @@ import { recordToAppend } from './bootstrap.js';
 import type { ConsensusState } from './state.js';
 
 /**
- * A restored or recovered group begins so many terms above its last entry. Terms serve as fencing tokens, and lost
- * nodes may have reached higher ones. At one election a second the gap lasts for half a year.
+ * A restored or recovered group begins this many terms above its last entry. Terms serve as fencing tokens, and lost
+ * nodes may have reached higher ones. At one election per second the gap lasts half a year.
  */
 export const RESTORE_TERM_GAP = 1 << 24;
 
 const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 /**
- * What a new leader appends before anything else. The bootstrap record comes first, so that a node with any entry has
- * it (rule 21). The app's command after a restore follows at once, so no log has a client's command without it.
+ * The entries that a new leader appends first. The bootstrap record leads, so that a node with any entry has it (rule
+ * 21). The app's post-restore command follows directly, so no log has a client command without it.
  */
 export function firstEntries(s: ConsensusState): Proposal[] {
   const record = recordToAppend(s);

@@ -26,13 +26,13 @@ export function onAppend(s: ConsensusState, from: NodeId, m: AppendRequest): voi
   accept(s, from, m);
 }
 
-/** What is committed agrees with every later leader (Raft §5.4.3), so only what follows needs a look. */
+/** Committed entries match every later leader (Raft §5.4.3), so the append continues from the commit index. */
 function appendFromCommit(s: ConsensusState, from: NodeId, m: AppendRequest): void {
   const last = m.entries?.lastIndex ?? m.prevIndex;
   const { commitIndex } = s;
   const compared = Math.min(last, commitIndex);
   const own = s.log.termAt(compared);
-  // What is compacted here cannot be compared any more.
+  // Compacted entries can no longer be compared.
   if (own !== undefined && own !== (compared === m.prevIndex ? m.prevTerm : m.entries?.term(compared))) {
     contradict(s, from, m.prevIndex);
     return;
@@ -47,7 +47,7 @@ function appendFromCommit(s: ConsensusState, from: NodeId, m: AppendRequest): vo
   accept(s, from, { ...m, prevIndex: commitIndex, prevTerm, entries: m.entries.slice(commitIndex + 1) });
 }
 
-/** The logs agree at `prevIndex`: keep what agrees, replace the tail from the first entry that does not (rule 6). */
+/** The logs match at `prevIndex`. Keeps matching entries and replaces the tail from the first conflict (rule 6). */
 function accept(s: ConsensusState, from: NodeId, m: AppendRequest): void {
   const { log } = s;
   const { entries } = m;
@@ -55,7 +55,7 @@ function accept(s: ConsensusState, from: NodeId, m: AppendRequest): void {
   if (entries !== undefined && entries.count > 0) {
     last = entries.lastIndex;
     let index = entries.firstIndex;
-    // Where the terms agree at the last entry, all before it agree too (log matching); the usual case is a pure append.
+    // If the last entry matches, all earlier ones do too (log matching). The usual case is a pure append.
     if (index <= log.lastIndex) {
       if (last <= log.lastIndex && log.termAt(last) === entries.term(last)) index = last + 1;
       else while (index <= last && log.termAt(index) === entries.term(index)) index++;
@@ -68,8 +68,8 @@ function accept(s: ConsensusState, from: NodeId, m: AppendRequest): void {
 }
 
 /**
- * An accepted message is always answered, since the leader may have lost an earlier answer: at once where all of it is
- * durable already, otherwise when it is (rule 2).
+ * Every accepted append is acknowledged, because an earlier response may have been lost. The acknowledgement waits
+ * until the entries are durable (rule 2).
  */
 export function acknowledge(s: ConsensusState, leader: NodeId): void {
   if (s.verifiedIndex > s.log.durableIndex) s.ackOwed = true;
