@@ -8,9 +8,9 @@ import { seatOf } from './seats.js';
 import type { ConsensusState, Leadership } from './state.js';
 
 /**
- * Rule 19: the replicated configuration binds each node id to the data directory that it stands for. The first leader
- * that meets a node binds it; from then on another store under that id, a wiped disk say, neither votes nor counts,
- * until a membership change renews it. A store in `lost` is not bound again.
+ * Rule 19: the replicated configuration binds each node id to one data directory. The first leader that reaches a node
+ * binds it. After that, another store under that id, such as a wiped disk, neither votes nor counts until a membership
+ * change renews the member. A store in `lost` is not bound again.
  */
 export function withKnownStores(
   s: ConsensusState,
@@ -19,10 +19,10 @@ export function withKnownStores(
   lost: ReadonlyMap<NodeId, StoreId> | undefined,
 ): Configuration {
   let bound = configuration;
-  // While a member is not bound, this is asked after every input: so the lists as they are.
+  // This runs after every input while a member is unbound, so iterate the lists without merging them.
   for (const list of [configuration.voters, configuration.outgoing, configuration.learners])
     for (const { id, store } of list) {
-      // A peer is bound once it has answered: one that has a seat elsewhere does not.
+      // Bind a peer only after it has responded as a follower. A peer with a seat in another cluster does not.
       const known =
         id === s.identity.node
           ? s.identity.store
@@ -34,25 +34,25 @@ export function withKnownStores(
   return bound;
 }
 
-/** Whether the configuration in effect knows `from` by another store. */
+/** Whether the current configuration binds `from` to a different store. */
 export function isForeignStore(s: ConsensusState, from: NodeId, store: StoreId): boolean {
   const bound = findMember(s.configuration, from)?.store;
   return bound !== undefined && bound !== store;
 }
 
 /**
- * Tells a peer that the cluster knows another store under its id, if the leader's configuration is committed.
- * @returns Whether it has told the peer.
+ * Notifies a peer that its id is bound to another store, if the leader's configuration is committed.
+ * @returns Whether the peer was notified.
  */
 export function refuseStore(s: ConsensusState, l: Leadership, peer: NodeId): boolean {
   const { index, configuration } = s.configurations.current;
-  // A member that is renewed has its old store in the outgoing half still.
+  // A member that is being renewed still has its old store in the outgoing half.
   if (s.commitIndex < l.termStart || index > s.commitIndex || isJoint(configuration)) return false;
   s.send(peer, { type: 'storeRefused', term: s.term });
   return true;
 }
 
-/** What was known of a follower is about one store: where another one speaks, a renewed member's, it is known afresh. */
+/** Progress describes one store. Resets it if the peer now has a different store, as after a renewal. */
 export function followStore(s: ConsensusState, l: Leadership, peer: NodeId, store: StoreId): void {
   const p = l.peers.get(peer);
   if (p === undefined || p.store === store) return;
@@ -60,15 +60,15 @@ export function followStore(s: ConsensusState, l: Leadership, peer: NodeId, stor
   else p.store = store;
 }
 
-/** Tells a peer that its store has gone back to an earlier start. Any node knows that, whether it leads or not. */
+/** Notifies a peer that its store was rolled back to an earlier start. Any node can detect this, not only a leader. */
 export function refuseOutdated(s: ConsensusState, peer: NodeId): void {
-  // Terms of messages begin at 1; before that there is nothing to lose either.
+  // Message terms begin at 1, and in term 0 there is no data to lose.
   if (s.term > 0) s.send(peer, { type: 'storeRefused', term: s.term, outdated: true });
 }
 
 /**
- * Both directories have run apart from the start that the other node has met. Neither node can tell which side has the
- * originals, so neither stops: a copy must not stop an original.
+ * Each node sees the other's directory as an old copy. Neither knows which side has the originals, so neither stops: a
+ * copy must not stop an original.
  */
 export function reportMutualRefusal(s: ConsensusState, peer: NodeId): void {
   const why =
@@ -77,7 +77,7 @@ export function reportMutualRefusal(s: ConsensusState, peer: NodeId): void {
   s.emit({ type: 'peerFault', peer, why });
 }
 
-/** This store is not the one that the cluster trusts: the group stops here, and says what to do. */
+/** A peer has rejected this store. If the peer is trusted, stops the group with recovery instructions. */
 export function onStoreRefused(
   s: ConsensusState,
   from: NodeId,
@@ -85,11 +85,11 @@ export function onStoreRefused(
   { term, outdated }: StoreRefused,
 ): void {
   if (outdated !== true && term < s.term) return;
-  // A copy from before the cluster grew does not know the nodes that have met its later starts.
+  // A copy from before the cluster grew does not know the nodes that have seen its later starts.
   const isUnknown = findMember(s.configuration, from) === undefined && !s.configurations.current.removed.has(from);
   const isNewerMember = outdated === true && isUnknown;
   if (s.seated && seatOf(s, from, store) !== 'taken' && !isNewerMember) {
-    // Another cluster has nodes of these names too.
+    // The sender may belong to another cluster with the same node ids.
     s.emit({ type: 'peerFault', peer: from, why: 'refuses this data directory, which does not know its own' });
     return;
   }
@@ -99,7 +99,7 @@ export function onStoreRefused(
   }
   const { node, store: own } = s.identity;
   const why = `the cluster knows another data directory under the id ${node} (this one is ${own}): a lost or wiped directory comes back only by a membership change that replaces it`;
-  // An empty node first writes down that it must not bootstrap.
+  // An empty node first persists that it must not bootstrap.
   if (hasRecord(s)) s.stop(refused(s, why), s.appliedIndex);
   else s.stopWhenDurable(refused(s, why));
 }
@@ -113,7 +113,7 @@ export function stopForGood(s: ConsensusState, refusal: Notes['refusal']): void 
   s.stopWhenDurable(refusalOf(s));
 }
 
-/** Why a group has stopped for good. */
+/** The error of a permanently stopped group. */
 export function refusalOf(s: ConsensusState): StoreRefusedError {
   const { node, store } = s.identity;
   const trust = 'stop every other process of this node, run "raftctl trust DIRECTORY", and start it again';

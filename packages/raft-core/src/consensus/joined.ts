@@ -1,4 +1,7 @@
-/** Adds an item at the end. The first `push` makes room for 17, and most lists of thousands of groups have one or none. */
+/**
+ * Appends an item and returns the list to use. Avoids `push` on an empty array, which allocates 17 slots: most
+ * per-group lists hold at most one item, and there may be thousands of groups.
+ */
 export function joined<T>(list: T[], item: T): T[] {
   if (list.length === 0) return [item];
   list.push(item);

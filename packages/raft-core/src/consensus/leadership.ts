@@ -17,7 +17,7 @@ import { isQuiet, mayRest, roundsApart } from './rest.js';
 import { VOTES, type ConsensusState, type Leadership } from './state.js';
 import { considerFullDisk, considerPriority, isHandingOver, transferDeadline } from './transfer.js';
 
-/** The election is won: announce it, and append the no-op that will commit what came before (Raft §8). */
+/** Announces the new leader and appends the no-op that commits the entries of earlier terms (Raft §8). */
 export function becomeLeader(s: ConsensusState): void {
   invariant(
     s.role === 'candidate' && s.votedFor === s.identity.node && s.ownVoteAfter === undefined,
@@ -65,7 +65,7 @@ export function becomeLeader(s: ConsensusState): void {
   replicateAll(s, l);
 }
 
-/** Takes as many of a draft as there is room for; answers by one effect. */
+/** Appends as many entries of the draft as fit, and emits either `proposed` or `proposalRefused`. */
 export function propose(s: ConsensusState, draft: EntryDraft): void {
   const l = s.leadership;
   if (l === undefined) {
@@ -76,7 +76,7 @@ export function propose(s: ConsensusState, draft: EntryDraft): void {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'transferring' } });
     return;
   }
-  // What former leaders have left counts too: a quorum that stays away must not let the log grow with each new leader (rule 18).
+  // Entries of earlier leaders count too, or the log would grow with each leader that cannot commit (rule 18).
   const count = draft.countWithin(s.options.maxUncommittedBytes - s.uncommitted.bytes);
   if (count === 0) {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'overloaded' } });
@@ -87,7 +87,10 @@ export function propose(s: ConsensusState, draft: EntryDraft): void {
   replicateAll(s, l);
 }
 
-/** A periodic round. Deadlines lie on a common grid, so that all groups of a host beat in one turn (one message per peer). */
+/**
+ * Sends a periodic heartbeat round. Deadlines are aligned, so that all groups of a host send in the same turn, in one
+ * message per peer.
+ */
 function beat(s: ConsensusState, l: Leadership): void {
   dismissLeaving(s, l);
   tellRemoved(s, l);
@@ -98,7 +101,7 @@ function beat(s: ConsensusState, l: Leadership): void {
   l.heartbeatAt = nextRoundAt(s, s.now, roundsApart(s, l));
 }
 
-/** The first round after `time`. Groups that need only one of several take different ones. */
+/** The time of the first round after `time`. Groups that skip intervals are staggered across them. */
 function nextRoundAt(
   { options: { heartbeatInterval }, identity }: ConsensusState,
   time: number,
@@ -110,14 +113,14 @@ function nextRoundAt(
   return (next + ((turn + apart - (next % apart)) % apart)) * heartbeatInterval;
 }
 
-/** After whatever happened: heartbeats end, begin again, or come sooner. */
+/** Stops, resumes or advances the heartbeat timer. Runs after every input. */
 export function scheduleHeartbeats(s: ConsensusState, l: Leadership): void {
   const apart = roundsApart(s, l);
   const putOff = apart === 1 ? -Infinity : nextRoundAt(s, l.roundBeganAt, apart);
   l.heartbeatAt = putOff > s.now ? putOff : Math.min(l.heartbeatAt, nextRoundAt(s, s.now, apart));
 }
 
-/** When a quorum was last heard, by the clock of this leader; Infinity while one rests, and its hosts are heard in its stead. */
+/** The local time of the last contact with a quorum. `Infinity` while a quorum rests and its hosts vouch for it. */
 function quorumContact(s: ConsensusState, l: Leadership): number {
   return quorumValue(s.configuration, (id) =>
     id === s.identity.node ? Infinity : (l.peers.get(id)?.heardAt(Infinity) ?? -Infinity),
@@ -125,8 +128,8 @@ function quorumContact(s: ConsensusState, l: Leadership): number {
 }
 
 /**
- * The moment at which this leader must give up if nothing is heard or written until then (rule 10). A disk gets the longer
- * of the two timeouts: where it pauses for a second, those of the others often do too, and another leader helps nobody.
+ * When the leader must step down for lack of quorum contact or disk progress (rule 10). The disk gets the longer
+ * timeout: if it pauses for a second, the other disks often do too, and a new leader would not help.
  */
 export function resignAt(s: ConsensusState, l: Leadership): number {
   const { electionTimeoutMin, electionTimeoutMax } = s.options;
@@ -136,9 +139,9 @@ export function resignAt(s: ConsensusState, l: Leadership): number {
 }
 
 /**
- * Whether the silence may be this node's own: it comes late to its own heartbeat, so its loop was blocked or its
- * process paused, and nobody could be heard. Excused once until a quorum is heard again. Nothing rests on it but
- * patience: a read is confirmed by a quorum, and a deposed leader hears of the next term.
+ * Whether a local stall may explain the silence: the heartbeat timer is late, so the event loop was blocked or the
+ * process paused. Allowed once until the next quorum contact. Safety does not depend on this: a quorum confirms reads,
+ * and a deposed leader learns of the next term.
  */
 function wasAway(s: ConsensusState, l: Leadership): boolean {
   return s.now - l.heartbeatAt >= s.options.heartbeatInterval / 2 && quorumContact(s, l) > l.excusedAt;
@@ -156,7 +159,7 @@ export function leaderDeadline(s: ConsensusState, l: Leadership): number {
   );
 }
 
-/** Returns false where the leader has to step down. */
+/** Returns false if the leader must step down. */
 export function leaderTick(s: ConsensusState, l: Leadership): boolean {
   if (s.now >= resignAt(s, l)) {
     if (!wasAway(s, l)) return false;
@@ -166,7 +169,7 @@ export function leaderTick(s: ConsensusState, l: Leadership): boolean {
   if (s.now >= l.heartbeatAt) beat(s, l);
   hurryReads(s, l);
   if (l.commitNoticeAt !== undefined && s.now >= l.commitNoticeAt) {
-    // Where nothing else is left to say, it is the last round before the group is at rest.
+    // If nothing else is pending, this is the last round before the group becomes quiescent.
     if (isQuiet(s, l)) beat(s, l);
     else sendCommitNotices(s, l, mayRest(s, l));
   }

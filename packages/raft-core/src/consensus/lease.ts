@@ -6,28 +6,27 @@ type LeaseState = Readonly<
 >;
 
 /**
- * Leases (thesis §6.4.1; rules 9, 12 and 13): until when no other leader can have been elected, by the clock `now` of this one;
- * `-Infinity` where it holds no lease.
+ * The end of the leader lease (thesis §6.4.1; rules 9, 12 and 13): the local time before which no other leader can be
+ * elected. `-Infinity` if there is no lease.
  *
- * Each voter that has answered a round keeps faith with this leader for `electionTimeoutMin` from when the round reached it, which
- * was not before it was begun here. So where voters that make a majority of every half have answered rounds that were begun at `t`
- * or later, nobody is elected before `t + electionTimeoutMin`, less what their clocks may be faster than this one. Why that holds:
+ * A voter that acknowledges a round promises not to vote for `electionTimeoutMin` after receiving it, which is after
+ * the round began. So if a majority of each half has acknowledged rounds begun at `t` or later, no leader is elected
+ * before `t + electionTimeoutMin`, less the allowed clock drift. This holds because:
  *
- * - Whoever is elected next needs one of these voters. The members of this configuration decide, since no leader can be
- *   elected by another one: what came before it is either committed, so that every later leader has it, or is a half of it.
- * - All voters that have answered in this term keep faith for as long as this node does: they say so with each answer. One that
- *   keeps it for another time, or does not say how long, ends every lease.
- * - That voter neither votes nor stands for election meanwhile (see `isSticky`). It forgets its promise by a restart, and keeps
- *   another one then.
- * - It keeps the promise although its connection closes, or it has heard of the candidate's term already, only if it knows that
- *   leases are on. It does where its log agrees with this one at least up to the entry that has switched them on, and up to an
- *   entry of this term: no tail of a former leader is left that could say otherwise, and each configuration that this
- *   leader has appended since leaves them on.
- * - A transfer overrules every promise to a leader that has sent TimeoutNow: that one holds no lease in its term any more.
- * - What other leaders have committed is known here once an entry of the own term is committed.
+ * - The next leader needs one of these voters. No other configuration can elect a leader: the previous one is either
+ *   committed, so that every later leader has it, or is a half of this one.
+ * - Every response reports the voter's `electionTimeoutMin`. If any voter in this term reports a different value or
+ *   none, there is no lease.
+ * - The voter neither votes nor campaigns meanwhile (see `isSticky`). A restart loses the promise, so the voter makes
+ *   a new one at startup.
+ * - After a closed connection, or after learning the candidate's term, a voter keeps its promise only if it knows that
+ *   leases are on. It knows that if its log matches up to both the entry that enabled them and an entry of this term.
+ *   Then no tail of an earlier leader remains that could disable them, and all later configurations keep them on.
+ * - A transfer overrides all promises, so a leader that has sent TimeoutNow holds no further lease in its term.
+ * - The leader knows all earlier commits once an entry of its own term is committed.
  *
- * A read that arrived before `now` may see any state between its arrival and its answer: what is committed here at
- * `now` is one, whatever happens to the lease afterwards.
+ * A read that arrived before `now` may see any state between its arrival and its response. The state committed at
+ * `now` qualifies, even if the lease ends afterwards.
  */
 export function leaseEnd(s: LeaseState, l: Leadership, now: number): number {
   const { node } = s.identity;
@@ -44,7 +43,7 @@ export function leaseEnd(s: LeaseState, l: Leadership, now: number): number {
   return began + leaseLength(s);
 }
 
-/** Whether every voter that has answered in this term has this node's `electionTimeoutMin`. */
+/** Whether every voter that has responded in this term has this node's `electionTimeoutMin`. */
 function agreeOnPromise(s: LeaseState, l: Leadership): boolean {
   for (const [id, { ackedRound, electionTimeoutMin }] of l.peers)
     if (ackedRound > 0 && electionTimeoutMin !== s.options.electionTimeoutMin && isVoter(s.configuration, id))
@@ -52,12 +51,12 @@ function agreeOnPromise(s: LeaseState, l: Leadership): boolean {
   return true;
 }
 
-/** What is left of a voter's promise where its clock runs as fast as it may, and the own one as slowly. */
+/** The length of a voter's promise on the leader's clock, under the worst allowed drift. */
 function leaseLength(s: LeaseState): number {
   return (s.options.electionTimeoutMin * 1000) / (1000 + s.settings.maxClockDrift);
 }
 
-/** Whether no other leader can have been elected before `now`, the moment at which this is asked, by the clock of this node. */
+/** Whether no other leader can have been elected before `now`, the current local time. */
 export function holdsLease(s: LeaseState, l: Leadership, now: number): boolean {
   return now < leaseEnd(s, l, now);
 }

@@ -3,10 +3,10 @@ import { Progress } from './progress.js';
 import { replicate } from './replication.js';
 import type { ConsensusState, Leadership } from './state.js';
 
-/** A removed member is served for so many of the longest election timeouts, at most. */
+/** How long the leader keeps replicating to a removed member, in units of `electionTimeoutMax`. */
 const LEAVING_TIMEOUTS = 10;
 
-/** Another configuration is in effect, in the place of `before`: serve the new members, and for a while those that have gone. */
+/** Updates the leader's peers after a configuration change: adds new members, and marks removed ones as leaving. */
 export function followConfiguration(s: ConsensusState, l: Leadership, before: Configuration): void {
   const { index, configuration } = s.configurations.current;
   for (const { id } of s.others()) {
@@ -29,7 +29,7 @@ export function followConfiguration(s: ConsensusState, l: Leadership, before: Co
   s.emitContacts();
 }
 
-/** Those that were removed and have heard of it, or cannot be reached, are served no longer. */
+/** Stops replicating to removed members that have acknowledged their removal or timed out. */
 export function dismissLeaving(s: ConsensusState, l: Leadership): void {
   let gone = false;
   for (const [id, { leaving, ackedRound }] of l.peers) {

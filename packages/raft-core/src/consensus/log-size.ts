@@ -3,7 +3,7 @@ import type { EntryBatch } from '../model/entry-batch.js';
 /** Bytes between two marks. */
 const GRAIN = 64 * 1024;
 
-/** A batch in pieces of so many bytes, at least one entry each: sharing its bytes. */
+/** Splits a batch into views of at most `GRAIN` bytes, with at least one entry each. */
 export function* pieces(batch: EntryBatch): Iterable<EntryBatch> {
   if (batch.byteLength <= GRAIN) {
     if (batch.count > 0) yield batch;
@@ -17,11 +17,11 @@ export function* pieces(batch: EntryBatch): Iterable<EntryBatch> {
 }
 
 /**
- * How much the log weighs from an index on, to within one mark: what compaction is judged by, at a cost that does not grow with the
- * number of entries.
+ * Estimates the log's size after an index, accurate to one mark, for compaction decisions. The cost does not grow with
+ * the number of entries.
  */
 export class LogSize {
-  /** Bytes of everything up to and including `index`, since the beginning; rising. */
+  /** Cumulative bytes up to and including `index`, in ascending order. */
   #marks: { index: number; total: number }[];
   #total = 0;
 
@@ -36,7 +36,7 @@ export class LogSize {
       this.#marks.push({ index: lastIndex, total: this.#total });
   }
 
-  /** Forgets everything from `index` on, and up to a mark's worth before. */
+  /** Drops the sizes from `index` on, rounded down to the previous mark. */
   truncatedFrom(index: number): void {
     while (this.#marks.length > 1 && (this.#marks[this.#marks.length - 1]?.index ?? 0) >= index) this.#marks.pop();
     this.#total = this.#marks[this.#marks.length - 1]?.total ?? 0;
@@ -48,7 +48,7 @@ export class LogSize {
     if (keep > 0) this.#marks = this.#marks.slice(keep);
   }
 
-  /** Position of the last mark at or below `index`; 0 where all are above it. */
+  /** Position of the last mark at or below `index`, or 0 if there is none. */
   #at(index: number): number {
     let low = 0;
     let high = this.#marks.length - 1;
@@ -60,12 +60,12 @@ export class LogSize {
     return low;
   }
 
-  /** Bytes of the entries after `index`, at most a mark's worth too many. */
+  /** Bytes of the entries after `index`, overestimated by at most one mark interval. */
   after(index: number): number {
     return this.#total - (this.#marks[this.#at(index)]?.total ?? 0);
   }
 
-  /** An index behind which there are at most `bytes`, as low as the marks allow; undefined where none is as high as that. */
+  /** The lowest marked index with at most `bytes` after it, or `undefined` if there is none. */
   lowestWithin(bytes: number): number | undefined {
     return this.#marks.find(({ total }) => this.#total - total <= bytes)?.index;
   }

@@ -18,7 +18,7 @@ export function unstoredTime(s: Readonly<ConsensusState>, l: Leadership, now: nu
   return l.timeBase + (now - l.since) - s.log.lastTime;
 }
 
-/** The leader of this term has led until `until` by the own clock. At most `limit` milliseconds are added. */
+/** Counts this term's leadership up to the local time `until`. Adds at most `limit` milliseconds. */
 export function countLeadership(s: ConsensusState, until: number, limit = Infinity): void {
   // Between the last entry and a leader of a later term, there was a time without a leader.
   if (s.term !== s.log.lastTerm || until <= s.idleCountedAt) return;
@@ -26,7 +26,7 @@ export function countLeadership(s: ConsensusState, until: number, limit = Infini
   s.idleCountedAt = until;
 }
 
-/** A message of the leader has come. After a long silence it may be an old one, and proves little about the silence. */
+/** Counts the time up to a message from the leader. Capped, because after a long silence the message may be old. */
 export function countLeaderContact(s: ConsensusState): void {
   countLeadership(s, s.now, s.atRest ? Infinity : s.options.electionTimeoutMax);
 }

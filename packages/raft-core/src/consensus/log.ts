@@ -10,7 +10,7 @@ export interface TermRun {
   readonly term: number;
 }
 
-/** The entry before the first one of a log: of a snapshot, or the oldest one that compaction has left. */
+/** The entry just before the first one in the log: that of a snapshot, or the last compacted one. */
 export interface LogBase {
   readonly index: number;
   readonly term: number;
@@ -18,10 +18,11 @@ export interface LogBase {
 }
 
 /**
- * What the core knows of its log: the base (an index and its term), the term of every entry as runs, what is
- * durable, and a cache of the newest entries. Entries that are not in the cache are in storage.
+ * The core's view of the log: the base, the terms of all entries as runs, the durable index, and a cache of the newest
+ * entries. Entries outside the cache are in storage.
  *
- * A write is credited only for the entries that it still owns: a truncation lowers what every write under way can prove.
+ * A completed write counts only for entries that are still in the log: truncation lowers the last index of every
+ * pending write.
  */
 export class RaftLog {
   #baseIndex: number;
@@ -31,7 +32,7 @@ export class RaftLog {
   #lastTime: number;
   #durableIndex: number;
   #pending: { write: number; lastIndex: number }[] = [];
-  /** Consecutive batches up to lastIndex; `#head` is the first one still in use, and before it is none. */
+  /** Consecutive batches up to `lastIndex`. Slots before `#head` are empty. */
   #cache: (Batch | undefined)[] = [];
   #head = 0;
   #cacheBytes = 0;
@@ -71,17 +72,17 @@ export class RaftLog {
     return this.#cacheBytes;
   }
 
-  /** Bytes of the entries after `index`, to within some ten thousand. */
+  /** Bytes of the entries after `index`, accurate to about 64 KiB. */
   bytesAfter(index: number): number {
     return this.#size.after(index);
   }
 
-  /** An index with at most `bytes` of entries behind it, as low as it can be told. */
+  /** Approximately the lowest index with at most `bytes` of entries after it. */
   lowestWithin(bytes: number): number {
     return Math.max(this.#baseIndex, this.#size.lowestWithin(bytes) ?? this.#lastIndex);
   }
 
-  /** Everything up to here is synced, as it stands in the log now. Below the base while a snapshot is not written yet. */
+  /** The current log is synced up to this index. May be below the base until a snapshot is written. */
   get durableIndex(): number {
     return this.#durableIndex;
   }
@@ -91,7 +92,7 @@ export class RaftLog {
     if (index > this.#lastIndex || index < this.#baseIndex) return undefined;
     let low = 0;
     let high = this.#runs.length - 1;
-    // The newest run answers nearly every question.
+    // Nearly all lookups hit the newest run.
     const newest = this.#runs[high];
     if (newest !== undefined && index >= newest.index) return newest.term;
     while (low <= high) {
@@ -103,7 +104,7 @@ export class RaftLog {
     return high < 0 ? this.#baseTerm : (this.#runs[high] as TermRun).term;
   }
 
-  /** The largest index at or below `index` whose term is at most `term`; the base at the least. */
+  /** The highest index at or below `index` whose term is at most `term`. The search stops at the base. */
   lastIndexWithTermAtMost(index: number, term: number): number {
     let at = Math.min(index, this.#lastIndex);
     for (let i = this.#runs.length - 1; i >= 0; i--) {
@@ -115,7 +116,7 @@ export class RaftLog {
     return at;
   }
 
-  /** Takes recovered entries, which are durable. */
+  /** Adds recovered entries, which are already durable. */
   recover(batch: Batch): void {
     this.#push(batch);
     this.#durableIndex = this.#lastIndex;
@@ -151,7 +152,7 @@ export class RaftLog {
     this.#lastTime = batch.time(batch.lastIndex);
   }
 
-  /** Removes the whole tail from `index` on. The entries that replace it are appended right after. */
+  /** Removes all entries from `index` on. The caller appends their replacements immediately. */
   truncateFrom(index: number): void {
     invariant(
       index > this.#baseIndex && index <= this.#lastIndex,
@@ -189,9 +190,9 @@ export class RaftLog {
   }
 
   /**
-   * A snapshot takes the place of everything up to `base`, and write number `write` makes it durable. What follows `base`
-   * stays where the log agrees with it there; otherwise the log restarts empty. Until then only what is committed still counts
-   * as durable: the rest may be another leader's.
+   * Replaces the log up to `base` with a snapshot, which write number `write` makes durable. Later entries stay if the
+   * log matches at `base`. Otherwise the log restarts empty, and until that write completes only committed entries
+   * count as durable, because the others may be from another leader.
    */
   restartAt(base: LogBase, write: number, committed: number): void {
     if (this.termAt(base.index) === base.term) {
@@ -212,7 +213,7 @@ export class RaftLog {
     this.#pending = joined(this.#pending, { write, lastIndex: base.index });
   }
 
-  /** Every write up to `write` is durable. Returns whether more of the log is now. */
+  /** Marks all writes up to `write` as durable. Returns whether the durable index advanced. */
   written(write: number): boolean {
     let done = 0;
     let durable = this.#durableIndex;
@@ -239,7 +240,7 @@ export class RaftLog {
     this.#trim();
   }
 
-  /** Gives up the memory of entries up to `index`, as far as storage has them. They stay in the log. */
+  /** Evicts durable entries up to `index` from the cache. They stay in the log. */
   uncache(index: number): void {
     this.#dropUpTo(Math.min(index, this.#durableIndex));
     this.#trim();
@@ -275,8 +276,8 @@ export class RaftLog {
   }
 
   /**
-   * Entries from `from` to at most `to` and `maxBytes`, but at least one; undefined where `from` is not in the cache.
-   * Whole batches are handed out as they are; smaller ones are joined.
+   * Returns cached entries from `from`, limited by `to` and `maxBytes`, but at least one. Returns `undefined` if
+   * `from` is not cached. Entries from one batch are not copied; several batches are concatenated.
    */
   cached(from: number, to: number, maxBytes: number): Batch | undefined {
     let at = this.#find(from);

@@ -7,8 +7,8 @@ import { seatOf } from './seats.js';
 import type { ConsensusState, Leadership } from './state.js';
 
 /**
- * What this node has committed contradicts whoever claims to lead, or is not known there: nothing of it is given up (rule 6). The
- * claimant is told what is committed here.
+ * Rejects a leader that lacks or contradicts this node's committed entries, which are never discarded (rule 6). The
+ * response reports the local commit index.
  */
 export function contradict(s: ConsensusState, leader: NodeId, prevIndex: number): void {
   const hintTerm = s.log.termAt(s.commitIndex) ?? 0;
@@ -24,8 +24,8 @@ export function contradict(s: ConsensusState, leader: NodeId, prevIndex: number)
 }
 
 /**
- * A member has committed what it says. Every true leader has that (Raft §5.4.3): one that lacks it was elected by stores that
- * have lost what they had acknowledged, and stops before it does more harm (rule 22).
+ * Handles a member's report of a committed entry. Every legitimate leader has that entry (Raft §5.4.3). A leader
+ * without it was elected by stores that lost acknowledged data, and stops to prevent further damage (rule 22).
  */
 export function onContradiction(
   s: ConsensusState,
@@ -38,13 +38,14 @@ export function onContradiction(
     refuseStore(s, l, from);
     return;
   }
-  // Who leaves may answer a late message from before it had the seat that this log does not know any more.
+  // A leaving member may respond to a delayed message from before it had a seat. The configuration no longer lists
+  // that seat.
   const known = seatOf(s, from, store) !== 'none' || l.peers.get(from)?.leaving?.member.store === store;
   if (!known && !isVoter(s.configuration, from)) {
     s.emit({
       type: 'peerFault',
       peer: from,
-      why: 'its data directory was replaced, or belongs to a cluster that was founded apart',
+      why: 'its data directory was replaced, or belongs to a separately bootstrapped cluster',
     });
     refuseStore(s, l, from);
     return;

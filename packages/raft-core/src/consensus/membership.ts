@@ -21,8 +21,8 @@ import { replicateAll, sendHeartbeats } from './replication.js';
 import type { Change, ConsensusState, Leadership } from './state.js';
 
 /**
- * Takes a change of membership, or of what the members agree on (Raft §6, rule 7): never before an entry of the own term is committed, or two leaders of
- * different terms could each take one from the same configuration, and one at a time.
+ * Starts a configuration change (Raft §6, rule 7). Only one runs at a time, and only after an entry of the current
+ * term is committed. Otherwise leaders of different terms could each start a change from the same configuration.
  */
 export function onChangeMembership(s: ConsensusState, input: Extract<Input, { type: 'changeMembership' }>): void {
   try {
@@ -64,8 +64,8 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
 }
 
 /**
- * Refuses at once what has no prospect: a majority of the voters that there would be has been silent for too long. Who is new, or not
- * met by this leader yet, may turn up: the roll call is what counts.
+ * Fails fast if too many of the resulting voters have been silent to form a majority. New and renewed voters may still
+ * connect, so they count here; `answersRollCall` makes the final check.
  * @throws {QuorumAtRiskError}
  */
 function checkHopeless(s: ConsensusState, l: Leadership, { configuration, renewed }: MembershipGoal): void {
@@ -79,16 +79,16 @@ function checkHopeless(s: ConsensusState, l: Leadership, { configuration, renewe
   if (count < majority(voters.length)) throw new QuorumAtRiskError(count, voters.length, 'not_applied');
 }
 
-/** How many of the voters are such, this node always. */
+/** Counts the voters that match. This node always matches. */
 function countVoters(s: ConsensusState, { voters }: Configuration, isSuch: (id: NodeId) => boolean): number {
   return voters.filter(({ id }) => id === s.identity.node || isSuch(id)).length;
 }
 
 /**
- * Whether a majority of the voters that there would be is there. A joint configuration that only the dead could commit ends every
- * service, so nothing that was heard before counts: each of them has to answer a round of heartbeats that began after the change had
- * come so far. Until that is so, the change waits.
- * @throws {QuorumAtRiskError} if they have not answered within an election timeout.
+ * Whether a majority of the resulting voters is reachable. A joint configuration that needs dead nodes to commit makes
+ * the group unavailable, so earlier contact does not count: the voters must acknowledge a heartbeat round that began
+ * at this step. The change waits until they do.
+ * @throws {QuorumAtRiskError} if they have not responded within an election timeout.
  */
 function answersRollCall(s: ConsensusState, l: Leadership, change: Change, configuration: Configuration): boolean {
   change.rollCall ??= { round: sendHeartbeats(s, l), since: s.now };
@@ -102,14 +102,14 @@ function answersRollCall(s: ConsensusState, l: Leadership, change: Change, confi
     return true;
   }
   if (s.now - since < s.options.electionTimeoutMin) return false;
-  // Until something of the change is appended, it has left no trace.
+  // The change has had no effect until one of its entries is appended.
   const outcome = s.configurations.current.index === change.from ? 'not_applied' : 'unknown';
   throw new QuorumAtRiskError(count, voters.length, outcome);
 }
 
 /**
- * Brings the membership on, once the configuration in effect is committed: ends one that is joint, whoever began it; binds
- * stores; takes the next step of the change that is under way. A leader without a vote has done its last task (rule 11).
+ * Once the current configuration is committed: leaves a joint configuration, even an inherited one, binds stores, and
+ * takes the next step of the current change. A leader that is no longer a voter then retires (rule 11).
  */
 export function advanceMembership(s: ConsensusState, l: Leadership): void {
   const { index, configuration, bound } = s.configurations.current;
@@ -126,13 +126,13 @@ export function advanceMembership(s: ConsensusState, l: Leadership): void {
   else if (next !== configuration) append(s, l, next);
 }
 
-/** What the change under way makes of the configuration now; the same where it waits or has ended. */
+/** The next configuration of the current change, or `from` if the change is waiting or has ended. */
 function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Configuration {
   const { change } = l;
   if (change === undefined) return from;
   const { index, configuration } = s.configurations.current;
   const step = nextStep(from, change.goal, (id) => isReady(s, l, change, id));
-  // While leadership is handed over nothing is appended: who was there before is asked again afterwards.
+  // Nothing is appended during a leadership transfer, so reachability is checked again afterwards.
   if (step.type !== 'append' || l.transfer !== undefined) change.rollCall = undefined;
   switch (step.type) {
     case 'reached':
@@ -158,7 +158,7 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
   }
 }
 
-/** While leadership is handed over nothing is appended (rule 12): what is to be done is seen again afterwards, here or at the next leader. */
+/** Appends nothing during a leadership transfer (rule 12). This leader or the next one re-evaluates the step later. */
 function append(s: ConsensusState, l: Leadership, configuration: Configuration): void {
   if (l.transfer !== undefined) return;
   appendOwn(s, l, EntryDraft.of([configurationEntry(configuration)]));

@@ -4,42 +4,48 @@ import { checkSettings, FINITE, type SettingDefinitions } from '../model/setting
 
 /** Settings of the protocol. Times are milliseconds; sizes are bytes. */
 export interface ConsensusOptions {
-  /** Time between the rounds of heartbeats of a leader. */
+  /** Time between a leader's heartbeat rounds. */
   readonly heartbeatInterval: number;
   /**
-   * How long a voter keeps faith with a leader that it has heard, and how long a leader goes on without a quorum.
+   * How long a voter rejects candidates after contact with a leader, and how long a leader continues without a quorum.
    * Cluster-wide, fixed at bootstrap, never adaptive (rule 9).
    */
   readonly electionTimeoutMin: number;
   /** The longest that adaptive failure detection may wait before it suspects the leader. */
   readonly electionTimeoutMax: number;
-  /** Suspicion level at which a leader is taken for dead: 8 is one wrong suspicion in 10^8 heartbeats of a normal distribution. */
+  /**
+   * The phi value at which the leader is presumed dead. 8 means one false suspicion in 10^8 normally distributed
+   * heartbeats.
+   */
   readonly phiThreshold: number;
   /**
    * Longest random delay of a pre-vote that does not wait for the election timeout, as after the connection to the
    * leader has closed, or after a split vote.
    */
   readonly closedConnectionSpread: number;
-  /** Largest sum of entries in one append message; a single larger entry still travels alone. */
+  /** Maximum bytes of entries in one append message. A larger entry is sent alone. */
   readonly maxAppendBytes: number;
-  /** Append messages on their way to one follower. */
+  /** Maximum append messages in flight to one follower. */
   readonly maxInflightMessages: number;
-  /** Bytes of entries on their way to one follower. */
+  /** Maximum bytes of entries in flight to one follower. */
   readonly maxInflightBytes: number;
   /** A leader refuses commands while more bytes than this are appended but not committed. */
   readonly maxUncommittedBytes: number;
   /** Durable entries kept in memory for replication and apply, in bytes. */
   readonly logCacheBytes: number;
-  /** How long a follower may fetch a snapshot without getting on before it is offered another one. */
+  /**
+   * How long a snapshot fetch may make no progress before the follower is offered another snapshot. Also the timeout
+   * for a stalled learner in a membership change.
+   */
   readonly snapshotPatience: number;
-  /** How long an idle leader may keep a new commit index to itself; appends and heartbeats carry it for free. */
+  /** How long an idle leader may delay sending a new commit index. Appends and heartbeats carry it for free. */
   readonly commitNoticeDelay: number;
   /**
-   * How long a busy leader collects entries for a follower that its majority does not need. A write takes so much longer at most if that
-   * follower is needed after all. 0: all followers get each entry at once.
+   * How long a busy leader batches entries for a follower outside its fastest majority. If that follower is needed
+   * after all, a write is delayed by at most this much. With 0, all followers get each entry immediately.
    */
   readonly appendDelay?: number;
-  /** Whether the group may rest if there is nothing to do: then its hosts see to it that each of them hears if another one fails. */
+  /** Whether an idle group may become quiescent. Its hosts then detect failures on its behalf. */
   readonly rest: boolean;
   /** How soon after a write the replicas are compared. With `Infinity` this node takes no part in the comparison. */
   readonly checkInterval?: number;
@@ -85,7 +91,7 @@ export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
   repair: { kind: 'switch' },
 };
 
-/** Fills in what is not given from `base`, and refuses what could not work. @throws {InvalidArgumentError} */
+/** Fills in missing options from `base` and validates the result. @throws {InvalidArgumentError} */
 export function consensusOptions(
   given: Partial<ConsensusOptions> = {},
   base: ConsensusOptions = DEFAULT_CONSENSUS_OPTIONS,

@@ -1,16 +1,16 @@
 import type { ConsensusState } from './state.js';
 
 /**
- * How long a node waits for a leader, and for an election to come to its end. Faith with a live leader is another matter: that is
- * `electionTimeoutMin` to the millisecond (rule 9).
+ * The election timer: how long a node waits for a leader, or for an election to finish. Leader stickiness is separate,
+ * and always lasts exactly `electionTimeoutMin` (rule 9).
  */
 
-/** Two to this power is the growth of what an election is given, at most. */
+/** The time allowed for votes doubles at most this many times. */
 const MAX_GROWTH = 4;
 
 /**
- * What an election needs on the disks of this cluster, beyond the writes of this node: as much as its own last one, and twice as much
- * for each candidacy in a row whose votes have not come in time.
+ * The time allowed for other nodes to persist their votes. It is the duration of the last local hard-state write, and
+ * doubles with each consecutive candidacy that timed out.
  */
 function votingTime(s: ConsensusState): number {
   if (s.silentCandidacies === 0) return s.voteTime;
@@ -19,8 +19,8 @@ function votingTime(s: ConsensusState): number {
 }
 
 /**
- * From now on: phi's opinion between the two fixed bounds, spread at random. If no leader is known an election may be under way, and gets
- * the time that votes take.
+ * Restarts the timer with the phi detector's timeout, clamped to the configured bounds and randomized. If no leader is
+ * known, an election may be in progress, so `votingTime` is added.
  */
 export function armElection(s: ConsensusState): void {
   s.atRest = false;
@@ -43,7 +43,7 @@ export function wake(s: ConsensusState): void {
 
 /**
  * Lets the election timer expire after `delay` at the latest. Nothing else shortens it. If leases are on, the delay
- * begins when the promise to the leader ends, because a node that stands votes for itself (rule 9).
+ * begins when the promise to the leader ends, because a candidate votes for itself (rule 9).
  */
 export function shortenElectionTimer(s: ConsensusState, delay: number): void {
   // A node that has restarted may have made a promise just before.
@@ -53,7 +53,7 @@ export function shortenElectionTimer(s: ConsensusState, delay: number): void {
   s.electionAt = Math.min(s.electionAt, from + delay);
 }
 
-/** Elections that were split or lost are tried again after a random time, so that one candidate gets ahead. */
+/** Retries a split or lost election after a random time, so that one candidate gets ahead. */
 export function armRetry(s: ConsensusState): void {
   s.atRest = false;
   const { electionTimeoutMin } = s.options;
@@ -61,9 +61,10 @@ export function armRetry(s: ConsensusState): void {
 }
 
 /**
- * When this node wants to stand for election. Never before its own vote, or its word for another, is durable: until then it can neither
- * ask nor answer anybody. One whose app has no state could lead, and answer nobody: it lets others go first. So does, for
- * less long, one whose app has not come as far yet as before the start; but not if it has found no leader since, because all may have just started.
+ * When this node starts an election. Never while its vote is being persisted, because it can send nothing until then.
+ *
+ * A node whose app has no state could lead but not serve, so it lets others go first. A node that is replaying its log
+ * does too, for a shorter time, unless it has seen no leader since startup: all nodes may have just started.
  */
 export function electionDeadline(s: ConsensusState): number {
   if (s.leader === undefined && s.hardStateSince !== undefined) return Infinity;
@@ -75,8 +76,8 @@ export function electionDeadline(s: ConsensusState): number {
 }
 
 /**
- * The hard state is durable, and what rests on it leaves now. The time that this took was nobody's silence, and the disks of those that
- * are asked now are likely to need as much.
+ * Records the duration of a completed hard-state write and extends the timer. Messages were held during the write, so
+ * that time is not peer silence, and the peers' disks will probably take as long.
  */
 export function noteVoteTime(s: ConsensusState): void {
   if (s.hardStateSince === undefined || s.hardStateWrite > s.durableHardState) return;

@@ -3,11 +3,11 @@ import { hasGoneBack, isOrdered, lacksStart } from '../model/incarnation.js';
 import type { Notes } from '../model/notes.js';
 import { SharedMaps } from '../model/shared-maps.js';
 
-/** All groups of a host have met the same starts. */
+/** Shared, because all groups of a host see the same starts. */
 const STARTS = new SharedMaps<StoreId, number>();
 const FLAGS = new SharedMaps<StoreId, boolean>();
 
-/** The newest start that this node has met of each peer's store. It tells the store from an old copy (rule 22). */
+/** The newest start seen of each peer's store. Used to detect old copies of a store (rule 22). */
 export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   starts = STARTS.empty;
   withHistory = FLAGS.empty;
@@ -16,7 +16,7 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
     for (const [store, incarnation] of starts) this.#set(store, incarnation, withHistory?.has(store) === true);
   }
 
-  /** Whether the store cannot be the one that this node has met. */
+  /** Whether the store cannot be the one that this node has seen before. */
   isOldCopy(store: StoreId, incarnation: number, history: readonly number[] | undefined): boolean {
     const seen = this.starts.get(store);
     if (seen === undefined) return false;
@@ -32,7 +32,7 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
   }
 
   #set(store: StoreId, incarnation: number, hasHistory: boolean): void {
-    // It goes last, because the notes keep the newest.
+    // Move the store to the end, because the notes keep only the newest.
     this.starts = STARTS.with(STARTS.without(this.starts, store), store, incarnation);
     this.withHistory = hasHistory ? FLAGS.with(this.withHistory, store, true) : FLAGS.without(this.withHistory, store);
   }

@@ -1,7 +1,7 @@
 /**
- * The phi accrual failure detector (Hayashibara et al., 2004) over the arrival times of heartbeats, taken as normally
- * distributed. Only basic arithmetic and sqrt are used, since exp and log differ between engines: instead of phi from
- * the elapsed time, it answers with the time at which phi reaches a level, through a table of quantiles.
+ * The phi accrual failure detector (Hayashibara et al., 2004), assuming normally distributed heartbeat intervals. It
+ * uses only basic arithmetic and sqrt, because exp and log differ between engines. So instead of computing phi from
+ * the elapsed time, it uses a quantile table to find the time at which phi reaches a threshold.
  */
 
 /** QUANTILES[p] = z such that a standard normal variable exceeds z with probability 10^-p. */
@@ -19,31 +19,31 @@ function quantile(phi: number): number {
 }
 
 const WINDOW = 100;
-/** Before so many samples, the detector has no opinion. */
+/** With fewer samples the detector gives no estimate. */
 const MIN_SAMPLES = 8;
 
 export class PhiDetector {
-  /** Grows up to `WINDOW`: a group that rests most of the time has few, and there may be thousands. */
+  /** Grows on demand up to `WINDOW`, to save memory in thousands of mostly quiescent groups. */
   readonly #samples: number[] = [];
   #count = 0;
   #next = 0;
   #last: number | undefined;
 
-  /** Samples closer together than `floor` milliseconds are taken as one: extra heartbeats of reads do not skew the rhythm. */
+  /** Ignores heartbeats within `floor` milliseconds of the last one, so that read rounds do not skew the samples. */
   floor: number;
 
   constructor(floor: number) {
     this.floor = floor;
   }
 
-  /** Forgets everything: a new leader has a rhythm of its own. */
+  /** Discards all samples, because a new leader has different timing. */
   reset(): void {
     this.#count = 0;
     this.#next = 0;
     this.#last = undefined;
   }
 
-  /** None is expected before the next one: the time until then says nothing. */
+  /** Excludes the interval until the next heartbeat from the samples. */
   pause(): void {
     this.#last = undefined;
   }
@@ -82,7 +82,7 @@ export class PhiDetector {
     return m === undefined ? undefined : m.mean + quantile(phi) * m.deviation;
   }
 
-  /** The suspicion at `now`, for people: interpolated in the same table, at most 16. */
+  /** The phi value at `now`, for display. Interpolated from the same table, and at most 16. */
   phi(now: number): number | undefined {
     const m = this.#meanAndDeviation();
     if (m === undefined || this.#last === undefined) return undefined;

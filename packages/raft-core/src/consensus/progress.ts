@@ -13,89 +13,90 @@ export interface Offer {
   progressAt: number;
 }
 
-/** A member that was removed, and is served until it has heard of it (rule 11). */
+/** A removed member. The leader replicates to it until it learns of its removal (rule 11). */
 export interface Leaving {
   readonly member: Member;
-  /** Of the configuration without it. */
+  /** Index of the configuration that removed the member. */
   readonly index: number;
   /** When the leader gives up. */
   readonly until: number;
-  /** The round of heartbeats that told it. */
+  /** The heartbeat round that notified the member. */
   toldRound: number | undefined;
 }
 
 /**
- * A leader's view of one follower. In `probe` one message at a time looks for the point where the logs agree, or offers a
- * snapshot where the log begins too late for that; in `replicate` messages are pipelined up to the in-flight bounds.
+ * A leader's view of one follower. In `probe`, the leader sends one message at a time to find the match index, or
+ * offers a snapshot if that part of the log is compacted. In `replicate`, messages are pipelined up to the in-flight
+ * limits.
  */
 export class Progress {
   state: 'probe' | 'replicate' = 'probe';
   matchIndex = 0;
   nextIndex: number;
-  /** The store that all of this is about: another one under the same id has another log. */
+  /** The store that this progress describes. Another store under the same id has a different log. */
   store: StoreId | undefined;
-  /** It has answered this leader as a follower does. */
+  /** Whether the peer has responded to this leader as a follower. */
   answered = false;
-  /** The store that a committed configuration binds; looked up again when another configuration is in effect. */
+  /** The store that a committed configuration binds. Cached until the configuration changes. */
   seatedStore: StoreId | undefined;
-  /** Newest moment at which the peer answered in this term. */
+  /** When the peer last responded in this term. */
   lastContact: number;
-  /** Milliseconds that it took to answer a round of heartbeats, the last time that this was measured; undefined before the first. */
+  /** The last measured heartbeat round-trip time in milliseconds, if any. */
   roundTrip: number | undefined;
-  /** The round whose answer is being timed: one at a time. */
+  /** The round whose response is being timed, one at a time. */
   #timed: { readonly round: number; readonly since: number } | undefined;
-  /** It has agreed to rest, and was sent nothing since that would wake it: its host vouches for it. */
+  /** Whether the peer has agreed to rest and has not been woken since. Its host vouches for it. */
   resting = false;
-  /** The first round of heartbeats that has allowed it since it was awake: an answer to an earlier one does not count. */
+  /** The first round that allowed the peer to rest since it last woke. Responses to earlier rounds do not count. */
   restRound: number | undefined;
-  /** The first round that has told it, since it was last sent an entry, that all of its log is committed. */
+  /** The first round since the last append that notified the peer that its entire log is committed. */
   settledRound: number | undefined;
-  /** It was allowed to in this term: see `companions.ts`. */
+  /** Whether the peer was allowed to rest in this term. See `companions.ts`. */
   isCompanion = false;
-  /** Its host is connected, and was not heard for too long. */
+  /** Whether the peer's host is connected but has been silent for too long. */
   isSilent = false;
-  /** The rhythm of its answers, for people: nothing is decided by it. */
+  /** Tracks the timing of responses, for display only. */
   readonly phi: PhiDetector;
-  /** Newest round of heartbeats that the peer has answered. */
+  /** The newest heartbeat round that the peer has acknowledged. */
   ackedRound = 0;
-  /** When that round was begun, by the clock of this leader, or a little before. */
+  /** When that round began on the leader's clock, or slightly earlier. */
   ackedRoundBegan = -Infinity;
-  /** Whether its app can answer somebody, as it said at last; undefined until it has, on this connection. */
+  /** Whether the peer's app can serve requests, as last reported. `undefined` until reported on this connection. */
   hasState: boolean | undefined;
-  /** Its `electionTimeoutMin`, as it said at last; undefined also if its build does not say it. */
+  /** The peer's last reported `electionTimeoutMin`. Stays `undefined` if its build does not report it. */
   electionTimeoutMin: number | undefined;
-  /** Commit index that the peer was last told. */
+  /** The commit index last sent to the peer. */
   commitSent = 0;
-  /** In probe: a message is out, and nothing more is sent until it is answered, but for questions without entries. */
+  /** Whether a probe is in flight. Until the response, only empty probes are sent. */
   probeOut = false;
-  /** The round of heartbeats that was current when the peer was last asked where it stands. */
+  /** The heartbeat round at the time of the last probe. */
   askedRound = 0;
-  /** When that was. */
+  /** When the last probe was sent. */
   askedAt = -Infinity;
-  /** A busy leader has reached its newest commit without it: see `thrift.ts`. */
+  /** Whether a busy leader reached its latest commit without this peer. See `append-delay.ts`. */
   isSpare = false;
-  /** When it was last sent entries. */
+  /** When entries were last sent to the peer. */
   sentAt = -Infinity;
-  /** A `readLog` effect is out. */
+  /** Whether a `readLog` effect is pending. */
   reading = false;
   offer: Offer | undefined;
   leaving: Leaving | undefined;
-  /** Offers in a row that came to nothing, and the round of heartbeats before which there is no other. */
+  /** The number of consecutive failed offers, and the earliest heartbeat round for the next offer. */
   failedOffers = 0;
   offerRound = 0;
 
-  /** Last index and bytes of each message on its way; `#head` is the oldest. */
+  /** Last index, size and send time of each message in flight, oldest first. */
   #inflight: { last: number; bytes: number; sent: number }[] = [];
   #inflightBytes = 0;
 
-  /** `floor` is that of its `PhiDetector`. */
+  /** `floor` is passed to the `PhiDetector`. */
   constructor(nextIndex: number, now: number, floor: number) {
     this.phi = new PhiDetector(floor);
     this.nextIndex = nextIndex;
     this.lastContact = now;
   }
 
-  /** Of the same peer, of whose log nothing is known. */
+  /** Creates fresh progress for the same peer with a different store. */
   forStore(store: StoreId, nextIndex: number, now: number): Progress {
     const fresh = new Progress(nextIndex, now, this.phi.floor);
     fresh.store = store;
@@ -103,12 +104,12 @@ export class Progress {
     return fresh;
   }
 
-  /** When the peer was heard at last, itself or by its host. */
+  /** The time of the last contact with the peer, directly or through its host. */
   heardAt(now: number): number {
     return this.resting ? now : this.lastContact;
   }
 
-  /** It is awake, or about to be; until `vouched`, its host has spoken for it. */
+  /** Marks the peer as awake. Its host vouched for it until the time `vouched`. */
   rouse(vouched: number): void {
     if (this.resting) this.lastContact = Math.max(this.lastContact, vouched);
     this.resting = false;
@@ -117,8 +118,8 @@ export class Progress {
   }
 
   /**
-   * Whether it has the log, or gets the rest of it by messages that are on their way, as from a leader that is new to it; not if it needs a snapshot.
-   * @param baseIndex Of the leader's log.
+   * Whether the peer has the log or can catch up by appends, without a snapshot.
+   * @param baseIndex The base of the leader's log.
    */
   isNear(baseIndex: number): boolean {
     return (
@@ -126,24 +127,24 @@ export class Progress {
     );
   }
 
-  /** It has nothing to hear until there is another entry. */
+  /** Whether the peer needs no message until there is a new entry. */
   get isSettled(): boolean {
     return this.resting && this.settledRound !== undefined && this.ackedRound >= this.settledRound;
   }
 
-  /** A round of heartbeats is told. */
+  /** Records that a heartbeat round was sent. */
   told(round: number, now: number): void {
     this.#timed ??= { round, since: now };
   }
 
-  /** It has answered a round. */
+  /** Records the response to a round. */
   heardRound(round: number, now: number): void {
     if (this.#timed === undefined || round < this.#timed.round) return;
     if (round === this.#timed.round) this.roundTrip = now - this.#timed.since;
     this.#timed = undefined;
   }
 
-  /** Milliseconds that it takes to answer, as far as that is known: an answer that has not come counts with the time so far. */
+  /** The estimated response time in milliseconds. An outstanding response counts with its time so far. */
   delay(now: number): number {
     const { roundTrip = Infinity } = this;
     return this.#timed === undefined ? roundTrip : Math.max(roundTrip, now - this.#timed.since);
@@ -157,7 +158,7 @@ export class Progress {
     return this.#inflightBytes;
   }
 
-  /** When the oldest message on its way was sent. */
+  /** When the oldest message in flight was sent. */
   get oldestSent(): number | undefined {
     return this.#inflight[0]?.sent;
   }
@@ -173,7 +174,7 @@ export class Progress {
     this.sentAt = now;
   }
 
-  /** The peer holds everything up to `index`, durably. Returns whether that is news. */
+  /** Records that the peer has durably stored entries up to `index`. Returns whether the match index advanced. */
   matched(index: number): boolean {
     let done = 0;
     for (const message of this.#inflight) {
@@ -198,8 +199,8 @@ export class Progress {
   }
 
   /**
-   * Forgets what is on its way and looks again from `nextIndex`. That must be above everything that the peer may hold: what it lacks is
-   * for the peer to say, and a guess that is too low costs it a snapshot where the log is compacted.
+   * Forgets the messages in flight and probes from `nextIndex`, which must be above every entry that the peer may
+   * hold. The peer corrects a high guess, but a low guess costs a snapshot if the log is compacted.
    */
   toProbe(nextIndex: number): void {
     this.state = 'probe';

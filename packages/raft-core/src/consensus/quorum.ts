@@ -6,19 +6,19 @@ import type { NodeId } from '../model/ids.js';
  * never count. All functions are pure and tested against a brute-force model.
  */
 
-/** The smallest number of members that any two of which share one. */
+/** The smallest size at which any two subsets of the members overlap. */
 export function majority(size: number): number {
   return Math.floor(size / 2) + 1;
 }
 
-/** Of the half that is looked at: a leader asks several times in each turn, and must not leave a list behind each time. */
+/** Scratch array for `half`. A leader calls it several times per turn, so it must not allocate. */
 const values: number[] = [];
 
 function half(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
   if (members.length === 0) return Infinity;
   let count = 0;
   for (const { id } of members) {
-    // Sorted as they come, the largest first: voters are few.
+    // Insertion sort, descending: there are few voters.
     const x = value(id);
     let at = count++;
     for (; at > 0 && (values[at - 1] as number) < x; at--) values[at] = values[at - 1] as number;
@@ -28,8 +28,8 @@ function half(members: readonly { readonly id: NodeId }[], value: (id: NodeId) =
 }
 
 /**
- * The largest x such that a majority of every active half has a value of at least x: of match indexes it is the commit
- * candidate, of contact times the last moment at which a quorum was heard, of rounds the last one that is confirmed.
+ * The largest x such that a majority of every active half has a value of at least x. For match indexes this is the
+ * commit candidate, for contact times the last quorum contact, and for rounds the last confirmed one.
  */
 export function quorumValue(configuration: Configuration, value: (id: NodeId) => number): number {
   return Math.min(half(configuration.voters, value), half(configuration.outgoing, value));
@@ -51,7 +51,7 @@ function tallyHalf(members: readonly { readonly id: NodeId }[], votes: ReadonlyM
   return members.length - refused < needed ? 'lost' : 'open';
 }
 
-/** How an election stands; `votes` holds one answer of each voter at most. */
+/** The result of an election so far. `votes` holds at most one response per voter. */
 export function tally(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): Tally {
   const incoming = tallyHalf(configuration.voters, votes);
   const outgoing = tallyHalf(configuration.outgoing, votes);

@@ -6,15 +6,16 @@ import { quorumValue } from './quorum.js';
 import { askQuorum, hurryEntries, sendHeartbeats } from './replication.js';
 import { NO_READS, type ConsensusState, type Leadership, type WaitingRead } from './state.js';
 
-/** Reads that others have asked a leader for and that wait for a confirmation; beyond that they ask again. */
+/** With this many reads awaiting confirmation, the leader drops ReadIndex requests. The followers retry. */
 const MAX_ASKED = 16_384;
 
 /**
- * Linearizable reads (thesis §6.4, rule 13). A read's index is the commit index when it arrives, but at least the first
- * entry of the own term, so that a fresh leader waits for its no-op. It is answered once a round of heartbeats that
- * began after it arrived is answered by a quorum, and that index is committed and applied. Reads that arrive while a
- * confirmation is under way share the next one. Other nodes than the leader ask it for the index, and answer themselves.
- * With `lease` there is no round while the leader holds one.
+ * Linearizable reads by ReadIndex (thesis §6.4, rule 13). A read's index is the commit index at its arrival, but at
+ * least the first entry of the current term, so that a new leader waits for its no-op. The read is served once a
+ * quorum has acknowledged a heartbeat round begun after its arrival, and that index is committed and applied.
+ *
+ * Reads that arrive during a confirmation share the next one. Followers request the index from the leader and serve
+ * the read themselves. With `lease`, no round is needed while the leader holds a lease.
  */
 export function onRead(s: ConsensusState, id: number, lease: boolean): void {
   const l = s.leadership;
@@ -27,7 +28,7 @@ export function onRead(s: ConsensusState, id: number, lease: boolean): void {
     if (s.askedReads === NO_READS) s.askedReads = new Map();
     s.askedReads.set(id, { at: s.now, lease });
     ask(s, s.leader, id, lease);
-    // The question may be lost: then the next heartbeat repeats it, or its absence tells that the leader has gone.
+    // Wake up, as the request may be lost. A heartbeat then triggers a retry, or the timer detects a dead leader.
     if (s.atRest) armElection(s);
   }
 }
@@ -54,25 +55,25 @@ function startConfirmation(s: ConsensusState, l: Leadership): void {
   adoptWaiting(l);
 }
 
-/** When more voters have to be asked for a confirmation. */
+/** When a pending confirmation falls back to all voters. */
 export function readsDeadline(l: Leadership): number {
   return l.reads.length > 0 ? l.askAllAt : Infinity;
 }
 
-/** One that was quick so far may have stopped: then the others confirm the reads. */
+/** Falls back to all voters, because a member of the fastest quorum may have stopped. */
 export function hurryReads(s: ConsensusState, l: Leadership): void {
   if (s.now < readsDeadline(l)) return;
   sendHeartbeats(s, l);
   adoptWaiting(l);
 }
 
-/** Waiting reads are confirmed by the round that has just begun. */
+/** Assigns the waiting reads to the round that has just begun. */
 export function adoptWaiting(l: Leadership): void {
   for (const { id, index, from } of l.waitingReads) l.reads.push({ id, index, from, round: l.round });
   l.waitingReads = [];
 }
 
-/** Answers what is confirmed and committed, and begins the next confirmation where reads wait for it. */
+/** Releases the reads that are confirmed and committed, and starts the next confirmation if reads are waiting. */
 export function releaseReads(s: ConsensusState, l: Leadership): void {
   for (;;) {
     if (l.reads.length > 0) {
@@ -96,7 +97,7 @@ function release(s: ConsensusState, { id, index, from }: WaitingRead): void {
   else s.send(from.node, { type: 'readIndexReply', term: s.term, asker: from.asker, id, index });
 }
 
-/** Leadership has ended: nobody here can confirm any more. Others see that for themselves. */
+/** Fails local reads on step-down. Followers fail theirs when they notice the leader change. */
 export function failReads(s: ConsensusState, l: Leadership): void {
   for (const { id, from } of [...l.reads, ...l.waitingReads])
     if (from === undefined) s.emit({ type: 'readFailed', id, leader: s.leaderElsewhere });
@@ -104,13 +105,13 @@ export function failReads(s: ConsensusState, l: Leadership): void {
   l.waitingReads = [];
 }
 
-// ---- other nodes than the leader ----
+// ---- follower reads ----
 
 function ask(s: ConsensusState, leader: NodeId, id: number, lease: boolean): void {
   s.send(leader, { type: 'readIndexRequest', term: s.term, asker: s.asker, id, lease });
 }
 
-/** The leader was heard: what it has not answered for a while may be lost. */
+/** On contact with the leader, resends requests that have had no response for two heartbeat intervals. */
 export function askAgain(s: ConsensusState, leader: NodeId): void {
   if (s.askedReads.size === 0) return;
   const before = s.now - 2 * s.options.heartbeatInterval;
@@ -121,12 +122,12 @@ export function askAgain(s: ConsensusState, leader: NodeId): void {
   }
 }
 
-/** A member asks; the index is that of the moment at which the question arrives. */
+/** Handles a member's ReadIndex request. The index is taken when the request arrives. */
 export function onReadIndexRequest(s: ConsensusState, l: Leadership, from: NodeId, m: ReadIndexRequest): void {
   const p = l.peers.get(from);
   if (p === undefined) return;
   p.rouse(s.now);
-  // Its reader waits for them.
+  // The follower's read waits for any delayed entries.
   hurryEntries(s, l, from);
   const { id, asker } = m;
   if (m.lease && usesLease(s, l)) {
@@ -142,7 +143,7 @@ export function onReadIndexReply(s: ConsensusState, m: ReadIndexReply): void {
   s.emit({ type: 'readReady', id: m.id, index: m.index });
 }
 
-/** Term, role or leader has changed: what was asked there is asked anew by whoever still wants to know. */
+/** Fails pending ReadIndex requests after a change of term or leader. The callers may retry. */
 export function failAskedReads(s: ConsensusState): void {
   for (const id of s.askedReads.keys()) s.emit({ type: 'readFailed', id, leader: s.leaderElsewhere });
   s.askedReads = NO_READS;
