@@ -37,7 +37,7 @@ function newProgram(): Command {
   return addConnectionOptions(program, 'RAFTCTL');
 }
 
-/** Has every command say what it says in the same places, and leave ending the process to its caller. */
+/** Makes every command write to the terminal, and throw instead of exiting the process. */
 function prepare(command: Command, program: Command, terminal: Terminal): void {
   command.copyInheritedSettings(program);
   const line = (text: string): string => text.replace(/\n$/, '');
@@ -53,8 +53,8 @@ function prepare(command: Command, program: Command, terminal: Terminal): void {
 }
 
 /**
- * Runs one command line of a program that has these commands.
- * @param isWhole whether there are no others. Else it resolves with undefined if the command line does not call one of these.
+ * Runs one command line with the given commands, and returns the exit code.
+ * @param isWhole Whether these are all commands. If not, returns undefined for a command that is not among them.
  */
 export async function runProgram(
   args: readonly string[],

@@ -12,7 +12,7 @@ import { type Status, statusOf } from './service-nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
 
-/** What a member's row says beside its membership; undefined where the account is not a leader's. */
+/** A member's replication state. `match` and `lag` are known only from a leader's status. */
 interface Replication {
   readonly match: number | undefined;
   readonly lag: number | undefined;
@@ -72,7 +72,7 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
   return EXIT.ok;
 }
 
-/** With shards, an endpoint need not be a member of the group that is named. Its lack of that group is no fault. */
+/** Drops endpoints that lack the group. With shards, that is normal and not a failure. */
 async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Status> {
   const { answers, best } = found.nodes;
   const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
@@ -150,7 +150,7 @@ export function lookCommands(calls: Calls): Command[] {
       .option('--as-file', 'print it as a file for plan and apply')
       .action(calls.online(members, { showsNodes: true })),
     new Command('status')
-      .description('show what each node says of itself')
+      .description('show the status of each node')
       .addHelpText(
         'after',
         '\nExit codes: 0 if there is a leader and every node answers, else 1.\n' +

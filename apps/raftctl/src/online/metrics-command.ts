@@ -32,13 +32,13 @@ async function nodesOf(call: OnlineCall<MetricsFlags>): Promise<readonly Node[]>
   return [memberOf(best, best.leader ?? best.id)];
 }
 
-/** @throws {InvalidArgumentError} where the node has no metric of such a name. */
+/** @throws {InvalidArgumentError} if no metric of the node matches the prefixes. */
 function checkNamed({ node, catalogue }: MetricsSample, prefixes: readonly string[]): void {
   if (catalogue.length === 0)
     throw new InvalidArgumentError(`no metric of ${node} has a name that begins with ${prefixes.join(', or ')}`);
 }
 
-/** Does it for each; of several, one that fails is told and the others go on. */
+/** Runs `run` for each node. If there are several, a failure is printed and the others continue. */
 async function forEach(
   call: OnlineCall<MetricsFlags>,
   nodes: readonly Node[],
@@ -50,7 +50,7 @@ async function forEach(
       try {
         await run(node);
       } catch (error) {
-        // Wrong usage is the same on every node, and told once.
+        // A usage error is the same on every node, so report it once.
         if (nodes.length === 1 || !isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
         call.terminal.note(`raftctl: ${node.id}: ${error.message}`);
         code = EXIT.failed;
@@ -82,7 +82,7 @@ async function readOnce(
   return code;
 }
 
-/** Prints each sample as it comes, and asks for the next once that is out. */
+/** Prints each sample as it arrives, and requests the next once the output has drained. */
 async function follow(
   call: OnlineCall<MetricsFlags>,
   nodes: readonly Node[],

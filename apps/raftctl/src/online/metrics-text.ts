@@ -1,10 +1,10 @@
 import type { HistogramFamily, HistogramSeries, MetricFamily, MetricsSample } from '@lolraft/raft-metrics/client';
 
-/** Of a sample that came before, to tell rates by. */
+/** The previous sample, from which rates are computed. */
 export type Earlier = Pick<MetricsSample, 'elapsed' | 'families'>;
 
 export const METRICS_HEADER = ['NODE', 'NAME', 'LABELS', 'VALUE'];
-/** Of the column behind those, where samples follow each other. */
+/** The header of the extra column of --watch. */
 export const RATE_HEADER = 'PER SECOND';
 
 const DIGITS = 6;
@@ -21,7 +21,7 @@ function labelsText(labels: Readonly<Record<string, string>>): string {
     .join(' ');
 }
 
-/** The bound that this part of the values keeps within, as well as buckets can tell. */
+/** The upper bound of the bucket that contains the quantile. */
 function within({ metric: { buckets } }: HistogramFamily, counts: readonly number[], part: number): string {
   const wanted = total(counts) * part;
   let below = 0;
@@ -37,7 +37,7 @@ function histogramText(family: HistogramFamily, { counts, sum }: HistogramSeries
   return `${count}, mean ${short(sum / count)}, 50% ${half}, 99% ${most}`;
 }
 
-/** What can only grow, by series. */
+/** The values of counters and the counts of histograms, by series. */
 function growing(families: readonly MetricFamily[]): ReadonlyMap<string, number> {
   const values = new Map<string, number>();
   for (const family of families) {
@@ -50,8 +50,8 @@ function growing(families: readonly MetricFamily[]): ReadonlyMap<string, number>
 }
 
 /**
- * A row for each series.
- * @param earlier with it, each row ends with how much a counter grows in a second, since then; undefined: with nothing.
+ * One row for each series.
+ * @param earlier If set, each row ends with the rate per second since that sample.
  */
 export function metricRows({ node, elapsed, families }: MetricsSample, earlier?: Earlier): string[][] {
   const [now, before] = [growing(families), growing(earlier?.families ?? [])];
@@ -76,7 +76,7 @@ export function metricRows({ node, elapsed, families }: MetricsSample, earlier?:
   });
 }
 
-/** For programs. */
+/** The sample as --json prints it. */
 export function plainSample({ node, elapsed, families }: MetricsSample): object {
   return {
     node,

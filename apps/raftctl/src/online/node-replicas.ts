@@ -5,9 +5,9 @@ import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere } from './group-hosts.js';
 import { findNodes, type ServiceNode } from './service-nodes.js';
 
-/** What to do with one replica of a node. */
+/** An action on one replica of a node. */
 export type InReplica = (client: RaftClient, address: string) => Promise<readonly Setting[]>;
-/** Does it in the first `count` replicas of a node, and resolves with the settings of the first one. */
+/** Runs the action on the first `count` replicas of a node, and returns the settings of the first. */
 export type AtNode = (run: InReplica, count?: number) => Promise<readonly Setting[]>;
 
 /** Each replica has settings of its own, so a host with shards has one set of them for each of its groups. */

@@ -11,9 +11,9 @@ import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere } from './group-hosts.js';
 
 /**
- * What the nodes say, and the account to go by.
- * @throws {UnauthenticatedError} where none says anything, and one wants to know who asks.
- * @throws {UnavailableError} where none says anything otherwise.
+ * The status of every node, and the most authoritative one as `best`.
+ * @throws {UnauthenticatedError} if no node returns a status, and one requires a token.
+ * @throws {UnavailableError} if no node returns a status for other reasons.
  */
 export async function look({ client, endpoints }: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
   return requireAnswer(await survey(client, endpoints));
@@ -25,7 +25,7 @@ export function requireAnswer({ answers, best }: Survey): Survey & { readonly be
   const stranger = answers.find((answer) => 'error' in answer && answer.error.code === 'UNAUTHENTICATED');
   if (stranger !== undefined && 'error' in stranger)
     throw new UnauthenticatedError(
-      `${stranger.endpoint} wants to know who asks (--token-file): ${stranger.error.message}`,
+      `${stranger.endpoint} requires authentication (--token-file): ${stranger.error.message}`,
     );
   const reasons = answers.map((answer) => ('error' in answer ? answer.error.message : '')).join('; ');
   const cause = answers.flatMap((answer) => ('error' in answer ? [answer.error] : [])).find(isGroupElsewhere);

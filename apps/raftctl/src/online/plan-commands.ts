@@ -25,13 +25,13 @@ FILE lists all members. The default role is voter, and the default priority 0:
 "cluster" is optional. If it is there, the file is refused for any other cluster.
 `;
 
-/** Exit code of `plan --exit-code` where there is a difference. */
+/** Exit code of `plan --exit-code` if there is a difference. */
 const DIFFERS = 2;
 
 /** How the membership becomes the declared one. */
 interface Plan {
   readonly cluster: string;
-  /** Of the configuration that it was made for. */
+  /** The index of the configuration that the plan is based on. */
   readonly index: number;
   readonly changes: readonly MemberChange[];
   readonly steps: readonly string[];
@@ -103,7 +103,7 @@ async function plan(call: OnlineCall<{ readonly exitCode?: true }>, file: string
       return EXIT.ok;
     },
   );
-  // 2 means that there is a difference, so nothing else may.
+  // Exit code 2 means a difference here, so a usage error must not use it.
   if (code !== EXIT.ok) return EXIT.failed;
   return outcome.differs ? DIFFERS : EXIT.ok;
 }

@@ -6,14 +6,14 @@ import { DIRECTORY, ShardClient } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import { absentAdvice } from './absent-member.js';
 
-/** Milliseconds for which a group may be busy with another change, unless `--timeout` is given, and between attempts. */
+/** How long to retry a group that is busy with another change (unless `--timeout` is set), and how often. In ms. */
 const BUSY = { timeout: 60_000, pause: 250 };
 
 /**
- * Raises the cluster version of every group of a sharded service. It asks all groups first, so that a host that is down
- * or has an older build leaves the way back open in all of them.
- * @param wanted undefined for the highest version that every member supports.
- * @param isConfirmed is asked once, if a group is to be raised.
+ * Raises the cluster version of every group of a sharded service. It checks all groups first, so that none is raised
+ * if a host is down or has an older build, and a downgrade stays possible.
+ * @param wanted Undefined for the highest version that every member supports.
+ * @param isConfirmed Called once, if any group needs raising.
  */
 export async function raiseGroups(
   call: OnlineCall,

@@ -19,7 +19,7 @@ const warning = (hosts: readonly string[]): string[] => [
   '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
 ];
 
-/** Asks, and then recovers the groups of a running service that have lost their majority. */
+/** Prompts for confirmation, then recovers the groups of a running service that have lost their majority. */
 export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promise<number> {
   const { options, terminal, connection, namedGroup: group, namedTimeout: timeout } = call;
   const hosts = (options.host ?? []).flatMap(commaList);

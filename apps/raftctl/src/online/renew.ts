@@ -5,7 +5,7 @@ import type { OnlineCall } from '../command.js';
 import { type ChangeFlags, makeChange, makeChangeAsked } from './change.js';
 
 export interface RenewFlags {
-  /** The member is to be a voter in the end, whatever it is now. */
+  /** Make the member a voter, whatever its current role. */
   readonly voter?: true;
 }
 
@@ -43,7 +43,7 @@ async function renewAsVoter(call: RenewCall, id: NodeId): Promise<number> {
   }
 }
 
-/** The leader goes on with the change of an interrupted command, and may have finished it. @throws `refusal` if not. */
+/** Checks whether the leader has finished the change of an interrupted command. @throws `refusal` if not. */
 async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Promise<number> {
   const { isVoter, index } = await standingOf(call, id);
   if (!isVoter) throw refusal;

@@ -17,7 +17,7 @@ interface TuneFlags extends NodeFlags {
 
 const HEADER = ['NAME', 'VALUE', 'SCOPE', 'DEFAULT', 'UNIT', 'POSSIBLE'];
 
-/** For people. */
+/** Describes the allowed values of a setting. */
 function possible({ value, min, max, choices }: Setting): string {
   if (choices !== undefined) return choices.join(', ');
   if (typeof value === 'boolean') return 'true, false';
@@ -46,7 +46,7 @@ async function config(call: OnlineCall<NodeFlags>): Promise<number> {
   return EXIT.ok;
 }
 
-/** What became of one node. */
+/** The result for one node. */
 type Tuned =
   | { readonly id: string; readonly settings: readonly Setting[] }
   | { readonly id: string; readonly error: Error };
@@ -111,7 +111,7 @@ async function tuneNode(id: string, atNode: AtNode, assignments: ReadonlyMap<str
     );
     return { id, settings: settings.filter(({ name }) => assignments.has(name)) };
   } catch (error) {
-    // Wrong usage is the same on every node, and told once.
+    // A usage error is the same on every node, so report it once.
     if (!isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
     return { id, error };
   }

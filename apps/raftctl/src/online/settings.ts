@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Setting, type SettingValue } from '@lolraft/raft-core';
 
-/** `NAME=VALUE`, by name. @throws {InvalidArgumentError} */
+/** Parses `NAME=VALUE` arguments. @throws {InvalidArgumentError} */
 export function parseAssignments(texts: readonly string[]): ReadonlyMap<string, string> {
   const assignments = new Map<string, string>();
   for (const text of texts) {
@@ -14,7 +14,10 @@ export function parseAssignments(texts: readonly string[]): ReadonlyMap<string, 
   return assignments;
 }
 
-/** Whether these are settings of the group, which are changed at its leader; otherwise of a node. @throws {InvalidArgumentError} on both. */
+/**
+ * Whether these are group settings, which the leader changes, rather than node settings.
+ * @throws {InvalidArgumentError} if the two kinds are mixed.
+ */
 export function areOfGroup(assignments: ReadonlyMap<string, string>): boolean {
   const ofGroup = [...assignments.keys()].filter((name) => name.startsWith('group.')).length;
   if (ofGroup > 0 && ofGroup < assignments.size)
@@ -22,7 +25,7 @@ export function areOfGroup(assignments: ReadonlyMap<string, string>): boolean {
   return ofGroup > 0;
 }
 
-/** Texts as values of the types that a node's settings have. @throws {InvalidArgumentError} */
+/** Converts each value to the type of its setting. @throws {InvalidArgumentError} */
 export function settingValues(
   assignments: ReadonlyMap<string, string>,
   settings: readonly Setting[],

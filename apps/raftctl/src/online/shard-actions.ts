@@ -2,18 +2,18 @@ export interface ShardFlags {
   readonly yes?: true;
 }
 
-/** What each command does, with its arguments; those that ask are marked. */
+/** The help text and arguments of each command. `asks` marks those that prompt for confirmation. */
 export const SHARD_ACTIONS = {
   ls: { text: 'show shards, hosts, and what moves; exit with 1 if a range is not served', args: [] },
-  split: { text: 'give the keys from one on, up to the end of their shard, a group of their own', args: ['<key>'] },
+  split: { text: 'split a shard at a key; the keys from there on get a new group', args: ['<key>'] },
   merge: { text: 'move the shard that begins at a key to the group of the one before', args: ['<key>'] },
   move: { text: 'move the shard that begins at a key to another group', args: ['<key>', '<group>'], asks: true },
-  cancel: { text: 'give up a move whose keys are still copied', args: ['<move>'] },
+  cancel: { text: 'cancel a move that is still copying keys', args: ['<move>'] },
   plan: { text: 'show which replicas should be on other hosts', args: [] },
   apply: { text: 'bring replicas to where they should be', args: [], asks: true },
   balance: { text: 'spread leaders over hosts', args: [], asks: true },
   drain: {
-    text: 'let everything leave a host, by itself or with the next apply, and nothing come to it',
+    text: 'move all replicas off a host, automatically or with the next apply, and place no new ones there',
     args: ['<host>'],
   },
   undrain: { text: 'let a host take its share again', args: ['<host>'] },

@@ -4,7 +4,7 @@ import { type PlannedChange, type ShardAdmin, UnfinishedPlanError } from '@lolra
 import type { OnlineCall } from '../command.js';
 import type { ShardFlags } from './shard-actions.js';
 
-/** An obstacle may be an election. So it is looked at so many times, with pauses of so many milliseconds. */
+/** An obstacle may be just an election, so it is rechecked. The pause is in milliseconds. */
 const RECHECK = { times: 6, pause: 500 };
 
 export function changeLine({ group, from, to, reason }: PlannedChange): string {
@@ -13,7 +13,7 @@ export function changeLine({ group, from, to, reason }: PlannedChange): string {
   return `a replica of ${group} ${what} (${reason})`;
 }
 
-/** Shows what will happen, and asks if a person is at the terminal. */
+/** Shows what will happen, and prompts for confirmation on an interactive terminal. */
 export async function isAgreed(call: OnlineCall<ShardFlags>, lines: readonly string[]): Promise<boolean> {
   const { terminal, json, options } = call;
   if (!json) for (const line of lines) terminal.note(line);
@@ -36,7 +36,7 @@ interface Goal {
   readonly isDone?: () => Promise<boolean>;
 }
 
-/** Plans and applies until nothing is left to plan. @returns What is still wrong then, for people. */
+/** Plans and applies until the plan is empty. @returns descriptions of the remaining obstacles. */
 export async function applyPlans(admin: ShardAdmin, call: OnlineCall, goal: Goal): Promise<string[]> {
   const { isWanted = () => true, mayApply, isDone } = goal;
   let failed: { readonly changes: readonly PlannedChange[]; readonly error: Error } | undefined;
@@ -52,7 +52,7 @@ export async function applyPlans(admin: ShardAdmin, call: OnlineCall, goal: Goal
       await sleep(RECHECK.pause);
       continue;
     }
-    // Others may change the service at any time, but not each time to the same.
+    // A concurrent change can make a plan fail. If the new plan is identical, that was not the cause.
     if (failed !== undefined && isDeepStrictEqual(changes, failed.changes)) throw failed.error;
     if (failed !== undefined && !call.json)
       call.terminal.note('raftctl: others have changed the service: planned anew');

@@ -22,7 +22,7 @@ export function shardsCommand(calls: Calls): Command {
     const inner = new Command(name).description(about.text);
     for (const arg of about.args) inner.argument(arg);
     if ('asks' in about) inner.option('--yes', 'do not ask for confirmation');
-    // The other commands do not need what it needs.
+    // Loaded lazily, so that other commands do not load the sharding code.
     inner.action(
       calls.online<ShardFlags, (string | string[])[]>(async (call, ...args) =>
         (await import('./shards.js')).runShards(name, call, args.flat()),

@@ -19,7 +19,7 @@ import { policy } from './shard-policy.js';
 const mapLines = (map: ShardMap): string[] => serviceLines(map, undefined, table);
 
 async function ls(admin: ShardAdmin, call: OnlineCall): Promise<number> {
-  // A directory of another name has no hosts that report.
+  // Hosts report their health only for the default directory group.
   const health = call.namedGroup === undefined ? await admin.healthIfSharded() : undefined;
   const { map = await admin.map(), ...state } = health ?? {};
   call.show(
@@ -83,7 +83,7 @@ async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise
   } catch (error) {
     if (!(error instanceof UnfinishedPlanError)) throw error;
     const left = new Map(error.left.map(({ change, error: why }) => [change as PlannedLeader, why.message]));
-    // Whoever reads JSON gets one answer: the changes, or the error.
+    // JSON output is one value: the changes, or the error.
     if (call.json) throw error;
     show(changes.filter((change) => !left.has(change)));
     for (const [{ group, from, to }, why] of left)
@@ -147,7 +147,7 @@ const ACTIONS: Readonly<
   resume: (admin, call) => policy(admin, call, ['automatic=true']),
 };
 
-/** Does what a command of `raftctl shards` says. */
+/** Runs a subcommand of `raftctl shards`. */
 export async function runShards(
   action: ShardAction,
   call: OnlineCall<ShardFlags>,

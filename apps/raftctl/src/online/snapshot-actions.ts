@@ -22,7 +22,7 @@ async function countBytes(state: AsyncIterable<Uint8Array>): Promise<{ readonly 
   return { bytes };
 }
 
-/** As `countBytes`. A host that has no map yet does not show that it has shards, but the state of a shard does. */
+/** Like `countBytes`, but rejects the state of a shard. A host without a map does not report that it has shards. */
 async function countUnsharded(state: AsyncIterable<Uint8Array>): Promise<{ readonly bytes: number }> {
   const { shard, app, close } = await openShardState(state);
   if (shard === undefined) return countBytes(app);

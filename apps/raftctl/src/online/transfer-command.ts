@@ -7,7 +7,7 @@ async function transfer(call: OnlineCall, target: string | undefined): Promise<n
   const named = target === undefined ? undefined : memberId(target);
   const before = await call.client.status();
   const to = named && resolveMember(before.membership.members, named);
-  // What is asked for is so already: the same command may be given twice.
+  // Succeed if the target already leads, so that the command is idempotent.
   const isThere = to !== undefined && before.leader === to;
   const { leader, term } = isThere ? { leader: to, term: before.term } : await call.client.transferLeadership(to);
   call.show(

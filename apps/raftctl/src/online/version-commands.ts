@@ -10,13 +10,13 @@ import { look } from './nodes.js';
 interface MemberBuild {
   readonly id: string;
   readonly role: string;
-  /** Of its packages, where it answers. */
+  /** The member's package version, if it responds. */
   readonly build: string | undefined;
-  /** The cluster versions that it knows; undefined where nobody has met it. */
+  /** The cluster versions that the member supports, if known. */
   readonly versions: VersionRange | undefined;
 }
 
-/** A member's own account counts, then what the leader was told. */
+/** Prefers a member's own status to what the leader knows about it. */
 function buildsOf(best: NodeStatus, answering: readonly NodeStatus[]): MemberBuild[] {
   return best.membership.members.map(({ id, role }) => {
     const own = answering.find((each) => each.id === id)?.build;
@@ -25,7 +25,7 @@ function buildsOf(best: NodeStatus, answering: readonly NodeStatus[]): MemberBui
   });
 }
 
-/** The highest version that every member is known to support; undefined where of one nothing is known. */
+/** The highest version that every member supports. Undefined if any member's versions are unknown. */
 function highestOf(members: readonly MemberBuild[]): number | undefined {
   let highest = Infinity;
   for (const { versions } of members) {
