@@ -3,7 +3,7 @@ import { copyBytes, InvalidArgumentError } from '@lolraft/raft-core';
 import { MAX_KEY_BYTES } from '../model/limits.js';
 import type { KeyRange } from '../model/requests.js';
 
-/** A key or value: bytes, or a text that stands for its UTF-8. */
+/** A key or value: bytes, or a string that is encoded as UTF-8. */
 export type Bytes = Uint8Array | string;
 
 const encoder = new TextEncoder();
@@ -12,7 +12,7 @@ export function toBytes(value: Bytes): Uint8Array {
   return typeof value === 'string' ? (shortAscii(value) ?? encoder.encode(value)) : value;
 }
 
-/** As most keys are. An encoder gives each array memory of its own, which takes far longer than this. */
+/** Fast path for short ASCII, which most keys are. `TextEncoder` allocates a buffer per call, which is much slower. */
 function shortAscii(text: string): Uint8Array | undefined {
   if (text.length > INLINE_BYTES) return undefined;
   const bytes = new Uint8Array(text.length);
@@ -50,10 +50,10 @@ export function nextKey(key: Uint8Array): Uint8Array | undefined {
   return next;
 }
 
-/** Which keys a range is about: those with a prefix, those from one key on up to but without another, or all. */
+/** A key range: a prefix, an interval from `from` (inclusive) to `to` (exclusive), or all keys. */
 export type Range = { readonly prefix: Bytes } | { readonly from: Bytes; readonly to?: Bytes } | 'all';
 
-/** The same range, which shares no memory with what its caller gave. */
+/** A deep copy, so that the caller may reuse its buffers. */
 export function copyRange(range: Range): Range {
   if (range === 'all') return range;
   if ('prefix' in range) return { prefix: copyOf(range.prefix) };
@@ -86,7 +86,7 @@ export function rangeOf(range: Range): KeyRange {
     return key.length === 0 ? EVERYTHING : { key, rangeEnd: prefixEnd(key) };
   }
   const from = toBytes(range.from);
-  // The first key that there can be.
+  // The smallest possible key.
   const key = from.length === 0 ? Uint8Array.of(0) : from;
   if (range.to === undefined) return { key, rangeEnd: TO_THE_END };
   const to = toBytes(range.to);

@@ -4,14 +4,14 @@ import { addressesOf, GROUP_ELSEWHERE, mapAt, NOT_HERE, ShardClient } from '@lol
 import { LESSOR_SERVICE } from '../model/lessor.js';
 import { StoreCall } from './store-call.js';
 
-/** The shards of a store, once it is known that it has any. */
+/** Detects whether a store has shards, and holds their client. */
 export class KnownShards {
   readonly #raft: RaftClient;
   readonly #options: RaftClientOptions;
   #known: ShardClient | undefined;
-  /** The same, from when they are first looked for. */
+  /** Created on first use. It becomes `#known` once the store is known to have shards. */
   #found: ShardClient | undefined;
-  /** Addresses of nodes whose map is requested just now. */
+  /** Addresses of nodes with a map request in flight. */
   readonly #requested = new Set<string>();
   #isClosed = false;
 
@@ -26,7 +26,7 @@ export class KnownShards {
     return this.#known;
   }
 
-  /** For who knows that there are some. */
+  /** The shard client, for callers that know that the store has shards. */
   find(): ShardClient {
     const { group: _, ...options } = this.#options;
     // The caller's endpoints may be retired by now.
@@ -34,15 +34,15 @@ export class KnownShards {
   }
 
   /**
-   * The shards, of which an error of the store tells: the call had no effect, and it will have none.
-   * @throws the error itself if it tells of none.
+   * Returns the shard client if the error shows that the store has shards. The failed call can then never take effect.
+   * @throws the error itself otherwise.
    */
   async after(error: unknown): Promise<ShardClient> {
     const isElsewhere = error instanceof AppError && error.appCode === NOT_HERE;
     const isGone = error instanceof RaftError && error.outcome === 'not_applied' && GROUP_ELSEWHERE.has(error.code);
     if (!isElsewhere && !isGone) throw error;
     const shards = this.find();
-    // A group that does not exist may as well have a wrong name.
+    // The group may also be missing because its name is wrong.
     if (isGone)
       await shards.recentMap().catch(() => {
         throw error;

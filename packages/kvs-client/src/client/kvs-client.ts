@@ -54,17 +54,17 @@ export interface PutOptions extends ChangeOptions {
   readonly prevKv?: boolean;
   /** Delete the key when this lease ends: a lease, or its id. Without it, the key has none from now on. */
   readonly lease?: number | { readonly id: number };
-  /** Leave the key the lease that it has. It must exist. */
+  /** Keep the key's current lease. The key must exist. */
   readonly keepLease?: boolean;
 }
 
-/** Which keys a watch is about: one, or a range of them. */
+/** The keys to watch: one key, or a range. */
 export type WatchedKeys = Range | { readonly key: Bytes };
 
 export interface WatchKeysOptions {
   /** The first revision whose changes you want. Default: the changes from now on. */
   readonly fromRevision?: number;
-  /** Each change says what the key was before. */
+  /** Include the previous value in each change. */
   readonly prevKv?: boolean;
   /** Only changes of this kind. */
   readonly only?: 'puts' | 'deletions';
@@ -73,7 +73,10 @@ export interface WatchKeysOptions {
 
 /** The keys of a range at one revision, and all their changes since. */
 export interface ListedKeys {
-  /** 0 if the store has shards: each is read at a moment of its own, and the changes of a key come once you have read what `kvs` has around it. */
+  /**
+   * 0 if the store has shards. Each shard is then read at its own revision, and its changes start once you have read
+   * its keys from `kvs`.
+   */
   readonly revision: number;
   /** In order. As `KvsClient.range`, they come page by page. */
   readonly kvs: AsyncGenerator<KeyValue, void, undefined>;
@@ -84,7 +87,7 @@ export interface ListedKeys {
 export interface ShardStats extends Omit<StatsResult, 'type'> {
   /** Its keys. */
   readonly range: KeyRange;
-  /** Only to be compared with those of the same keys. */
+  /** Comparable only with other revisions of the same keys. */
   readonly revision: number;
 }
 
@@ -111,12 +114,12 @@ export interface TxnOutcome {
  * says whether the change may have been made.
  */
 export class KvsClient implements AsyncDisposable {
-  /** The Raft client below, for status and addresses. */
+  /** The underlying Raft client, for status and addresses. */
   readonly raft: RaftClient;
   readonly #group: string;
   readonly #watches: WatchCalls;
   readonly #shardWatches: ShardWatchSite;
-  /** Keys that vanish with their owner. */
+  /** Leases, for keys that expire when their owner stops renewing them. */
   readonly leases: Leases;
   /** The store's own commands and queries, for gateways that speak another protocol. */
   readonly calls: StoreCalls;
@@ -132,7 +135,7 @@ export class KvsClient implements AsyncDisposable {
     this.leases = new Leases(this.calls, options.group ?? '', clock);
   }
 
-  /** Makes a change, guarded or not; both are answered alike. `read` makes of the answer what `resolve` gets. */
+  /** Sends a change, with or without a guard. `read` converts the response to the value for `resolve`. */
   #change<R>(
     change: GuardedRequest['change'],
     options: ChangeOptions,
@@ -181,7 +184,7 @@ export class KvsClient implements AsyncDisposable {
    * revision is compacted meanwhile, the loop ends with a `KvsError` of code `COMPACTED`.
    */
   range(range: Range, options: RangeOptions = {}): AsyncGenerator<KeyValue, void, undefined> {
-    // The pages are asked for while they are read, and the caller may use the memory again at once.
+    // Copy the range: pages are requested lazily, and the caller may reuse its buffers at once.
     return readPages(this.calls, copyRange(range), options);
   }
 
@@ -224,7 +227,7 @@ export class KvsClient implements AsyncDisposable {
     const legs: Leg[] = [];
     for (let rest: KeyRange | undefined = terms.range; rest !== undefined; ) {
       const page: RangePage = await this.#countFrom(rest, signal);
-      // It has shards, and one of them has everything: the first one, to which calls go as to a store without any.
+      // The store has shards, but the first still serves the entire range, and is called like an unsharded store.
       if (!page.isOfShard) return this.#watchFrom(terms, page.revision + 1);
       const { group, rest: next } = page;
       if (group !== undefined) legs.push({ range: upTo(rest, next), group, from: page.revision + 1 });
@@ -233,7 +236,7 @@ export class KvsClient implements AsyncDisposable {
     return this.#watchShards(terms, legs);
   }
 
-  /** In a store without shards, or what is its first one as long as that has the keys. */
+  /** Watches in an unsharded store, or in the first shard for as long as it has the keys. */
   #watchFrom(terms: FeedTerms, from: number): BegunWatch {
     const { range } = terms;
     const begun = this.#watches.begin(terms, from);
@@ -246,7 +249,10 @@ export class KvsClient implements AsyncDisposable {
     return { ...begun, follow };
   }
 
-  /** From a revision that the caller has named: it is one of the shard that has the keys. @throws {NotOnShardsError} if there are several. */
+  /**
+   * Watches from an explicit revision of the shard that has the keys.
+   * @throws {NotOnShardsError} if the keys span several shards.
+   */
   async #watchShard({ isNamed: _, ...terms }: FeedTerms, from: number, signal: AbortSignal): Promise<BegunWatch> {
     const { isOfShard, group, rest } = await this.#countFrom(terms.range, signal);
     if (!isOfShard) return this.#watchFrom(terms, from);
@@ -259,7 +265,7 @@ export class KvsClient implements AsyncDisposable {
     return { feed, end: () => feed.stop(new ClosedError('the watch')) };
   }
 
-  /** Only to know where the first shard of a range is. */
+  /** Sends a count request, only to find the first shard of a range and its revision. */
   #countFrom(range: KeyRange, signal: AbortSignal): Promise<RangePage> {
     const asked = { type: 'range', limit: 0, revision: 0, keysOnly: true, countOnly: true } as const;
     return patiently(() => this.calls.page({ ...asked, ...range }, { signal }));
@@ -281,7 +287,7 @@ export class KvsClient implements AsyncDisposable {
     };
   }
 
-  /** Each stretch of keys that was read at one moment is watched from there. */
+  /** Watches each segment of the range from the revision at which it was read. */
   #listShards(range: Range, { prevKv = false, only, signal }: Omit<WatchKeysOptions, 'fromRevision'>): ListedKeys {
     const listed = copyRange(range);
     const terms = { range: copyKeyRange(rangeOf(listed)), previous: prevKv, only };
@@ -310,7 +316,7 @@ export class KvsClient implements AsyncDisposable {
     return countKeys(this.calls, copyKeyRange(rangeOf(range)), options);
   }
 
-  /** Sets a key if it looks as expected. */
+  /** Compare-and-swap: sets a key only if it matches the expectation. */
   async cas(key: Bytes, expected: Expectation, value: Bytes, options?: ChangeOptions): Promise<CasResult> {
     const { succeeded, revision, results } = await this.txn(
       [compareKey(key, '=', targetOf(expected))],
@@ -357,9 +363,9 @@ export class KvsClient implements AsyncDisposable {
   }
 
   /**
-   * Sets how much history the store keeps from now on. What you leave out stays as it is.
+   * Sets how much history the store keeps from now on. Omitted fields stay unchanged.
    *
-   * If the store has shards, each keeps so many bytes.
+   * If the store has shards, `bytes` applies to each shard.
    * @throws {NotOnShardsError} on `revisions` if the store has shards, since each counts its own.
    */
   async setRetention({ revisions, bytes }: Partial<Retention>, options?: WriteOptions): Promise<void> {
@@ -387,7 +393,7 @@ export class KvsClient implements AsyncDisposable {
     return { revision, ...stats };
   }
 
-  /** The same of each shard, in the order of keys, and each at a moment of its own. A store without shards is one. */
+  /** The stats of each shard in key order, read at different times. An unsharded store counts as one shard. */
   async *shardStats(options?: ReadOptions): AsyncGenerator<ShardStats, void, undefined> {
     const whole = await this.stats(options).catch((error: unknown) => {
       if (error instanceof NotOnShardsError) return undefined;
@@ -428,7 +434,7 @@ export class KvsClient implements AsyncDisposable {
   }
 }
 
-/** A watch waits for a cluster that does not answer, however long that takes. */
+/** Retries after every timeout: a watch waits indefinitely for an unresponsive cluster. */
 async function patiently<T>(ask: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -439,7 +445,7 @@ async function patiently<T>(ask: () => Promise<T>): Promise<T> {
   }
 }
 
-/** The part of a range before the rest of it. */
+/** The part of `range` before `rest`. */
 function upTo(range: KeyRange, rest: KeyRange | undefined): KeyRange {
   return rest === undefined ? range : { key: range.key, rangeEnd: rest.key };
 }

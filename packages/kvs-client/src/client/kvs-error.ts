@@ -1,18 +1,18 @@
 import { AppError } from '@lolraft/raft-core';
 import type { Failure, FailureCode, StaleTokens } from '../model/responses.js';
 
-/** `appCode` of the error by which a leader keeps a put out of the log. */
+/** The `appCode` with which a leader rejects a put over the quota, before it enters the log. */
 export const QUOTA_EXCEEDED = 'QUOTA_EXCEEDED';
 
-/** `appCode` of the error by which a store that has shards refuses what only a store without them can do. */
+/** The `appCode` with which a sharded store rejects a request that needs an unsharded one. */
 export const NOT_ON_SHARDS = 'NOT_ON_SHARDS';
 
 export type KvsErrorCode = FailureCode | typeof QUOTA_EXCEEDED | typeof NOT_ON_SHARDS;
 
-/** The store has answered with a refusal: nothing was changed, and the same request will be refused again. */
+/** The store rejected the request. Nothing was changed, and a retry will be rejected too. */
 export class KvsError extends Error {
   readonly code: KvsErrorCode;
-  /** As `RaftError` has them. */
+  /** The same fields as in `RaftError`. */
   readonly outcome = 'not_applied';
   readonly retryable = false;
 
@@ -38,7 +38,10 @@ export class StaleTokenError extends KvsError {
   }
 }
 
-/** The state may not become larger. Reads, deletes and compaction go on: delete keys and compact, or raise the quota of all nodes. */
+/**
+ * The store is full. Reads, deletes and compaction still work: delete keys and compact, or raise the quota of all
+ * nodes.
+ */
 export class QuotaExceededError extends KvsError {
   constructor(message: string) {
     super(QUOTA_EXCEEDED, message);
@@ -54,7 +57,7 @@ export class NotOnShardsError extends KvsError {
   }
 }
 
-/** The lease is over, or may be by now. The keys that are attached to it are deleted, or will be. */
+/** The lease has ended, or may have. Its keys are deleted, or will be. */
 export class LeaseLostError extends KvsError {
   readonly lease: number;
 
@@ -65,7 +68,7 @@ export class LeaseLostError extends KvsError {
   }
 }
 
-/** The store's own errors that come before the log, as errors of the store; all others as they are. */
+/** Converts an `AppError` of the store to a `KvsError`. Returns other errors unchanged. */
 export function asKvsError(error: unknown): unknown {
   if (!(error instanceof AppError)) return error;
   if (error.appCode === QUOTA_EXCEEDED) return new QuotaExceededError(error.message);

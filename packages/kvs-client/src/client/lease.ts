@@ -5,18 +5,18 @@ import { LeaseLostError } from './kvs-error.js';
 /** A lease that its client renews until you revoke it. The keys that you attach to it are deleted when it ends. */
 export interface Lease extends AsyncDisposable {
   readonly id: number;
-  /** Milliseconds that it lives without a renewal. */
+  /** The time to live without a renewal, in milliseconds. */
   readonly ttl: number;
   /** Whether it is still alive, by the clock of this client. */
   readonly isAlive: boolean;
   /**
-   * Fires when the lease is over, or may be: with a `ClosedError` if you revoked it, else with a `LeaseLostError`. That is
-   * before the cluster can delete its keys, unless somebody else revokes it.
+   * Aborts when the lease has ended, or may have: with a `ClosedError` if you revoked it, else with a
+   * `LeaseLostError`. That happens before the cluster can delete its keys, unless another client revokes it.
    */
   readonly signal: AbortSignal;
   /**
    * Ends the lease, and deletes its keys.
-   * @throws {RaftError} if the cluster could not be told. The lease then ends after its `ttl`.
+   * @throws {RaftError} if the request failed. The lease then expires after its `ttl`.
    */
   revoke(): Promise<void>;
   /** As `revoke`, but never rejects. */
@@ -26,7 +26,7 @@ export interface Lease extends AsyncDisposable {
 export interface LeaseParts {
   readonly clock: Clock;
   readonly keepAlive: KeepAlive<HeldLease>;
-  /** Tells the cluster. One that there is not any more is no error. */
+  /** Revokes the lease in the cluster. Succeeds if it no longer exists. */
   readonly revoke: (id: number, timeout?: number) => Promise<void>;
   readonly onEnd: (lease: HeldLease) => void;
 }
@@ -42,7 +42,7 @@ export class HeldLease implements Lease, KeptLease {
   #trouble: unknown;
   #revoking: Promise<void> | undefined;
 
-  /** @param sentAt when it was asked for, to which `ttl` milliseconds were granted. */
+  /** @param sentAt When the request was sent. The `ttl` counts from then. */
   constructor(id: number, ttl: number, parts: LeaseParts, sentAt: number) {
     this.id = id;
     this.ttl = ttl;
@@ -63,12 +63,12 @@ export class HeldLease implements Lease, KeptLease {
   #arm(): void {
     const { clock } = this.#parts;
     this.#timer = clock.setTimer(Math.max(0, this.#time.until - clock.now()), () => {
-      // It may have been prolonged since.
+      // The lease may have been renewed meanwhile.
       if (this.check()) this.#arm();
     });
   }
 
-  /** Looks at the clock; whether it may be taken for alive. Once it may not, it is over for good. */
+  /** Whether the lease is alive by the local clock. If not, ends it permanently. */
   check(): boolean {
     if (this.#ended.signal.aborted) return false;
     if (!this.#time.isOver(this.#parts.clock.now())) return true;
@@ -109,7 +109,7 @@ export class HeldLease implements Lease, KeptLease {
     await this.#parts.revoke(this.id);
   }
 
-  /** The client ends. @returns what tells the cluster. */
+  /** Ends the lease locally when the client closes. @returns a function that revokes it in the cluster. */
   end(): (timeout: number) => Promise<void> {
     this.#end(new ClosedError('the client'));
     return (timeout) => this.#parts.revoke(this.id, timeout);

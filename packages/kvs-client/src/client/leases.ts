@@ -10,19 +10,19 @@ import { KvsError, LeaseLostError } from './kvs-error.js';
 import { HeldLease, type Lease, type LeaseParts } from './lease.js';
 import type { StoreCalls } from './store-calls.js';
 
-/** How long the end of a client waits for an answer: leases that it cannot revoke end by themselves. */
+/** Timeout of a revocation when the client closes, in milliseconds. Leases that are not revoked expire. */
 const CLOSE_TIMEOUT = 2_000;
 /** Leases that are revoked at once when a client closes. */
 const REVOKED_AT_ONCE = 128;
 
 export interface GrantOptions extends WriteOptions {
-  /** Of your choice, a whole number from 1; by default a random one. */
+  /** A positive integer. Default: a random one. */
   readonly id?: number;
 }
 
 /**
- * The leases of a store. A key that is put with a lease is deleted when the lease ends: when nobody has renewed it for as
- * long as it lives, or when somebody revokes it. Times are milliseconds.
+ * The leases of a store. A key that is put with a lease is deleted when the lease expires or is revoked. Times are in
+ * milliseconds.
  */
 export class Leases {
   readonly #calls: StoreCalls;
@@ -32,7 +32,7 @@ export class Leases {
   readonly #held = new Set<HeldLease>();
   #isClosed = false;
 
-  /** @param group of the node; empty: the default one. */
+  /** @param group The Raft group, or '' for the default group. */
   constructor(calls: StoreCalls, group: string, clock: Clock) {
     this.#calls = calls;
     this.#group = group;
@@ -61,7 +61,7 @@ export class Leases {
     const clock = this.#clock;
     let sentAt = clock.now();
     const { id } = await this.grant(ttl, options);
-    // If the answer took as long as it lives, a renewal tells whether it still does.
+    // If the response took the entire TTL, renew to find out whether the lease is still alive.
     while (new ClientTime(sentAt, ttl).isOver(clock.now())) {
       sentAt = clock.now();
       if ((await this.renew(id, options)) === 0)
@@ -78,7 +78,7 @@ export class Leases {
   }
 
   /**
-   * Begins a lease. Nobody renews it but you.
+   * Grants a lease, which you must renew yourself.
    * @throws {KvsError} as `hold`.
    */
   async grant(ttl: number, options: GrantOptions = {}): Promise<{ id: number; ttl: number }> {
@@ -112,10 +112,7 @@ export class Leases {
     }
   }
 
-  /**
-   * Renews a lease. Resolves with how long it lives at least, counted from before this call; 0: there is no such lease, or
-   * not any more.
-   */
+  /** Renews a lease. Returns its minimum lifetime, counted from before this call, or 0 if it does not exist. */
   async renew(id: number, options?: CallerOptions): Promise<number> {
     const [ttl = 0] = await this.#renew([id], options);
     return ttl;
@@ -125,13 +122,13 @@ export class Leases {
     return this.#ask('KeepAlive', leases, decodeTtls, options);
   }
 
-  /** How long a lease still lives if nobody renews it; undefined: there is none. */
+  /** The remaining time of a lease. Undefined if it does not exist. */
   async timeToLive(id: number, options?: CallerOptions): Promise<LeaseTime | undefined> {
     const [time] = await this.timesToLive([id], options);
     return time;
   }
 
-  /** The same of up to 1,024 leases, in their order. */
+  /** Like `timeToLive`, for up to 1,024 leases. The results are in the order of `ids`. */
   timesToLive(ids: readonly number[], options?: CallerOptions): Promise<readonly (LeaseTime | undefined)[]> {
     return this.#ask('TimeToLive', ids, decodeLeaseTimes, options);
   }
@@ -163,7 +160,7 @@ export class Leases {
     if (gone !== undefined) throw new KvsError('LEASE_NOT_FOUND', `there is no lease ${gone}, or not any more`);
   }
 
-  /** The keys that are attached to a lease, in order. Those that come or go meanwhile may be missing or there. */
+  /** The keys of a lease, in order. Keys that are attached or detached meanwhile may or may not appear. */
   async *keys(id: number, options?: ReadOptions): AsyncGenerator<Uint8Array, void, undefined> {
     for (let after: Uint8Array | undefined = new Uint8Array(0); after !== undefined; ) {
       const request: LeaseRequest = { type: 'lease', id, limit: PAGE_KEYS, after };
@@ -183,7 +180,7 @@ export class Leases {
     }
   }
 
-  /** Ends the leases that this client holds. Resolves when the cluster knows of it, or does not answer any more. */
+  /** Revokes the leases that this client holds. Gives up after the first failure. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const untold = [...this.#held].map((lease) => lease.end());
@@ -195,7 +192,7 @@ export class Leases {
   }
 }
 
-/** Whoever asks for a random one does not meet that of a former lease. */
+/** 53 random bits, so that the id of an earlier lease is practically never reused. */
 function randomId(): number {
   const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));
   return (high % 2 ** 21) * 2 ** 32 + low || 1;

@@ -1,13 +1,13 @@
 import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest } from '../model/requests.js';
 import { type Bytes, type Range, rangeOf, singleKey, toBytes } from './keys.js';
 
-/** Of the comparisons and operations of `KvsClient.txn`. */
+/** Builds a comparison for `KvsClient.txn`. The functions below build its operations. */
 
 export function compareKey(key: Bytes, relation: Compare['relation'], target: Compare['target']): Compare {
   return { ...singleKey(key), relation, target };
 }
 
-/** @param terms whether the key gets a lease, or keeps the one that it has, or its value. */
+/** @param terms A lease for the key, or whether it keeps its current lease or value. */
 export function putKey(
   key: Bytes,
   value: Bytes,

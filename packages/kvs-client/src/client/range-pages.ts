@@ -13,22 +13,22 @@ export interface GetOptions extends ReadOptions {
 }
 
 export interface RangeOptions extends GetOptions {
-  /** At most so many keys. */
+  /** The maximum number of keys. */
   readonly limit?: number;
   readonly keysOnly?: boolean;
 }
 
-/** Keys that were all read as of one moment. */
+/** A part of a range that was read from one group at one revision. */
 export interface Stretch {
   readonly range: KeyRange;
-  /** Undefined: the store has shown no shards. */
+  /** Undefined if the store is not known to have shards. */
   readonly group: string | undefined;
   readonly revision: number;
 }
 
 /**
  * The keys of a range, page by page, and shard by shard if the store has shards.
- * @param onStretch is told what was read as of one moment, once that is complete.
+ * @param onStretch Called when a segment has been read completely.
  */
 export async function* readPages(
   calls: StoreCalls,
@@ -64,7 +64,7 @@ export async function* readPages(
       continue;
     }
     if (stretch !== undefined && stretch.group !== page.group) {
-      // The keys have moved without a new revision. The former group may never have had those behind this page.
+      // The keys have moved without a new revision. The former group may never have had those after this page.
       const { revision: pinned } = stretch;
       endStretch(asked.key);
       stretch = { key: asked.key, group: page.group, revision: pinned };
@@ -78,22 +78,22 @@ export async function* readPages(
       reading = given;
       continue;
     }
-    // The next page may come from another node: one that has come as far.
+    // The next page may come from another node, which must have applied this index.
     if (isLocal(given.level) && !page.isOfShard) reading = { ...given, level: { type: 'local', minIndex: page.index } };
     if (next === undefined) endStretch(asked.rangeEnd);
   }
 }
 
-/** A page of a range, and what to ask for behind it. */
+/** A page of a range, and the request for the next one. */
 export interface ReadPage extends RangePage {
-  /** As of the same moment, up to the end of a shard. Undefined: the range has no more keys. */
+  /** Pinned to the same revision until the end of the shard. Undefined if the range has no more keys. */
   readonly next: RangeRequest | undefined;
 }
 
 /**
- * Undefined if a shard cannot go back to the moment of the page before: its keys have come from another one, say, or the store had no shards then.
- * Then ask `asOfNow`.
- * @param isFree Whether the caller has left it to us which moment that is.
+ * Reads one page. Returns undefined if the shard cannot serve the previous page's revision, for example because the
+ * keys have moved since. Then retry with `asOfNow`.
+ * @param isFree Whether the user left the revision open. If not, an unavailable revision throws.
  */
 export async function readPage(
   calls: Pick<StoreCalls, 'page' | 'hasShards'>,
@@ -115,14 +115,14 @@ function isPinned({ revision, shardRevision }: RangeRequest): boolean {
   return revision !== 0 || shardRevision !== undefined;
 }
 
-/** Whether the moment of the page before is not there any more, since keys move. Without shards, that it is compacted is for the caller to know. */
+/** Whether a shard no longer has the pinned revision. In an unsharded store, compaction is reported to the caller. */
 function isGone(error: unknown, isOfShard: boolean): boolean {
   if (error instanceof CrossShardError) return true;
   if (!(error instanceof KvsError)) return false;
   return error.code === 'MOVED' || (isOfShard && (error.code === 'COMPACTED' || error.code === 'FUTURE_REVISION'));
 }
 
-/** The same request without the moment of an earlier page. */
+/** The same request at the current revision. */
 export function asOfNow({ shardRevision: _, ...request }: RangeRequest): RangeRequest {
   return { ...request, revision: 0 };
 }
@@ -132,7 +132,7 @@ function nextRequest(asked: RangeRequest, { result, rest, isOfShard, revision }:
   if (!result.more || last === undefined) return rest && { ...asOfNow(asked), ...rest };
   const key = nextKey(last.key);
   if (key === undefined) return undefined;
-  // The moment is that of the first page.
+  // Later pages keep the revision of the first.
   if (asked.revision !== 0 || asked.shardRevision !== undefined) return { ...asked, key };
   return isOfShard ? { ...asked, key, shardRevision: revision } : { ...asked, key, revision };
 }

@@ -6,16 +6,16 @@ import { kvsError } from './kvs-error.js';
 
 export type ResultOf<T extends Result['type']> = Extract<Result, { type: T }>;
 
-/** A result, and the revision of the store when it answered. */
+/** A result, and the store's revision when it was produced. */
 export interface StoreAnswer<T extends Result['type']> {
   revision: number;
   result: ResultOf<T>;
 }
 
 /**
- * What the store has answered to a request of this type.
- * @throws {KvsError} if it has refused.
- * @throws {ProtocolError} on what is no answer to it.
+ * Decodes the response to a request of this type.
+ * @throws {KvsError} if the store rejected the request.
+ * @throws {ProtocolError} if the response is malformed or of another type.
  */
 export function resultOf<T extends Result['type']>(type: T, answer: Uint8Array): StoreAnswer<T> {
   return expected(type, decodeResponse(answer));

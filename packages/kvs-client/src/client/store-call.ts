@@ -9,7 +9,7 @@ interface ShardFinder {
   after(error: unknown): Promise<ShardClient>;
 }
 
-/** How a kind of request is asked. */
+/** How to send one kind of request, to an unsharded store and to shards. */
 export interface Way<O> {
   atStore(payload: Uint8Array, options: O | undefined, end: AnswerEnd): void;
   atShards(shards: ShardClient, payload: Uint8Array, options: O | undefined): Promise<Answer>;
@@ -24,7 +24,7 @@ export class StoreCall<T, O> implements AnswerEnd {
   readonly #resolve: (result: T) => void;
   readonly #reject: (error: unknown) => void;
 
-  /** @param read makes of the answer what `resolve` gets. */
+  /** @param read Converts the response to the value for `resolve`. */
   constructor(
     shards: ShardFinder,
     way: Way<O>,
@@ -48,14 +48,14 @@ export class StoreCall<T, O> implements AnswerEnd {
     else this.#settle(this.#way.atShards(known, copyBytes(payload), this.#options));
   }
 
-  /** The store has answered. */
+  /** Called with the store's response. */
   resolve(answer: Answer): void {
-    // An error of the app, which may be the answer to a write.
+    // Throws if the response encodes an app error, as that of a write can.
     readAnswer(answer.value);
     this.#resolve(this.#read(answer));
   }
 
-  /** The store has failed, or has answered with an error. */
+  /** Called if the call fails. Retries at the shards if the error shows that there are some. */
   reject(error: unknown, { payload }: { readonly payload: Uint8Array }): void {
     this.#settle(this.#shards.after(error).then((shards) => this.#way.atShards(shards, payload, this.#options)));
   }

@@ -34,7 +34,7 @@ const NO_COMMON_STATS =
   'this store has shards, which have no revision in common: ' +
   'each counts its own changes, so ask for the size of each shard';
 
-/** @param group Undefined: that of the client. @returns an answer for each lease. */
+/** @param group Undefined for the client's group. @returns one result for each lease. */
 type LeaseCall<T> = (
   client: RaftClient,
   leases: readonly number[],
@@ -42,11 +42,11 @@ type LeaseCall<T> = (
   options: CallerOptions,
 ) => Promise<readonly T[]>;
 
-/** An answer about a range of keys, from the first shard that has a part of it. */
+/** The response of the first shard that overlaps a key range. */
 export interface PartAnswer {
   readonly index: number;
   readonly revision: number;
-  /** Whether the store has shards. Then the answer is of one of them, and so is the revision. */
+  /** Whether the response, and so its revision, comes from one shard of a sharded store. */
   readonly isOfShard: boolean;
   /** The part of the range that is in later shards. */
   readonly rest?: KeyRange | undefined;
@@ -59,16 +59,16 @@ export interface RangePage extends PartAnswer {
   readonly result: RangeResult;
 }
 
-/** The size of the shard that has the first keys of a part. */
+/** The stats of the first shard that overlaps a key range. */
 export interface PartStats extends PartAnswer {
   readonly result: StatsResult;
 }
 
 /**
- * Brings commands and queries to the store, and its answers back.
+ * Routes commands and queries to the store.
  *
- * Every store has a group that has all keys at first. So calls go there, until its answer is that it does not serve the keys: then the store has
- * shards, and calls go to those from then on. Stores without shards cost nothing by that.
+ * Every store starts with one group that has all keys. Calls go there until it responds that it does not serve a key.
+ * From then on they are routed by the shard map. So unsharded stores pay nothing for routing.
  */
 export class StoreCalls {
   readonly raft: RaftClient;
@@ -90,7 +90,7 @@ export class StoreCalls {
     return new Promise((resolve, reject) => this.writeThen(command, options, read, resolve, reject));
   }
 
-  /** As `write`, for a caller that makes a promise of its own. `read` makes of the answer what `resolve` gets. */
+  /** Like `write`, with callbacks. `read` converts the response to the value for `resolve`. */
   writeThen<R>(
     command: Command,
     options: WriteOptions | undefined,
@@ -102,7 +102,7 @@ export class StoreCalls {
     lendCommand(command, (payload) => call.begin(payload));
   }
 
-  /** Brings an encoded command to the store. @throws {KvsError | RaftError} */
+  /** Sends an encoded command. @throws {KvsError | RaftError} */
   append(payload: Uint8Array, options?: WriteOptions): Promise<Answer> {
     return this.#ask(this.#writes, payload, options);
   }
@@ -137,8 +137,9 @@ export class StoreCalls {
   }
 
   /**
-   * As `append`, to a group of a store with shards: `place` is that of a session there. If the group does not serve the keys, it does not have them.
-   * @throws {AppError} `NOT_HERE` then: it will never make this change.
+   * Like `append`, but to one group of a sharded store, without rerouting. `place` is a position in a session of that
+   * group.
+   * @throws {AppError} `NOT_HERE` if the group does not serve the keys. It will then never apply this change.
    */
   async appendIn(group: string, payload: Uint8Array, options: NumberedOptions): Promise<Answer> {
     try {
@@ -151,7 +152,7 @@ export class StoreCalls {
     }
   }
 
-  /** Whoever knows leases puts in here what makes sure that there are such. */
+  /** Throws unless the leases exist. `Leases` sets this hook. */
   checkLeases: (ids: readonly number[], options: CallerOptions | undefined) => Promise<void> = () => Promise.resolve();
 
   /** @throws {KvsError | RaftError} */
@@ -166,7 +167,7 @@ export class StoreCalls {
     return new Promise((resolve, reject) => this.readThen(query, options, read, resolve, reject));
   }
 
-  /** As `read`, and otherwise as `writeThen`. */
+  /** Like `read`, with callbacks as in `writeThen`. */
   readThen<R>(
     query: Query,
     options: ReadOptions | undefined,
@@ -201,8 +202,8 @@ export class StoreCalls {
   }
 
   /**
-   * Reads a range from the first shard that has a part of it. Without shards, that is the store. So it is for a revision of the past: each shard counts its
-   * own, so all of the range has to be in one.
+   * Reads a page from the first shard that overlaps the range, or from the unsharded store. With an explicit revision,
+   * the entire range must be in one shard, since each shard counts its own.
    * @throws {CrossShardError | KvsError | RaftError}
    */
   async page(request: RangeRequest, options?: ReadOptions): Promise<RangePage> {
@@ -210,18 +211,24 @@ export class StoreCalls {
     return { ...part, ...resultOf<'range'>('range', value) };
   }
 
-  /** The size of the first shard that has a part of these keys. Only for a store whose nodes know of shards. @throws {KvsError | RaftError} */
+  /**
+   * The stats of the first shard that overlaps the range. The nodes must run with shards.
+   * @throws {KvsError | RaftError}
+   */
   async partStats(part: KeyRange, options?: ReadOptions): Promise<PartStats> {
     const { value, ...rest } = await this.#askFirst(encodeQuery({ type: 'stats', part }), options);
     return { ...rest, ...resultOf<'stats'>('stats', value) };
   }
 
-  /** Has the shard that has the first of these keys give up its past. Only for a store whose nodes know of shards. @throws {KvsError | RaftError} */
+  /**
+   * Compacts all history of the shard with the range's first key. The nodes must run with shards.
+   * @throws {KvsError | RaftError}
+   */
   compactPart(part: KeyRange, options?: CallerOptions): Promise<void> {
     return this.#tellShard('Compact', '', part, options);
   }
 
-  /** As `compactPart`; sets how many bytes of its past the shard keeps from now on. */
+  /** Like `compactPart`, but sets the shard's history limit in bytes. */
   retainPart(part: KeyRange, bytes: number, options?: CallerOptions): Promise<void> {
     return this.#tellShard('Retain', `${bytes} `, part, options);
   }
@@ -269,9 +276,7 @@ export class StoreCalls {
     return { index, value, isOfShard: part !== undefined, ...part };
   }
 
-  /**
-   * Calls the service of leases, at whoever decides about these.
-   */
+  /** Calls the lease service of the groups that own these leases. */
   async aboutLeases<T>(ids: readonly number[], call: LeaseCall<T>, options: CallerOptions = {}): Promise<readonly T[]> {
     try {
       let shards = this.#shards.known;
@@ -314,7 +319,7 @@ export class StoreCalls {
     return this.#shards.known !== undefined;
   }
 
-  /** For who knows that there are some. */
+  /** The shard client, for callers that know that the store has shards. */
   shards(): ShardClient {
     return this.#shards.find();
   }
@@ -324,7 +329,7 @@ export class StoreCalls {
   }
 }
 
-/** Those that keys are to be attached to. */
+/** The leases that a request attaches keys to. */
 function leasesOf(request: Command | Operation): number[] {
   switch (request.type) {
     case 'put':
@@ -338,20 +343,20 @@ function leasesOf(request: Command | Operation): number[] {
   }
 }
 
-/** Where a request goes. What is about no key is for any shard to refuse. */
+/** The keys to route a request by. A request without keys goes to the first shard, which rejects it. */
 function placeOf(request: Command | Query): ReturnType<typeof keysOf> | string {
   const keys = keysOf(request);
   return keys.length === 0 ? '' : keys;
 }
 
-/** What the first shard of a range is asked. */
+/** A query for the first shard of a range. */
 type PartQuery = RangeRequest | (StatsRequest & Required<PartRequest>);
 
 function keysIn(query: PartQuery): KeyRange {
   return query.type === 'range' ? query : query.part;
 }
 
-/** The same about the part of the keys before the next shard. */
+/** Limits a query to the keys before a shard boundary. */
 function upTo(query: PartQuery, boundary: string | undefined): PartQuery {
   const { key, rangeEnd: end } = keysIn(query);
   if (end.length === 0) return query;

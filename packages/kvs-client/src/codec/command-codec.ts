@@ -6,12 +6,15 @@ import { deleteRangeFromProto, putFromProto, txnFromProto, txnToProto } from './
 import { decodePut } from './put-codec.js';
 import { REQUEST_BOUNDS } from './request-bounds.js';
 
-/** @throws {InvalidArgumentError} on a number that is no whole number from 0 to 2^53 - 1. */
+/** @throws {InvalidArgumentError} if a number is not an integer from 0 to 2^53 - 1. */
 export function encodeCommand(command: Command): Uint8Array {
   return encodeWith((writer) => proto.Command.encode(toProto(command), writer));
 }
 
-/** Calls `use` with an encoded command, which is good until it returns. @throws {InvalidArgumentError} as `encodeCommand`. */
+/**
+ * Calls `use` with the encoded command. The bytes are valid only during that call.
+ * @throws {InvalidArgumentError} as `encodeCommand`.
+ */
 export function lendCommand<T>(command: Command, use: (bytes: Uint8Array) => T): T {
   return lendEncoded((writer) => proto.Command.encode(toProto(command), writer), use);
 }
@@ -53,9 +56,9 @@ function changeToProto(change: GuardedRequest['change']): proto.Guarded.$Propert
 }
 
 /**
- * Reads a command, of which keys and values are views.
- * @throws {UnknownEntryError} on a field that this build does not know: to skip it would make members differ.
- * @throws {ProtocolError} on what is no command.
+ * Decodes a command. Its keys and values are views into `bytes`.
+ * @throws {UnknownEntryError} on an unknown field, since skipping it would make replicas diverge.
+ * @throws {ProtocolError} if the command is malformed.
  */
 export function decodeCommand(bytes: Uint8Array): Command {
   return (

@@ -3,7 +3,7 @@ import { proto } from './generated.js';
 
 /** Leases of a group that a call is about. */
 export interface NamedLeases {
-  /** Of the node; empty: the default one. */
+  /** The Raft group, or '' for the default group. */
   readonly group: string;
   readonly leases: readonly number[];
 }
@@ -11,9 +11,9 @@ export interface NamedLeases {
 /** How long a lease still lives, as its leader knows it. */
 export interface LeaseTime {
   readonly id: number;
-  /** Milliseconds that are left if nobody renews it; 0: it is about to end. */
+  /** Milliseconds left without a renewal. 0 if the lease is about to expire. */
   readonly left: number;
-  /** Milliseconds that it was granted. */
+  /** The granted time to live, in milliseconds. */
   readonly ttl: number;
 }
 
