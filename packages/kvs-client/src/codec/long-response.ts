@@ -9,9 +9,9 @@ import { decodeResponse, encodeResponse, keyValue, operationFromProto } from './
 
 type Steps<T> = Generator<undefined, T, undefined>;
 
-/** A step encodes, copies or decodes about so many bytes. */
+/** A step encodes, copies or decodes about this many bytes. */
 const STEP_BYTES = 64 * 1024;
-/** What a key or a result costs beside its bytes. */
+/** The fixed cost of a key or result, counted in bytes. */
 const ITEM_BYTES = 128;
 const LENGTH_DELIMITED = 2;
 
@@ -29,7 +29,7 @@ function costOfKey({ key, value }: KeyValue): number {
   return ITEM_BYTES + key.length + value.length;
 }
 
-/** The count stops soon after a step's bytes. */
+/** Estimates the size of a result. Stops counting once it exceeds one step. */
 function costOf(result: OperationResult): number {
   if (result.type === 'put') return result.prevKv === undefined ? ITEM_BYTES : costOfKey(result.prevKv);
   let cost = ITEM_BYTES;
@@ -143,7 +143,7 @@ function* writeKey(parts: Parts, kv: KeyValue): Steps<void> {
   yield;
 }
 
-/** Fields of a message that follow each other. */
+/** Consecutive fields of a message. */
 interface Run {
   readonly bytes: Uint8Array;
   /** If the run is a single field that is longer than a step: its number and its content. */

@@ -20,7 +20,7 @@ const RELATIONS: Readonly<Record<Relation, proto.Relation>> = {
 };
 const RELATION_NAMES = new Map(Object.entries(RELATIONS).map(([name, value]) => [value, name as Relation]));
 
-/** The requests that also are steps of a transaction, by the names of their fields in `Operation`. */
+/** Converts a step of a transaction to its protobuf `Operation`. */
 export function operationToProto(operation: Operation): proto.Operation.$Properties {
   switch (operation.type) {
     case 'put':

@@ -11,16 +11,16 @@ const PREV_KV = 0x18;
 
 const EMPTY = new Uint8Array(0);
 
-// The answer to a put that was not asked for the previous value, as the generated code writes it:
-//   08 <revision> 1a 00
+// The response to a put without `prev_kv`, as the generated code writes it:
+// 08 <revision> 1a 00
 const REVISION = 0x08;
 const RESPONSE_PUT = 0x1a;
-/** Of a revision, which has 53 bits. */
+/** Enough for a revision, which has 53 bits. */
 const MAX_VARINT_BYTES = 8;
 
 /**
- * Reads a put as it is usually encoded, four times faster than the generated code does; undefined for everything else,
- * whether another command, another encoding of a put, or none at all. Key and value are views.
+ * Fast path for a put in its usual encoding, four times faster than the generated code. Returns undefined for any
+ * other input. The key and value are views.
  */
 export function decodePut(given: Uint8Array): PutRequest | undefined {
   const end = given.length;
@@ -38,7 +38,7 @@ export function decodePut(given: Uint8Array): PutRequest | undefined {
   return undefined;
 }
 
-/** -1 if there is none of at most four bytes. */
+/** Reads a varint. Returns -1 if it is truncated or longer than four bytes. */
 function readLength(bytes: Uint8Array, cursor: { at: number }): number {
   let length = 0;
   for (let shift = 0; shift < 28; shift += 7) {
@@ -50,7 +50,7 @@ function readLength(bytes: Uint8Array, cursor: { at: number }): number {
   return -1;
 }
 
-/** Undefined if the field is not there, is empty, or goes on behind the end. */
+/** Undefined if the field is missing, empty or truncated. */
 function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint8Array | undefined {
   if (bytes[cursor.at++] !== tag) return undefined;
   const length = readLength(bytes, cursor);
@@ -61,7 +61,7 @@ function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint
   return bytes.subarray(start, end);
 }
 
-/** Writes the answer to a put. @param revision is a safe integer above 0. */
+/** Encodes the response to a put. @param revision A positive safe integer. */
 export function encodePutAnswer(revision: number): Uint8Array {
   let length = 4;
   for (let rest = revision; rest >= 0x80; rest /= 0x80) length++;
@@ -75,7 +75,7 @@ export function encodePutAnswer(revision: number): Uint8Array {
   return bytes;
 }
 
-/** Reads an answer that `encodePutAnswer` has written: its revision. Undefined for everything else. */
+/** The revision in a response from `encodePutAnswer`. Undefined for any other input. */
 export function decodePutAnswer(bytes: Uint8Array): number | undefined {
   const end = bytes.length - 2;
   if (end < 2 || end > 1 + MAX_VARINT_BYTES || bytes[0] !== REVISION) return undefined;

@@ -5,7 +5,7 @@ import { proto } from './generated.js';
 import { rangeFromProto, txnFromProto, txnToProto } from './operation-codec.js';
 import { REQUEST_BOUNDS } from './request-bounds.js';
 
-/** @throws {InvalidArgumentError} on a number that is no whole number from 0 to 2^53 - 1. */
+/** @throws {InvalidArgumentError} if a number is not an integer from 0 to 2^53 - 1. */
 export function encodeQuery(query: Query): Uint8Array {
   return encodeWith((writer) => proto.Query.encode(toProto(query), writer));
 }
@@ -31,9 +31,9 @@ function toProto(query: Query): proto.Query.$Properties {
 }
 
 /**
- * Reads a query, of which keys and values are views.
- * @throws {UnknownEntryError} on a field that this build does not know: to skip it would answer another question.
- * @throws {ProtocolError} on what is no query.
+ * Decodes a query. Its keys and values are views into `bytes`.
+ * @throws {UnknownEntryError} on an unknown field, since skipping it would change the query's meaning.
+ * @throws {ProtocolError} if the query is malformed.
  */
 export function decodeQuery(bytes: Uint8Array): Query {
   return decodeWith('a query', bytes, REQUEST_BOUNDS, (reader) => fromProto(proto.Query.decode(reader)));

@@ -2,8 +2,9 @@ import type { WireReaderOptions } from '@lolraft/proto-kit';
 import { MAX_TXN_OPERATIONS, MAX_TXN_TOTAL } from '../model/limits.js';
 
 /**
- * For commands and queries. Transactions are bounded, and their operations have up to six fields: no valid request has as many. A field that
- * this build does not know is refused: to skip it would do something else.
+ * Decoding limits for commands and queries. No valid request reaches `maxFields`: transactions are bounded, and their
+ * operations have up to six fields. Unknown fields are rejected, since skipping one would change the request's
+ * meaning.
  */
 export const REQUEST_BOUNDS: WireReaderOptions = {
   maxFields: 16_384,

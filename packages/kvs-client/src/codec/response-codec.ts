@@ -5,7 +5,7 @@ import type { Failure, FailureCode, LeaseInfo, OperationResult, Response, Result
 import { proto } from './generated.js';
 import { decodePutAnswer, encodePutAnswer } from './put-codec.js';
 
-/** A page of a range and the answer of a transaction stay far below. */
+/** Far more than a range page or a transaction's response has. */
 const MAX_FIELDS = 4_000_000;
 
 const CODES: Readonly<Record<FailureCode, proto.FailureCode>> = {
@@ -29,14 +29,14 @@ export function encodeResponse({ revision, result }: Response): Uint8Array {
   return encodeWith(writing({ revision, result }));
 }
 
-/** Calls `use` with an encoded response, which is good until it returns. */
+/** Calls `use` with the encoded response. The bytes are valid only during that call. */
 export function lendResponse<T>(response: Response, use: (bytes: Uint8Array) => T): T {
   return lendEncoded(writing(response), use);
 }
 
 function writing({ revision, result }: Response): Parameters<typeof encodeWith>[0] {
   return (writer) => {
-    // Fields of a message may be in several runs: the one that all responses have is written first, by itself.
+    // Protobuf fields can be concatenated, so the common field is encoded separately.
     proto.Response.encode({ revision }, writer);
     proto.Response.encode(toProto(result), writer);
   };
@@ -93,8 +93,8 @@ function operationToProto(result: OperationResult): proto.OperationResult.$Prope
 }
 
 /**
- * Reads a response. Its keys and values may be kept: they pin no more than a third above their own size.
- * @throws {ProtocolError} on what is no response, or one that this build does not know.
+ * Decodes a response. Its keys and values are safe to keep: they pin at most a third more than their own size.
+ * @throws {ProtocolError} if the response is malformed or of an unknown kind.
  */
 export function decodeResponse(bytes: Uint8Array): Response {
   const put = decodePutAnswer(bytes);

@@ -1,4 +1,4 @@
-/** A key as the store has it. */
+/** A stored key with its value and metadata. */
 export interface KeyValue {
   readonly key: Uint8Array;
   /** Empty if only keys were asked for. */

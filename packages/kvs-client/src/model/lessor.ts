@@ -1,6 +1,6 @@
 import type { MethodDescription } from '@lolraft/raft-core';
 
-/** The service that knows how long leases live, as gRPC names it. */
+/** The gRPC name of the service that renews leases and reports their remaining time. */
 export const LESSOR_SERVICE = 'lol.kvs.v1.Lessor';
 
 export const LESSOR_METHODS = {

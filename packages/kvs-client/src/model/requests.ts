@@ -11,7 +11,7 @@ export type Command =
   | LeaseExpireRequest
   | LeaseCheckpointRequest;
 
-/** Answered without a change; travels as the payload of a read. A transaction must be without puts and deletes. */
+/** A read-only request, sent as the payload of a read. A transaction must have no puts or deletes. */
 export type Query = RangeRequest | TxnRequest | StatsRequest | LeaseRequest | LeasesRequest;
 
 /** One step of a transaction. */
@@ -30,35 +30,35 @@ export interface PutRequest {
   readonly type: 'put';
   readonly key: Uint8Array;
   readonly value: Uint8Array;
-  /** Answer with what was there before. */
+  /** Return the previous value. */
   readonly prevKv: boolean;
   /** The key is deleted when this lease ends. Left out, or 0: it has none from now on. */
   readonly lease?: number;
-  /** The key must be there, and keeps its value; `value` is empty. */
+  /** Keep the key's value. The key must exist, and `value` must be empty. */
   readonly keepValue?: boolean;
-  /** The key must be there, and keeps its lease; `lease` is left out. */
+  /** Keep the key's lease. The key must exist, and `lease` must be omitted. */
   readonly keepLease?: boolean;
 }
 
 export interface DeleteRangeRequest extends KeyRange {
   readonly type: 'deleteRange';
-  /** Answer with what was there before. */
+  /** Return the previous values. */
   readonly prevKv: boolean;
-  /** Any number of keys, where it is at most 32,768 otherwise. Other changes wait until all of them are deleted. */
+  /** Lifts the limit of 32,768 keys. Other changes wait until all keys are deleted. */
   readonly unbounded?: boolean;
 }
 
 export interface RangeRequest extends KeyRange {
   readonly type: 'range';
-  /** Most keys to answer with; 0: as many as fit an answer. */
+  /** Maximum number of keys to return. 0: as many as fit in a response. */
   readonly limit: number;
-  /** Of the past; 0: now. */
+  /** The revision to read at. 0: the current one. */
   readonly revision: number;
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
   /**
-   * Only in queries, in the place of `revision`: a revision of the shard that has the keys, by which the next page of a range is as of the same
-   * moment as the first one. A store that has shards has no `revision` of its own.
+   * Replaces `revision` in queries to a sharded store, which has no global revision. It is a revision of the shard
+   * that has the keys, and keeps later pages of a range consistent with the first.
    */
   readonly shardRevision?: number;
 }
@@ -96,8 +96,8 @@ export interface Guard {
 }
 
 /**
- * A change that needs a fencing token at least as new as all that were seen under the name. The answer is that of the
- * change itself.
+ * A change that needs a fencing token at least as new as all that were seen under the name. The response is that of
+ * the change itself.
  */
 export interface GuardedRequest {
   readonly type: 'guarded';
@@ -131,7 +131,7 @@ export interface StatsRequest extends PartRequest {
 /** Begins a lease. When it ends, the keys that are attached to it are deleted, at one revision. */
 export interface LeaseGrantRequest {
   readonly type: 'leaseGrant';
-  /** Of the caller's choice: a whole number from 1, and not that of a lease which there is. */
+  /** A positive integer that the caller chooses. No existing lease may have it. */
   readonly id: number;
   /** Milliseconds. */
   readonly ttl: number;
@@ -145,19 +145,19 @@ export interface LeaseRevokeRequest {
   readonly id: number;
 }
 
-/** By which the leader ends leases that were not renewed in time, each at a revision of its own. */
+/** The leader's command to expire leases that were not renewed in time, each at its own revision. */
 export interface LeaseExpireRequest {
   readonly type: 'leaseExpire';
-  /** The leader's. In the log of another leader's term, it does nothing. */
+  /** The leader's term. The command does nothing in an entry of another term. */
   readonly term: number;
   /** `epoch` says which lease is meant: another one may have got its id meanwhile. */
   readonly leases: readonly { readonly id: number; readonly epoch: number }[];
 }
 
-/** By which the leader records when idle leases end, so that the next leader does not give them their full time. */
+/** The leader's record of when idle leases expire, so that the next leader does not restart their TTLs. */
 export interface LeaseCheckpointRequest {
   readonly type: 'leaseCheckpoint';
-  /** The leader's. In the log of another leader's term, the command does nothing. */
+  /** The leader's term. The command does nothing in an entry of another term. */
   readonly term: number;
   /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
   readonly clock: number;
@@ -167,11 +167,11 @@ export interface LeaseCheckpointRequest {
   readonly cleared: readonly number[];
 }
 
-/** What only a part of a store is asked that has shards: the client does so, and puts the answers together. */
+/** A request that can be limited to one shard. The client sends one to each shard, and merges the responses. */
 export interface PartRequest {
   /**
-   * Keys that are all in one shard. The answer is about these alone, and about leases that have their place among them: of others it has the id, and
-   * no time to live.
+   * A range within one shard. The response covers only these keys, and the leases whose routing keys are among them.
+   * Other leases appear with their id, but without a time to live.
    */
   readonly part?: KeyRange;
 }
@@ -180,9 +180,9 @@ export interface PartRequest {
 export interface LeaseRequest extends PartRequest {
   readonly type: 'lease';
   readonly id: number;
-  /** Most keys to answer with. */
+  /** Maximum number of keys to return. */
   readonly limit: number;
-  /** Only keys behind this one; empty: all. */
+  /** Only keys after this one. Empty: all keys. */
   readonly after: Uint8Array;
 }
 
@@ -191,6 +191,6 @@ export interface LeasesRequest extends PartRequest {
   readonly type: 'leases';
   /** Only those with a larger id. */
   readonly after: number;
-  /** 0: as many as fit an answer. */
+  /** 0: as many as fit in a response. */
   readonly limit: number;
 }

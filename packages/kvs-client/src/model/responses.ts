@@ -1,7 +1,7 @@
 import type { KeyValue } from './key-value.js';
 import type { Retention } from './requests.js';
 
-/** What the store answers, with its revision at that moment. */
+/** The store's response, with its revision at that moment. */
 export interface Response {
   readonly revision: number;
   readonly result: Result | Failure;
@@ -23,16 +23,16 @@ export type OperationResult = PutResult | DeleteRangeResult | RangeResult | TxnR
 /**
  * Why nothing was changed or read:
  * - `INVALID`: the request breaks a documented rule.
- * - `COMPACTED`: the revision that it asks for is given up.
- * - `FUTURE_REVISION`: the store has not come to that revision yet.
- * - `TOO_MANY_KEYS`: it would change or compare more keys than a transaction may.
- * - `RESPONSE_TOO_LARGE`: the answer would be larger than an answer may be.
+ * - `COMPACTED`: the requested revision is compacted.
+ * - `FUTURE_REVISION`: the store has not reached that revision yet.
+ * - `TOO_MANY_KEYS`: the transaction would change or compare too many keys.
+ * - `RESPONSE_TOO_LARGE`: the response would exceed its size limit.
  * - `STALE_TOKEN`: a newer token was seen under the guard's name.
- * - `TOO_MANY_GUARDS`: it would be one name of a guard more than there may be.
- * - `LEASE_NOT_FOUND`: there is no such lease, or not any more.
- * - `LEASE_EXISTS`: there is a lease with this id.
+ * - `TOO_MANY_GUARDS`: a new guard name would exceed the limit.
+ * - `LEASE_NOT_FOUND`: the lease does not exist.
+ * - `LEASE_EXISTS`: a lease with this id exists.
  * - `KEY_NOT_FOUND`: a key that should keep its value or its lease does not exist.
- * - `MOVED`: keys of the shard have come or gone since the revision that it asks for, so that is not there to be read.
+ * - `MOVED`: the requested revision is unreadable, because keys have since moved to or from the shard.
  */
 export type FailureCode =
   | 'INVALID'
@@ -48,18 +48,18 @@ export type FailureCode =
   | 'MOVED';
 
 export interface StaleTokens {
-  /** The one that was refused. */
+  /** The rejected token. */
   readonly token: number;
-  /** The newest that was seen. */
+  /** The newest token that the store has seen. */
   readonly newest: number;
 }
 
 export interface Failure {
   readonly type: 'failure';
   readonly code: FailureCode;
-  /** For people. */
+  /** A human-readable description. */
   readonly message: string;
-  /** Of `STALE_TOKEN`. */
+  /** Set for `STALE_TOKEN`. */
   readonly tokens?: StaleTokens;
 }
 
@@ -78,7 +78,7 @@ export interface DeleteRangeResult {
 
 export interface RangeResult {
   readonly type: 'range';
-  /** In the order of keys. There may be fewer than the limit, because the size of an answer is limited too. */
+  /** In key order. There may be fewer than the limit, because the size of a response is limited too. */
   readonly kvs: readonly KeyValue[];
   /** Whether the range has more keys after the last of these. */
   readonly more: boolean;
@@ -106,13 +106,13 @@ export interface StatsResult {
   /** Reads of earlier revisions fail. */
   readonly compactRevision: number;
   readonly keys: number;
-  /** Of keys and values. */
+  /** The total size of keys and values. */
   readonly bytes: number;
-  /** Changes that are kept for reads of the past. */
+  /** The number of changes in the history. */
   readonly historyChanges: number;
   readonly historyBytes: number;
   readonly retention: Retention;
-  /** Always there in answers of the client. */
+  /** The number of leases. Always set in results that the client returns. */
   readonly leases?: number;
 }
 
@@ -136,14 +136,14 @@ export interface LeaseCheckpointResult {
   readonly type: 'leaseCheckpoint';
 }
 
-/** A lease as the store has it. How long it still lives is known to the leader alone. */
+/** A stored lease. Only the leader knows its remaining time. */
 export interface LeaseInfo {
   readonly id: number;
-  /** Milliseconds that it was granted. */
+  /** The granted time to live, in milliseconds. */
   readonly ttl: number;
   /** Log index of its grant. */
   readonly epoch: number;
-  /** How many are attached to it. */
+  /** The number of attached keys. */
   readonly keys: number;
 }
 
@@ -153,13 +153,13 @@ export interface LeaseResult {
   readonly lease: LeaseInfo | undefined;
   /** Some of its keys, in their order. */
   readonly keys: readonly Uint8Array[];
-  /** Whether there are further keys behind the last of these. */
+  /** Whether more keys follow. */
   readonly more: boolean;
 }
 
 export interface LeasesResult {
   readonly type: 'leases';
   readonly leases: readonly LeaseInfo[];
-  /** Whether there are further leases behind the last of these. */
+  /** Whether more leases follow. */
   readonly more: boolean;
 }

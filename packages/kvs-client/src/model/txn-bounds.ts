@@ -1,7 +1,7 @@
 import { MAX_TXN_DEPTH, MAX_TXN_OPERATIONS, MAX_TXN_TOTAL } from './limits.js';
 import type { TxnRequest } from './requests.js';
 
-/** Which limit a transaction breaks, as a text for people; undefined if it breaks none. */
+/** Describes the limit that a transaction exceeds, if any. */
 export function findTxnExcess(txn: TxnRequest): string | undefined {
   return excessOf(txn, { total: 0 }, 1);
 }

@@ -10,8 +10,8 @@ import type { LeaseInfo, LeaseResult, LeasesResult, Result } from '../model/resp
 import { firstKeyFrom } from './shard-keys.js';
 
 /**
- * Answers what is about all keys of a store that has shards: each is asked for its part, at a moment of its own. Undefined for all other queries, which
- * are for one shard to answer.
+ * Scatter-gather for queries that span all shards. Each shard is read at a different time. Returns undefined for other
+ * queries, which go to one shard.
  */
 export function gather(shards: ShardClient, query: Query, options?: ReadOptions): Promise<Answer> | undefined {
   const parts = new Parts(shards, options);
@@ -25,7 +25,7 @@ export function gather(shards: ShardClient, query: Query, options?: ReadOptions)
   }
 }
 
-/** As a store without shards would say it, but that there is no revision. */
+/** Encodes the result as an unsharded store would, but with revision 0. */
 async function answered(gathering: Promise<Result>): Promise<Answer> {
   return { index: 0, value: encodeResponse({ revision: 0, result: await gathering }) };
 }
@@ -39,7 +39,7 @@ class Parts {
     this.#options = options;
   }
 
-  /** The answers of all shards in the order of keys. @param ask is called for each when it is its turn. */
+  /** The results of all shards in key order. @param ask Builds each shard's query just before it is sent. */
   async *results<T extends 'lease' | 'leases'>(
     type: T,
     ask: (part: KeyRange) => Query & { readonly type: T },
@@ -50,7 +50,7 @@ class Parts {
   }
 }
 
-/** A boundary may be any text; the keys between two of them are those from the first one of bytes on. */
+/** Converts a shard's range to byte keys. A boundary may be any string, and is rounded up to the next byte key. */
 function partOf({ from, to }: ShardKeys): KeyRange {
   const key = firstKeyFrom(from);
   const end = to === undefined ? undefined : firstKeyFrom(to);
@@ -62,7 +62,7 @@ async function gatherLease(parts: Parts, { id, limit, after }: LeaseRequest): Pr
   let count = 0;
   let more = false;
   const keys: Uint8Array[] = [];
-  // Those that have no place any more are only counted.
+  // Keys beyond the limit are only counted.
   const ask = (part: KeyRange): LeaseRequest => ({
     type: 'lease',
     id,
@@ -78,7 +78,7 @@ async function gatherLease(parts: Parts, { id, limit, after }: LeaseRequest): Pr
     more ||= result.more || (limit > 0 && keys.length >= limit && lease.keys > 0);
     keys.push(...result.keys);
   }
-  // It has ended, and its keys are about to vanish.
+  // The lease has ended, and its keys are about to be deleted.
   if (home === undefined) return { type: 'lease', lease: undefined, keys: [], more: false };
   return { type: 'lease', lease: { ...home, keys: count }, keys, more };
 }
@@ -88,7 +88,7 @@ async function gatherLeases(parts: Parts, { after, limit }: LeasesRequest): Prom
   const leases: LeaseInfo[] = [];
   for (let from = after; ; ) {
     const found = new Map<number, LeaseInfo>();
-    /** Up to here, all shards have said what they know. */
+    /** All shards have listed their leases up to this id. */
     let end = Infinity;
     const ask = (part: KeyRange): LeasesRequest => ({ type: 'leases', after: from, limit: most, part });
     for await (const { leases: some, more } of parts.results('leases', ask)) {
@@ -103,7 +103,7 @@ async function gatherLeases(parts: Parts, { after, limit }: LeasesRequest): Prom
   }
 }
 
-/** What two shards know of a lease: only that of its place knows how long it lives. */
+/** Merges two shards' records of a lease. Only the owner's record has the TTL. */
 function joined(one: LeaseInfo, other: LeaseInfo | undefined): LeaseInfo {
   if (other === undefined) return one;
   return { ...(one.ttl > 0 ? one : other), keys: one.keys + other.keys };

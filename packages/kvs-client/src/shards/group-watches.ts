@@ -10,14 +10,14 @@ export function isGone(error: unknown): error is RaftError {
 /** A watch in one group. */
 export interface GroupWatch {
   readonly feed: WatchFeed;
-  /** @param why The feed has failed with this. */
+  /** @param why The error that ended the feed, if any. */
   readonly end: (why?: unknown) => void;
 }
 
-/** The stream of one group, as long as somebody watches there. */
+/** A group's stream, which stays open while it has watches. */
 interface Entry {
   readonly calls: WatchCalls;
-  /** @param error if the group is not where the client looks for it: then the next one looks again. */
+  /** @param error Set if the group has moved, so that the next watch locates it again. */
   readonly leave: (error?: RaftError) => void;
   users: number;
 }
@@ -34,7 +34,10 @@ export class GroupWatches {
     this.#clock = clock;
   }
 
-  /** @throws {GroupNotFoundError} if there is no such group any more; {RaftError} if the map of shards cannot be read. */
+  /**
+   * @throws {GroupNotFoundError} if the group no longer exists.
+   * @throws {RaftError} if the shard map cannot be read.
+   */
   async begin(group: string, terms: FeedTerms, from: number): Promise<GroupWatch> {
     let opening: Promise<Entry>;
     let entry: Entry;
@@ -42,12 +45,12 @@ export class GroupWatches {
       if (this.#isClosed) throw new ClosedError('the client');
       opening = this.#entries.get(group) ?? this.#open(group);
       entry = await opening;
-      // The last one who has used it may have left meanwhile.
+      // The stream's last watch may have closed it meanwhile.
     } while (this.#entries.get(group) !== opening);
     entry.users++;
     const leave = (why?: unknown): void => {
       entry.users--;
-      // Then all who watch there have failed.
+      // If the group is gone, all watches on this stream have failed.
       const lost = isGone(why) ? why : undefined;
       if (entry.users > 0 && lost === undefined) return;
       if (this.#entries.get(group) === opening) this.#entries.delete(group);
@@ -68,7 +71,7 @@ export class GroupWatches {
     }
   }
 
-  /** Whether the service has the group, as far as can be told now. */
+  /** Whether the map has the group. True if the map cannot be read. */
   async exists(group: string): Promise<boolean> {
     const map = await this.#shards()
       .map()

@@ -1,13 +1,13 @@
 import { ALL_KEYS, isEmptyRange, keyAfter, keyOfBytes, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
 import type { Command, KeyRange, Operation, Query, TxnRequest } from '../model/requests.js';
 
-// A shard knows a key as a text with one character for each byte.
+// Sharding represents a key as a string with one character for each byte.
 
 const ID_BYTES = 8;
 
 /**
- * Where a lease is, among the keys: its shard decides how long it lives. Ids are in the order of their places, which are before all keys that a text
- * is.
+ * The routing key of a lease. The shard with this key owns the lease. Routing keys sort like the ids, and before all
+ * printable keys.
  */
 export function placeOfLease(id: number): string {
   const place = new DataView(new ArrayBuffer(ID_BYTES));
@@ -15,7 +15,7 @@ export function placeOfLease(id: number): string {
   return keyOfBytes(new Uint8Array(place.buffer));
 }
 
-/** The first id whose place is not before the key; Infinity if there is none. */
+/** The first lease id whose routing key is at or after `key`. Infinity if there is none. */
 export function firstLeaseFrom(key: string): number {
   let id = 0;
   for (let i = 0; i < ID_BYTES; i++) id = id * 0x100 + (key.charCodeAt(i) || 0);
@@ -28,7 +28,7 @@ function leaseKeys(id: number): ShardKeys {
   return { from, to: keyAfter(from) };
 }
 
-/** The keys that a request is about, with the places of leases: none if it is about the store as a whole. */
+/** The keys that a request touches, including routing keys of leases. Empty for a request about the entire store. */
 export function keysOf(request: Command | Query): readonly ShardKeys[] {
   switch (request.type) {
     case 'put': {
@@ -61,13 +61,13 @@ export function keysOf(request: Command | Query): readonly ShardKeys[] {
   }
 }
 
-/** Those of both branches: which one is done is not known before. */
+/** The keys of both branches, since either may run. */
 function keysOfTxn({ compare, success, failure }: TxnRequest): ShardKeys[] {
   const operations: readonly Operation[] = [...success, ...failure];
   return [...compare.flatMap(shardKeys), ...operations.flatMap(keysOf)];
 }
 
-/** None, or one. */
+/** Converts a range to shard keys. Returns one range, or none if it is empty. */
 export function shardKeys({ key, rangeEnd }: KeyRange): ShardKeys[] {
   const from = keyOfBytes(key);
   const isOpen = rangeEnd.length === 1 && rangeEnd[0] === 0;
@@ -75,21 +75,18 @@ export function shardKeys({ key, rangeEnd }: KeyRange): ShardKeys[] {
   return isEmptyRange(range) ? [] : [range];
 }
 
-/** The same back, for boundaries that are keys of bytes. */
+/** The inverse of `shardKeys`, for boundaries that are byte keys. */
 export function rangeOfKeys({ from, to }: ShardKeys): KeyRange {
   const bytes = (key: string): Uint8Array => Uint8Array.from(key, (character) => character.charCodeAt(0));
   return { key: bytes(from), rangeEnd: to === undefined ? Uint8Array.of(0) : bytes(to) };
 }
 
-/**
- * The first key of bytes that a boundary of shards has behind it; undefined if there is none. A boundary may be any text, also one that stands for
- * no bytes.
- */
+/** The first byte key at or after a shard boundary, if there is one. A boundary may have characters above 0xff. */
 export function firstKeyFrom(boundary: string): Uint8Array | undefined {
   const codes = Array.from({ length: boundary.length }, (_, i) => boundary.charCodeAt(i));
   const strange = codes.findIndex((code) => code > 0xff);
   if (strange < 0) return Uint8Array.from(codes);
-  // Every byte is before that character. So all keys that begin as the boundary does up to there are before it.
+  // That character sorts after every byte, so all keys with the prefix before it are before the boundary.
   let end = strange;
   while (end > 0 && codes[end - 1] === 0xff) end--;
   if (end === 0) return undefined;

@@ -8,17 +8,17 @@ import type { ChangeSource, FeedTerms, WatchFeed } from '../watch/watch-feed.js'
 import { type GroupWatches, isGone } from './group-watches.js';
 import { rangeOfKeys, shardKeys } from './shard-keys.js';
 
-/** Pauses before a group is looked for again that is not where it was, in milliseconds. */
+/** Bounds of the backoff before a group that has moved is looked up again. */
 const FIRST_PAUSE_MS = 10;
 const LAST_PAUSE_MS = 1_000;
 
-/** Where the watch of some keys goes on. */
+/** The part of a watch that one group serves. */
 export interface Leg {
   readonly range: KeyRange;
   readonly group: string;
-  /** The first revision of the group that is missing. Of no meaning if there is a `move`. */
+  /** The first revision of the group that is still needed. Ignored if `move` is set. */
   readonly from: number;
-  /** The move behind which it begins. */
+  /** Start after this move. */
   readonly move?: number | undefined;
 }
 
@@ -39,14 +39,14 @@ interface Waiter {
 }
 
 /**
- * A watch in a store with shards: one leg for each group that has some of the keys.
+ * A watch in a sharded store, with one part for each group that has some of the keys.
  *
- * Where keys move, their former group tells all changes up to the move, and then where the keys are. Only then is the new group asked, for
- * what comes behind that move. So no change of a key is missing, and each comes once, and in order: a leg has handed over everything before
- * another one begins. Between keys of several groups there is no order.
+ * When keys move, the source group sends all changes up to the move, then the keys' new location. Only after those
+ * changes are delivered does the watch continue in the target group, from that move. So each change of a key arrives
+ * exactly once and in order. Changes in different groups are not ordered.
  */
 export class ShardWatch implements ChangeSource {
-  /** No revision counts for all keys. */
+  /** A placeholder: shards have no common revision. */
   readonly first = 1;
   readonly revision = undefined;
   wantsProgress = false;
@@ -64,12 +64,12 @@ export class ShardWatch implements ChangeSource {
     this.follow(legs);
   }
 
-  /** Goes on with more keys, too. */
+  /** Adds parts to the watch. */
   follow(legs: readonly Leg[]): void {
     for (const leg of legs) void this.#follow(leg);
   }
 
-  /** Until the watch is over, or the keys have moved. Never rejects. */
+  /** Runs until the watch ends or the keys move. Never rejects. */
   async #follow(first: Leg): Promise<void> {
     let leg = first;
     for (let failures = 0; !this.#isOver(); failures++) {
@@ -106,7 +106,7 @@ export class ShardWatch implements ChangeSource {
     }
   }
 
-  /** What the watch ends with; undefined if the group may be found elsewhere, or later. */
+  /** The error that ends the watch, or undefined if it should retry. */
   async #finalOf({ group }: Leg, error: unknown): Promise<unknown> {
     if (!isGone(error)) return error instanceof RaftError && error.retryable ? undefined : error;
     if (await this.#site.groups.exists(group)) return undefined;
@@ -118,7 +118,7 @@ export class ShardWatch implements ChangeSource {
     return this.#over.signal.aborted;
   }
 
-  /** Resolves when the reader has taken it, or the watch is over. */
+  /** Resolves when the reader has taken the revision, or the watch is stopped. */
   #offer(revision: RevisionChanges): Promise<void> {
     return new Promise((taken) => {
       this.#offers.push({ revision, taken });
@@ -146,7 +146,7 @@ export class ShardWatch implements ChangeSource {
     }
   }
 
-  /** What has come is still for the reader. */
+  /** Ends the watch. The reader still gets the revisions that have arrived. */
   #fail(error: unknown): void {
     this.#failure ??= { error };
     this.#over.abort();
@@ -162,7 +162,7 @@ export class ShardWatch implements ChangeSource {
   }
 }
 
-/** Where the keys of a leg are after some of them have moved. */
+/** The parts that replace a part after some of its keys have moved. */
 export function legsAfter({ range, group }: Pick<Leg, 'range' | 'group'>, { keys }: KeysMoved): Leg[] {
   const [gone] = shardKeys(keys.range);
   const [all] = shardKeys(range);

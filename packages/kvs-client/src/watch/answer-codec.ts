@@ -18,7 +18,7 @@ const HAS_LEADER: ReadonlyMap<proto.WatchLeader, boolean> = new Map([
   [proto.WatchLeader.WATCH_LEADER_UNKNOWN, false],
 ]);
 
-/** What a node tells of one change, before it is encoded. */
+/** One change that a node sends to a watch, before encoding. */
 export interface WatchEvent {
   readonly key: Uint8Array;
   readonly revision: number;
@@ -30,18 +30,18 @@ export interface WatchEvent {
 /** Why a watch has ended. */
 export type WatchEnd = CompactedEnd | MovedEnd;
 
-/** Changes that it has not seen are compacted. */
+/** Changes that the watch has not seen are compacted. */
 export interface CompactedEnd {
-  /** For people. */
+  /** A human-readable description. */
   readonly message: string;
   /** The oldest revision that a watch can begin with. */
   readonly oldestRevision: number;
   readonly moved?: undefined;
 }
 
-/** Some of its keys are in another group now. */
+/** Some of the watched keys have moved to another group. */
 export interface MovedEnd {
-  /** For people. */
+  /** A human-readable description. */
   readonly message: string;
   readonly moved: MovedKeys;
 }
@@ -49,14 +49,14 @@ export interface MovedEnd {
 /** Keys that a group does not serve any more. */
 export interface MovedKeys {
   readonly range: KeyRange;
-  /** All their changes up to this revision have been told: there are no later ones in the former group. */
+  /** All changes of the keys up to this revision have been sent. The source group has no later ones. */
   readonly revision: number;
   readonly move: number;
-  /** Where they are behind that move. */
+  /** The target group of the move. */
   readonly group: string;
 }
 
-/** An update with events that are encoded already, for all whom they go to. */
+/** An update whose events are encoded once for all recipients. */
 export interface EncodedUpdate {
   readonly ids: readonly number[];
   readonly revision: number;
@@ -80,8 +80,8 @@ function encoded(event: proto.WatchEvent.$Properties): Uint8Array {
 }
 
 /**
- * @param hasLeader undefined: as it was.
- * @param sharded Whether to say that the store has shards.
+ * @param hasLeader Undefined if unchanged.
+ * @param sharded Whether to report that the store has shards.
  */
 export function encodeWatchAnswer(
   updates: readonly EncodedUpdate[],
@@ -129,17 +129,17 @@ export interface WatchUpdate {
 
 export interface WatchAnswer {
   readonly updates: readonly WatchUpdate[];
-  /** Undefined: as it was. */
+  /** Undefined if unchanged. */
   readonly hasLeader: boolean | undefined;
   readonly isSharded: boolean;
 }
 
-/** Reads the answers of one stream, in order. */
+/** Decodes the responses of one stream, in order. */
 export class WatchAnswers {
-  /** Of an event whose rest comes next. */
+  /** The first part of an event that is split in two. */
   #previous: KeyValue | undefined;
 
-  /** What it gives may be kept. @throws {ProtocolError} */
+  /** The result is safe to keep. @throws {ProtocolError} */
   decode(bytes: Uint8Array): WatchAnswer {
     const { updates, leader, sharded } = decodeWith('an answer to a watch', bytes, {}, (reader) =>
       proto.WatchAnswer.decode(reader),
@@ -163,7 +163,7 @@ export class WatchAnswers {
     };
   }
 
-  /** Undefined for the first part of one. */
+  /** Undefined for the first part of a split event. */
   #change(message: proto.WatchEvent.$Properties, revision: number): Change | undefined {
     const { deleted, partial } = scalars(message);
     const previous = message.previous ? keyValue(message.previous) : undefined;

@@ -1,6 +1,6 @@
 import type { KeyValue } from '../model/key-value.js';
 
-/** A key was set: it is as this says since `revision`. */
+/** A key was set to this value at `revision`. */
 export interface PutChange extends KeyValue {
   readonly type: 'put';
   /** Revision of the change; the same as `modRevision`. */

@@ -1,7 +1,7 @@
 import { NotOnShardsError } from '../client/kvs-error.js';
 import type { MovedKeys } from './answer-codec.js';
 
-/** Ends the feed of a watch some of whose keys are in another group now. Callers never see it: the watch goes on there. */
+/** Ends a feed when some of its keys move. Callers never see it, because the watch continues in the new group. */
 export class KeysMoved extends Error {
   readonly keys: MovedKeys;
 

@@ -1,12 +1,12 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { type Clock, waitFor } from '@lolraft/raft-core';
 
-/** A node that has said nothing for so long is asked whether it lives; in order, it speaks every five seconds. */
+/** A node that is silent for this long is probed. A healthy node sends a message every five seconds. */
 const SILENCE_MS = 7_000;
-/** It has so long to answer. */
+/** Timeout of the probe. */
 const PROBE_MS = 5_000;
 
-/** Ends the stream of a node that is silent, and does not answer when it is asked either: as if it was stopped. */
+/** Aborts a stream if its node is silent and fails a probe, as a suspended process would. */
 export class Patience {
   readonly #raft: RaftClient;
   readonly #clock: Clock;
@@ -24,12 +24,12 @@ export class Patience {
     void this.#watch();
   }
 
-  /** Of the stream. */
+  /** The stream's abort signal. */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }
 
-  /** Whether the node has been given up. */
+  /** Whether the watchdog has abandoned the node. */
   get isLost(): boolean {
     return this.#isLost;
   }
@@ -38,7 +38,7 @@ export class Patience {
     this.#heardAt = this.#clock.now();
   }
 
-  /** The node is of no use now: gives it up after so many milliseconds, or never. */
+  /** Abandons the node after this delay, because it cannot serve the stream. Infinity cancels that. */
   leaveAfter(milliseconds: number): void {
     this.#leaveAt = this.#clock.now() + milliseconds;
   }
@@ -71,7 +71,7 @@ export class Patience {
     this.#controller.abort();
   }
 
-  /** The stream is over, or is to end. */
+  /** Stops the watchdog and aborts the stream. */
   end(): void {
     this.#controller.abort();
   }
