@@ -1,14 +1,14 @@
 import { InternalError, invariant } from '@lolraft/raft-core';
 import type { SegmentUsage } from './segment-usage.js';
 
-/** A stretch of a segment, from the beginning of a record to the end of one. */
+/** A byte range of a segment that covers one or more complete records. */
 export interface Place {
   readonly segment: number;
   readonly offset: number;
   readonly length: number;
 }
 
-/** Short records in a row are one block up to this length: so a log of single entries needs few blocks. */
+/** Consecutive short records share a block up to this length, so that a log of single appends needs few blocks. */
 const BLOCK_BYTES = 64 * 1024;
 const FIELDS = 6;
 const FIRST = 0;
@@ -19,16 +19,16 @@ const LENGTH = 4;
 const BYTES = 5;
 
 /**
- * Where the entries of a group lie: blocks in the order of their entries, each a stretch of records that hold them, among
- * other groups' entries. Flat numbers, 48 bytes for a block of up to 64 KiB of the log.
+ * Locates the entries of a group. A block is a range of records that holds consecutive entries of the group, mixed
+ * with those of other groups. Blocks are in entry order, in a flat array with 48 bytes per block of up to 64 KiB.
  */
 export class BlockIndex {
   readonly #usage: SegmentUsage;
-  /** One block is the most that many groups ever have: that little memory is not worth a buffer of its own. */
+  /** Starts with one block. Many groups never need more, and so small an array needs no separate buffer. */
   #cells = new Float64Array(FIELDS);
   #start = 0;
   #end = 0;
-  /** Whether the last block may grow: nothing was cut off from it, and it was not moved. */
+  /** Whether the last block may grow: it has been neither truncated nor moved. */
   #isOpen = false;
 
   constructor(usage: SegmentUsage) {
@@ -47,7 +47,7 @@ export class BlockIndex {
     return this.#cell(position, LAST);
   }
 
-  /** Bytes of its entries, as they were written: what was cut off since counts still. */
+  /** Size of the block's entries as written, including any that were truncated since. */
   bytes(position: number): number {
     return this.#cell(position, BYTES);
   }
@@ -60,7 +60,7 @@ export class BlockIndex {
     };
   }
 
-  /** The position of the block that holds `index`, or of the next block where none does; `length` behind all. */
+  /** The position of the first block that ends at or after `index`, or `length` if there is none. */
   find(index: number): number {
     let low = 0;
     let high = this.length;
@@ -87,7 +87,7 @@ export class BlockIndex {
     this.#isOpen = true;
   }
 
-  /** The entries of one block, in their new place; or, where a start does not know their old one, a new block. */
+  /** Relocates a block. Inserts it instead if replay has not seen its old location. */
   move(first: number, last: number, bytes: number, { segment, offset, length }: Place): void {
     const position = this.find(first);
     const cells = [first, last, segment, offset, length, bytes];
@@ -104,7 +104,7 @@ export class BlockIndex {
     if (position === this.length - 1) this.#isOpen = false;
   }
 
-  /** Forgets the entries behind `last`. */
+  /** Forgets the entries after `last`. */
   cut(last: number): void {
     while (this.length > 0 && this.first(this.length - 1) > last) {
       this.#release(this.length - 1);
@@ -141,7 +141,7 @@ export class BlockIndex {
     this.#usage.add(cells[SEGMENT] as number, cells[BYTES] as number);
   }
 
-  /** Moves the blocks to the front where half the room is free, into twice the room otherwise. */
+  /** Moves the blocks to the front if half of the array is free. Otherwise doubles the array. */
   #makeRoom(): void {
     const held = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
     if (held.length * 2 <= this.#cells.length) {

@@ -1,7 +1,7 @@
 import type { EntryBatch } from '@lolraft/raft-core';
 import type { EntryRun } from './group-change.js';
 
-/** Bytes that the entries of a record do not exceed, unless it is a single one: so a read of a few loads little beside them. */
+/** Maximum size of the entries in a record, unless it has only one. So a small read loads little extra. */
 export const RUN_BYTES = 256 * 1024;
 
 /** Entries for one record, and their bytes, not copied. */
@@ -10,7 +10,7 @@ export interface PackedRun {
   readonly bytes: readonly Uint8Array[];
 }
 
-/** Cuts and joins consecutive batches into runs: as few as fit. */
+/** Splits and joins consecutive batches into as few runs as possible. */
 export function packRuns(batches: readonly EntryBatch[], isMoved = false): PackedRun[] {
   const runs: PackedRun[] = [];
   let pieces: EntryBatch[] = [];
@@ -50,7 +50,7 @@ export function joinRun(pieces: readonly EntryBatch[], isMoved: boolean): Packed
 function termsOf(batch: EntryBatch): number[] {
   const { firstIndex, lastIndex } = batch;
   const terms = [firstIndex, batch.term(firstIndex)];
-  // Terms never fall, so equal ends mean that there is one.
+  // Terms never decrease, so if the first and the last are equal, all are.
   if (batch.term(lastIndex) === terms[1]) return terms;
   for (let index = firstIndex + 1; index <= lastIndex; index++) {
     const term = batch.term(index);

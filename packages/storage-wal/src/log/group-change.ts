@@ -2,28 +2,30 @@ import { type GroupId, type HardState, nodeId } from '@lolraft/raft-core';
 import type { ByteReader, ByteWriter } from '../files/bytes.js';
 import type { TermList } from './terms.js';
 
-/** Consecutive entries that lie in a record, right behind the change that they belong to. */
+/** Consecutive entries, stored in a record directly after their change. */
 export interface EntryRun {
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly byteLength: number;
   readonly terms: TermList;
-  /** They were in the log before, in an older segment, and this is their new place. */
+  /** The entries are not new, but relocated from earlier in the log. */
   readonly isMoved: boolean;
 }
 
-/** A log whose entries lie elsewhere: what is said of a group where a segment begins. */
+/** Describes a group's log without its entries. Written at the start of each segment. */
 export interface LogBounds {
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly terms: TermList;
 }
 
-/** What a record says of one group. The fields take effect in this order; absent ones change nothing. */
+/**
+ * A change to one group, as stored in a record. The fields take effect in this order. Absent fields change nothing.
+ */
 export interface GroupChange {
   readonly group: GroupId;
   readonly isRemoved?: true;
-  /** Encoded as the core does. */
+  /** Encoded with the core's `encodeSnapshotRecord`. */
   readonly snapshot?: Uint8Array;
   readonly bounds?: LogBounds;
   readonly hardState?: HardState;
@@ -49,7 +51,7 @@ const FIRST_INDEX = 128;
 const NOTES = 256;
 const COMMIT_INDEX = 512;
 
-/** Flags (4 bytes), the name, and the fields that are there; the bytes of the entries follow, and are not written here. */
+/** Writes the flags (4 bytes), the group name and the present fields. The caller appends the bytes of the entries. */
 export function encodeChange(writer: ByteWriter, change: GroupChange): void {
   const { isRemoved, snapshot, bounds, hardState, cut, entries, firstIndex, notes, commitIndex } = change;
   const flags =
@@ -75,7 +77,7 @@ export function encodeChange(writer: ByteWriter, change: GroupChange): void {
   if (commitIndex !== undefined) writer.u64(commitIndex);
 }
 
-/** Reads a change, and stops before the bytes of its entries. Bytes are views. Throws a `RangeError` on what is none. */
+/** Reads a change, up to the bytes of its entries. Byte fields are views. Throws a `RangeError` on malformed input. */
 export function decodeChange(reader: ByteReader): GroupChange {
   const flags = reader.u32();
   const change: Mutable<GroupChange> = { group: reader.name() as GroupId };

@@ -20,7 +20,7 @@ import { Recent } from './recent.js';
 import type { SegmentUsage } from './segment-usage.js';
 import { Terms } from './terms.js';
 
-/** A change, and the bytes of its entries, which lie behind it in the log. */
+/** A change, and the bytes of its entries, which follow it in the log. */
 export interface StoredChange {
   readonly change: GroupChange;
   readonly bytes: readonly Uint8Array[];
@@ -35,8 +35,8 @@ const RECORDS = new Recent(decodeSnapshotRecord);
 const NOTES = new Recent(() => undefined);
 
 /**
- * What is known of one group in memory: its state, and where its entries lie. Changed by `apply` alone, with the very changes that
- * the log holds: a start that reads them comes to the same state.
+ * The in-memory state of one group, and the locations of its entries. Only `apply` changes it, with exactly the
+ * changes that the log holds, so replay produces the same state.
  */
 export class GroupLog {
   readonly group: GroupId;
@@ -50,15 +50,15 @@ export class GroupLog {
     this.blocks = new BlockIndex(usage);
   }
 
-  /** Undefined until the group's first change is applied. Not to be written to, and changed by `apply`. */
+  /** Undefined until the group's first change is applied. Read-only for callers, but `apply` mutates it. */
   get state(): StoredGroup | undefined {
     return this.#state;
   }
 
   /**
-   * The changes that a write comes to.
-   * @param commitIndex What is known to be committed.
-   * @throws {InvalidArgumentError} where it contradicts the group. Nothing is changed.
+   * Converts a write to changes, without applying them.
+   * @param commitIndex The highest known commit index.
+   * @throws {InvalidArgumentError} if the write is inconsistent with the group's state.
    */
   plan(write: GroupWrite, commitIndex: number): StoredChange[] {
     const state = this.#state;
@@ -69,7 +69,7 @@ export class GroupLog {
     const changes: { change: Mutable<GroupChange>; bytes: readonly Uint8Array[] }[] = packRuns(
       entries.filter(({ count }) => count > 0),
     ).map(({ run, bytes }) => ({ change: { group: this.group, entries: run }, bytes }));
-    // What comes before the entries goes with the first of them, the rest with the last.
+    // Fields that take effect before the entries go in the first change, and the others in the last.
     const first = changes[0] ?? { change: { group: this.group }, bytes: NO_BYTES };
     if (changes.length === 0) changes.push(first);
     const last = changes.at(-1) ?? first;
@@ -87,7 +87,7 @@ export class GroupLog {
     return changes.filter(({ change }) => Object.keys(change).length > 1);
   }
 
-  /** @param place Of the record that holds the change. */
+  /** @param place The location of the record that holds the change. */
   apply(change: GroupChange, place: Place): void {
     const { snapshot, bounds, hardState, cut, entries, firstIndex, notes, commitIndex } = change;
     const record = snapshot === undefined ? undefined : RECORDS.of(snapshot);
@@ -120,7 +120,7 @@ export class GroupLog {
     if (record !== undefined) state.snapshot = record.value;
     if (firstIndex !== undefined) {
       state.firstIndex = firstIndex;
-      // Beyond the end, the log begins anew behind its snapshot.
+      // Compaction past the last entry restarts the log after the snapshot.
       state.lastIndex = Math.max(state.lastIndex, firstIndex - 1);
       this.blocks.dropBefore(firstIndex);
       this.#terms.dropBefore(firstIndex);
@@ -129,7 +129,7 @@ export class GroupLog {
     if (commitIndex !== undefined) state.commitIndex = commitIndex;
   }
 
-  /** All that is known of the group but where its entries lie: what a segment begins with. */
+  /** The group's full state, without entry locations. Each segment starts with this for every group. */
   describe(): GroupChange {
     const state = this.#state;
     invariant(state !== undefined, `group ${this.group} is not there`);
@@ -144,7 +144,7 @@ export class GroupLog {
     };
   }
 
-  /** A copy of the state that shares nothing with it. */
+  /** A deep copy of the state. */
   copyState(): StoredGroup {
     const state = this.#state;
     invariant(state !== undefined, `group ${this.group} is not there`);
@@ -157,7 +157,7 @@ export class GroupLog {
     };
   }
 
-  /** The first entry that no block holds; undefined where all are there. */
+  /** The first index that no block holds, or undefined if none is missing. */
   missing(): number | undefined {
     const { firstIndex, lastIndex } = this.#state ?? { firstIndex: 1, lastIndex: 0 };
     const { blocks } = this;
@@ -188,7 +188,7 @@ function encodeSnapshot({ group, snapshot }: GroupWrite): Uint8Array {
   const record = snapshot as SnapshotRecord;
   const bytes = encodeSnapshotRecord(record);
   try {
-    // What could not be read again must not be written.
+    // Never write a record that cannot be read back.
     if (RECORDS.of(bytes).value.version === record.version) return bytes;
   } catch (error) {
     if (!(error instanceof CorruptionError)) throw error;

@@ -18,12 +18,12 @@ export class Groups {
     return this.#logs.values();
   }
 
-  /** Those that were removed and did not begin anew. */
+  /** Groups that were removed and not created again. */
   get removed(): ReadonlySet<GroupId> {
     return this.#removed;
   }
 
-  /** Makes a change that is durable. @param place Of its record. */
+  /** Applies a change that is durable. @param place The location of its record. */
   apply(change: GroupChange, place: Place): void {
     const { group } = change;
     let log = this.#logs.get(group);

@@ -6,15 +6,15 @@ import type { Groups } from './groups.js';
 type ReadBlock = (log: GroupLog, from: number, to: number) => Promise<EntryBatch>;
 
 /**
- * Finds the live entries of an old segment, to be written once more along with other writes: so that a group that is quiet does
- * not keep files which others have filled.
+ * Collects the live entries of an old segment, to be rewritten along with other writes. Otherwise a quiet group would
+ * prevent the deletion of segments that other groups filled.
  */
 export class Mover {
   readonly segment: number;
   readonly #read: ReadBlock;
   readonly #logs: Iterator<GroupLog, undefined>;
   #log: GroupLog | undefined;
-  /** Blocks of the log that begin before this entry were looked at. */
+  /** Blocks of `#log` that start before this index have been visited. */
   #next = 0;
 
   constructor(segment: number, groups: Groups, read: ReadBlock) {
@@ -29,7 +29,7 @@ export class Mover {
   }
 
   /**
-   * The next entries, of about so many bytes; to be written before anything else happens to the logs.
+   * The next entries, of about `bytes` bytes. The caller must write them before any other change to the logs.
    * @param deadline The time of `performance.now()` after which no further block is read.
    * @throws {CorruptionError} if an entry is damaged. Neither its segment nor a later one could ever be deleted.
    */

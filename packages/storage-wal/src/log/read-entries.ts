@@ -10,20 +10,20 @@ import type { GroupLog } from './group-log.js';
 import { HEADER_BYTES, isBodySound, readHeader } from './record.js';
 import { readChanges } from './record-reader.js';
 
-/** What a read asks of the files: the bytes of a place, and the seed of its segment's checksums. */
+/** The file access that a read needs: the bytes of an extent, and the checksum seed of a segment. */
 export interface PlaceReader {
   read(place: Place): Promise<Buffer>;
   seedOf(segment: number): number;
 }
 
-/** Bytes of other groups that are read on the way rather than in two reads. */
+/** The largest gap between two blocks that are still fetched with one read. */
 const MAX_GAP = 64 * 1024;
-/** Bytes that one read of a file asks for, unless a single block is longer. */
+/** Maximum size of one file read, unless a single block is longer. */
 const MAX_READ = 1024 * 1024;
 
 /**
  * See `RaftStorage.read`.
- * @throws {CorruptionError} where an entry is damaged, or is not where the log says.
+ * @throws {CorruptionError} if an entry is damaged or missing.
  */
 export async function readEntries(
   files: PlaceReader,
@@ -42,7 +42,7 @@ export async function readEntries(
   for (const { place, blocks } of stretches(log, from, last, maxBytes)) {
     const bytes = await files.read(place);
     const seed = files.seedOf(place.segment);
-    // Block by block: what lies between two may be entries that a truncation has removed.
+    // Take each block separately, because the gap between two may hold truncated entries.
     for (const block of blocks) pieces.take(bytes, place.offset, seed, block, Math.min(block.last, last));
   }
   return EntryBatch.decode(from, pieces.join()).take(from, last, maxBytes);
@@ -53,7 +53,7 @@ interface Block {
   readonly last: number;
 }
 
-/** Blocks that lie close together, for one read of the file. */
+/** Nearby blocks that are fetched with one read. */
 interface Stretch {
   place: Place;
   readonly blocks: Block[];
@@ -62,14 +62,15 @@ interface Stretch {
 function stretches({ blocks }: GroupLog, from: number, to: number, maxBytes: number): Stretch[] {
   const found: Stretch[] = [];
   const start = blocks.find(from);
-  // The first block may hold little from `from` on, so its bytes do not count; `take` is exact.
+  // The first block may have few entries at or after `from`, so its size is not counted. `take` applies the exact
+  // limit.
   for (
     let at = start, bytes = 0;
     at < blocks.length && blocks.first(at) <= to && (at === start || bytes < maxBytes);
     at++
   ) {
     const place = blocks.place(at);
-    const block = { place, last: blocks.last(at) };
+    const block: Block = { place, last: blocks.last(at) };
     const stretch = found.at(-1);
     const joined = stretch === undefined ? undefined : join(stretch.place, place);
     if (stretch === undefined || joined === undefined) {
@@ -83,7 +84,7 @@ function stretches({ blocks }: GroupLog, from: number, to: number, maxBytes: num
   return found;
 }
 
-/** Both places and what is between them, where that is little. */
+/** One extent that covers both, if the gap and the total length are small enough. */
 function join(a: Place, b: Place): Place | undefined {
   const gap = b.offset - a.offset - a.length;
   const length = b.offset + b.length - a.offset;
@@ -102,9 +103,9 @@ class Pieces {
   }
 
   /**
-   * Takes the entries of a block.
-   * @param offset Of the bytes in their segment.
-   * @param until The last entry to take.
+   * Collects the entries of a block.
+   * @param offset The offset of `bytes` in the segment.
+   * @param until The last index to collect.
    */
   take(bytes: Buffer, offset: number, seed: number, { place }: Block, until: number): void {
     const end = place.offset - offset + place.length;
@@ -129,12 +130,12 @@ class Pieces {
       throw new CorruptionError(`group ${this.#group}: entry ${this.#next} is not where the log says`);
   }
 
-  /** One array for all, which nothing else holds: a batch owns it. */
+  /** Joins the entries into one array, which the batch will own. */
   join(): Uint8Array {
     const pieces = this.#pieces;
     const [only] = pieces;
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
-    // A piece that is most of what was read stays where it is.
+    // Avoid a copy if a single piece fills at least half of its buffer.
     if (pieces.length === 1 && only !== undefined && length * 2 >= only.buffer.byteLength)
       return new Uint8Array(only.buffer, only.byteOffset, length);
     const bytes = new Uint8Array(length);
@@ -147,7 +148,7 @@ class Pieces {
   }
 }
 
-/** Where the entries behind the next `count` begin. */
+/** The offset after the next `count` entries. */
 function behindEntries(bytes: Buffer, at: number, count: number): number {
   for (let i = 0; i < count; i++) at += Math.max(ENTRY_HEADER_BYTES, bytes.readUInt32LE(at));
   return at;

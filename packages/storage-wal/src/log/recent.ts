@@ -1,19 +1,20 @@
-/** So many different ones are looked through. */
+/** How many distinct values are cached. */
 const KEPT = 8;
 
 /**
- * Bytes that thousands of groups have alike, and what is read from them: kept once for all who have the same. Nobody may ever change them.
+ * Interns byte strings that thousands of groups have in common, with their decoded values. Callers must not mutate
+ * either.
  */
 export class Recent<T> {
   readonly #read: (bytes: Uint8Array) => T;
-  /** The newest is the last. */
+  /** Oldest first. */
   #kept: { readonly bytes: Uint8Array; readonly value: T }[] = [];
 
   constructor(read: (bytes: Uint8Array) => T) {
     this.#read = read;
   }
 
-  /** @param bytes They stay the caller's. */
+  /** @param bytes Copied if they are not cached yet. */
   of(bytes: Uint8Array): { readonly bytes: Uint8Array; readonly value: T } {
     const known = this.#kept.findLast((each) => Buffer.compare(each.bytes, bytes) === 0);
     if (known !== undefined) return known;

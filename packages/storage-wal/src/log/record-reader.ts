@@ -3,8 +3,8 @@ import { decodeChange, type GroupChange } from './group-change.js';
 import { HEADER_BYTES, type RecordHeader } from './record.js';
 
 /**
- * Calls back for each change of a sound record, and with the place of its entries' bytes.
- * Throws a `RangeError` on what this build cannot have written.
+ * Calls `each` for every change in a valid record, with the byte range of its entries. Throws a `RangeError` on
+ * malformed input.
  */
 export function readChanges(
   bytes: Buffer,

@@ -7,8 +7,8 @@ import { crc32c, StorageFormatError, type StoreId } from '@lolraft/raft-core';
  * | bytes | header, little endian |
  * |---|---|
  * | 4 | `LOLR` |
- * | 4 | CRC-32C of what follows in the header, begun with the store, the segment and the record's place in it |
- * | 4 | that of the record before |
+ * | 4 | CRC-32C of the remaining header, seeded with the store id, the segment number and the record's offset |
+ * | 4 | header checksum of the previous record |
  * | 4 | CRC-32 of the body |
  * | 4 | length of the body |
  * | 8 | number of the write |
@@ -26,7 +26,7 @@ const ENDS_WRITE = 1;
 export const TRAILER = 0xff;
 
 export interface RecordHeader {
-  /** That of the header; as it covers the body's and the one before, it stands for the whole log up to here. */
+  /** The header's checksum. It covers the body's and the previous header's, so it identifies the log up to here. */
   readonly checksum: number;
   readonly previous: number;
   readonly bodyChecksum: number;
@@ -35,12 +35,12 @@ export interface RecordHeader {
   readonly endsWrite: boolean;
 }
 
-/** What the checksums of a segment begin with, so that no record of another one passes. */
+/** The seed of a segment's header checksums, so that records of any other segment fail validation. */
 export function segmentSeed(store: StoreId, segment: number): number {
   return crc32(`${store}/${segment}`);
 }
 
-/** Writes the header into its room; returns its checksum. @param offset Of the record in its segment. */
+/** Writes the header to `room` and returns its checksum. @param offset The record's offset in its segment. */
 export function writeHeader(
   room: Buffer,
   seed: number,
@@ -60,9 +60,9 @@ export function writeHeader(
 }
 
 /**
- * Undefined where there is no sound header.
- * @param at Of the record in `bytes`.
- * @param offset Of the record in its segment.
+ * Returns undefined if there is no valid header.
+ * @param at The record's offset in `bytes`.
+ * @param offset The record's offset in its segment.
  * @throws {StorageFormatError} on a record of a newer build.
  */
 export function readHeader(bytes: Buffer, at: number, seed: number, offset = at): RecordHeader | undefined {
@@ -84,19 +84,22 @@ export function readHeader(bytes: Buffer, at: number, seed: number, offset = at)
   };
 }
 
-/** Whether the body of a record is all there, and as it was written. */
+/** Whether the record's body is complete and matches its checksum. */
 export function isBodySound(bytes: Buffer, at: number, { bodyLength, bodyChecksum }: RecordHeader): boolean {
   const from = at + HEADER_BYTES;
   const to = from + bodyLength;
   return to <= bytes.length && crc32(bytes.subarray(from, to)) === bodyChecksum;
 }
 
-/** The next place from `from` on at which a record may begin; -1 where there is none. */
+/** The first offset at or after `from` at which a record may start, or -1. */
 export function findMagic(bytes: Buffer, from: number): number {
   return bytes.indexOf(MAGIC, from);
 }
 
-/** The next place in `bytes` from `from` on with a sound header; their end where there is none. @param offset Of the bytes in their segment. */
+/**
+ * The first offset at or after `from` with a valid header, or `bytes.length` if there is none.
+ * @param offset The offset of `bytes` in the segment.
+ */
 export function findRecord(bytes: Buffer, from: number, seed: number, offset = 0): number {
   for (let at = findMagic(bytes, from); at !== -1; at = findMagic(bytes, at + 1))
     if (readHeader(bytes, at, seed, offset + at) !== undefined) return at;
@@ -104,6 +107,6 @@ export function findRecord(bytes: Buffer, from: number, seed: number, offset = 0
 }
 
 function headerChecksum(bytes: Buffer, at: number, seed: number, offset: number): number {
-  // So short a piece costs less here than a call into zlib, which is far faster over a body.
+  // For so few bytes, this is cheaper than a call into zlib, which is much faster for a body.
   return crc32c(bytes, at + 8, at + HEADER_BYTES, (seed + offset) >>> 0);
 }

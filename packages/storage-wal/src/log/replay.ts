@@ -10,7 +10,7 @@ import { readChanges } from './record-reader.js';
 import { judgeTail, type Tail } from './tail.js';
 import type { LogEnd } from './write-draft.js';
 
-/** How long the event loop is held at most, in milliseconds, as long as records are short. */
+/** The longest that replay blocks the event loop, in milliseconds, provided that records are short. */
 const SLICE_MS = 5;
 const WRITES_PER_LOOK = 32;
 
@@ -20,19 +20,19 @@ export interface Acknowledged {
   readonly checksum: number;
 }
 
-/** What was cut off at the end of the log. */
+/** The torn tail that was discarded from the log. */
 export interface TornEnd {
   readonly file: string;
-  /** Where it began, in bytes. */
+  /** The byte offset at which the tail started. */
   readonly offset: number;
 }
 
 export interface Replayed {
   readonly groups: Groups;
   readonly end: LogEnd;
-  /** The last write, as it stands before the end. */
+  /** The bytes of the last complete write. */
   readonly lastWrite: Buffer;
-  /** Bytes that the last segment begins with: the state of all groups. */
+  /** Size of the last segment's head, which holds the state of all groups. */
   readonly headBytes: number;
   /** Bytes of each segment, in order. */
   readonly sizes: Map<number, number>;
@@ -40,9 +40,9 @@ export interface Replayed {
 }
 
 /**
- * Reads the whole log once, and verifies it.
- * @param marked What the log must hold at least.
- * @throws {CorruptionError} where something that was acknowledged is damaged or missing.
+ * Reads and verifies the entire log.
+ * @param marked The last write that the log must contain.
+ * @throws {CorruptionError} if an acknowledged write is damaged or missing.
  */
 export async function replay(folder: SegmentFolder, marked: Acknowledged): Promise<Replayed> {
   const segments = await folder.list();
@@ -62,7 +62,7 @@ export async function replay(folder: SegmentFolder, marked: Acknowledged): Promi
     if (verdict === 'damaged' || (tail.start === 0 && !(isLast && before !== undefined)))
       throw damage(`${file} is damaged at byte ${tail.stop}: a write that was acknowledged is damaged or missing`);
     if (verdict === 'torn') torn = { file, offset: tail.start };
-    // The making of a segment was interrupted: it held nothing that is not in those before it.
+    // The segment's creation was interrupted, so it holds nothing that earlier segments lack.
     if (tail.start === 0) await folder.remove(segment);
     else sizes.set(segment, tail.start);
     before = segment;
@@ -85,8 +85,8 @@ class Replay {
   }
 
   /**
-   * Applies the whole writes of a segment; returns what comes behind the last of them.
-   * @param mayBeUnfinished Whether a crash may have interrupted its making. It begins at 0 then.
+   * Applies the complete writes of a segment, and returns the tail after them.
+   * @param mayBeUnfinished Whether a crash may have interrupted the segment's creation. The tail then starts at 0.
    */
   async segment(segment: number, bytes: Buffer, mayBeUnfinished: boolean): Promise<Tail> {
     const file = this.#folder.file(segment);
@@ -152,7 +152,7 @@ class Replay {
     if (bounds === undefined || known === undefined) {
       this.#groups.apply(change, place);
     } else if (bounds.firstIndex !== known.firstIndex || bounds.lastIndex !== known.lastIndex) {
-      // Where a segment begins, it says once more what the log before it came to.
+      // A segment's head must repeat the state that the earlier segments produced.
       throw damage(`${file} and the log before it do not agree on group ${change.group}`);
     }
   }

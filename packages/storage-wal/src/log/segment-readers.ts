@@ -11,22 +11,22 @@ const MAX_OPEN = 64;
 
 interface Reader {
   readonly handle: Promise<FileHandle>;
-  /** Reads that are under way. */
+  /** The number of reads in progress. */
   users: number;
   isForgotten: boolean;
 }
 
-/** Reads from segments, and keeps those open that were read last. */
+/** Reads from segments, and keeps the most recently used files open. */
 export class SegmentReaders implements PlaceReader {
   readonly #folder: SegmentFolder;
-  /** The one that was used last is the last. */
+  /** Least recently used first. */
   readonly #readers = new Map<number, Reader>();
 
   constructor(folder: SegmentFolder) {
     this.#folder = folder;
   }
 
-  /** The bytes belong to the caller. @throws {CorruptionError} where the segment is shorter. */
+  /** The caller owns the returned bytes. @throws {CorruptionError} if the segment is too short. */
   async read({ segment, offset, length }: Place): Promise<Buffer> {
     const reader = this.#readers.get(segment) ?? {
       handle: retryOpen(() => open(this.#folder.file(segment), 'r')),
@@ -63,7 +63,7 @@ export class SegmentReaders implements PlaceReader {
     return segmentSeed(this.#folder.store, segment);
   }
 
-  /** Closes a segment once nobody reads from it. */
+  /** Closes a segment once its reads have finished. */
   forget(segment: number): void {
     const reader = this.#readers.get(segment);
     if (reader === undefined) return;
@@ -77,7 +77,7 @@ export class SegmentReaders implements PlaceReader {
   }
 
   #closeUnused({ users, handle }: Reader): void {
-    // A file that was only read has nothing to lose when it is closed, and one that did not open is not there to be closed.
+    // Errors are harmless: closing a read-only file loses nothing, and a failed open leaves nothing to close.
     if (users === 0) handle.then((opened) => opened.close()).catch(() => undefined);
   }
 }

@@ -1,4 +1,4 @@
-/** How many bytes of live entries lie in each segment. */
+/** Counts the bytes of live entries in each segment. */
 export class SegmentUsage {
   readonly #bytes = new Map<number, number>();
   #total = 0;
@@ -12,7 +12,7 @@ export class SegmentUsage {
     return this.#bytes.get(segment) ?? 0;
   }
 
-  /** @param bytes Negative where entries go. */
+  /** @param bytes Negative if entries are removed. */
   add(segment: number, bytes: number): void {
     const sum = this.of(segment) + bytes;
     this.#total += bytes;

@@ -15,21 +15,23 @@ import { SegmentReaders } from './segment-readers.js';
 import { type LogEnd, WriteDraft } from './write-draft.js';
 
 /**
- * Zeros are written so far ahead of the log, so that a write changes neither the file's size nor its place on the disk: then a
- * sync has nothing but the write's own bytes to bring there.
+ * This many zeros are written ahead of the log, so that a write changes neither the file's size nor its allocation. A
+ * sync then flushes only the write's own bytes.
  */
 const ROOM = Buffer.alloc(1024 * 1024);
-/** Bytes of old entries that a write takes along at least, where old segments are to be emptied. */
+/** Minimum bytes of old entries that each write relocates while an old segment is being emptied. */
 const LEAST_MOVED_BYTES = 64 * 1024;
-/** What one refused write moves at most, in bytes and in milliseconds of reading: votes wait behind it. */
+/**
+ * Limits on the relocation that one refused write triggers, in bytes and milliseconds of reading. Votes wait for it.
+ */
 const RECLAIM_BYTES = 4 * 1024 * 1024;
 const RECLAIM_MS = 20;
-/** Groups that are described before the event loop is let go. */
+/** Groups to encode before yielding to the event loop. */
 const GROUPS_PER_SLICE = 256;
 
 export interface LogOptions {
   readonly segmentBytes: number;
-  /** Takes the failures of background work. After the first one, the log changes no file. */
+  /** Records the failures of background work. After the first one, the log changes no file. */
   readonly failure: Failure;
 }
 
@@ -44,18 +46,17 @@ export class SegmentedLog {
   readonly #sizes: Map<number, number>;
   #file: SyncedFile;
   #end: LogEnd;
-  /** Up to here the segment is written, with zeros at least. */
+  /** The segment is written or zero-filled up to this offset. */
   #prepared: number;
   #preparing: Promise<void> | undefined;
   #removing: Promise<void> = Promise.resolve();
   #mover: Mover | undefined;
-  /** Grows with each write that gives entries a new place. */
+  /** Incremented by each write that relocates entries. */
   moves = 0;
-  /** Bytes that the last segment begins with: the state of all groups. */
+  /** Size of the last segment's head, which holds the state of all groups. */
   #headBytes: number;
   /** `reclaim` has begun a segment, and no group has changed since. Another segment would free nothing. */
   #isReclaimed = false;
-  /** Zeros. */
   readonly #room: Buffer;
 
   private constructor(
@@ -86,8 +87,8 @@ export class SegmentedLog {
   }
 
   /**
-   * Goes on with a log that was read. What was read may have been written by a process that is gone, and never have reached the
-   * disk, even where a sync of it has failed: the last write, the only one that was not acknowledged for sure, is written again.
+   * Reopens a replayed log for writing. Replay may have read bytes that never reached the disk, for example after a
+   * failed sync in the previous process. So the last write, the only one that may be unacknowledged, is written again.
    */
   static async resume(folder: SegmentFolder, replayed: Replayed, options: LogOptions): Promise<SegmentedLog> {
     const { end, lastWrite } = replayed;
@@ -118,7 +119,7 @@ export class SegmentedLog {
     return this.#end;
   }
 
-  /** Writes changes as a whole, and applies them once they are durable. */
+  /** Writes changes atomically, and applies them once they are durable. */
   write(changes: readonly StoredChange[]): Promise<void> {
     if (this.#end.offset >= this.#limit) return this.beginSegment().then(() => this.write(changes));
     this.#isReclaimed = false;
@@ -135,7 +136,7 @@ export class SegmentedLog {
     const draft = this.#draft;
     draft.begin(this.#end);
     for (const change of moved) draft.add(change);
-    // Entries that are moved and cut off by one write would be twice in one record, and a read takes the first.
+    // If one write relocated and then replaced entries in the same record, a read would find the stale copy first.
     draft.separate();
     for (const change of changes) draft.add(change);
     const { buffers, length, end, placed } = draft.finish();
@@ -149,7 +150,9 @@ export class SegmentedLog {
     this.#prepareAhead();
   }
 
-  /** Goes on in a new segment, which begins with the state of every group: so the ones before it are needed for entries alone. */
+  /**
+   * Starts a new segment with the state of every group, so that earlier segments are needed only for their entries.
+   */
   async beginSegment(): Promise<void> {
     const { checksum, write, segment: last } = this.#end;
     const segment = last + 1;
@@ -161,7 +164,7 @@ export class SegmentedLog {
       draft.add({ change: log.describe(), bytes: [] });
       if (++described % GROUPS_PER_SLICE === 0) await setImmediate();
     }
-    // Else their names would be free with the segments that are deleted.
+    // Repeat the removals, or they would be forgotten when the old segments are deleted.
     for (const group of this.groups.removed) draft.add({ change: { group, isRemoved: true }, bytes: [] });
     const { buffers, end } = draft.finish();
     await this.#preparing;
@@ -231,7 +234,7 @@ export class SegmentedLog {
 
   async #append(buffers: readonly Uint8Array[], length: number): Promise<void> {
     const { offset } = this.#end;
-    // Zeros that are under way must not fall on what is written now.
+    // A zero-fill in progress must not overwrite this write.
     if (offset + length > this.#prepared) await this.#preparing;
     this.#options.failure.check();
     await this.#file.write(buffers, offset);
@@ -248,7 +251,7 @@ export class SegmentedLog {
         this.#prepared += this.#room.length;
       })
       .catch((error: unknown) => {
-        // Without room ahead, writes are only slower, as long as the disk takes them.
+        // Without preallocation, writes are only slower, as long as the disk has space for them.
         if (!isDiskFull(error)) this.#options.failure.note(error);
       })
       .finally(() => {
@@ -256,7 +259,7 @@ export class SegmentedLog {
       });
   }
 
-  /** Deletes the oldest segments as far as nothing in them is live. In order, so that a crash leaves no gap. */
+  /** Deletes leading segments that have no live entries. Oldest first, so that a crash leaves no gap. */
   #removeEmptySegments(): void {
     for (const segment of this.#sizes.keys()) {
       if (segment === this.#end.segment || this.groups.usage.of(segment) > 0) return;
@@ -274,7 +277,7 @@ export class SegmentedLog {
   }
 
   /**
-   * The oldest one, where most of what the log takes on the disk is dead.
+   * Starts emptying the oldest segment if most of the log is dead.
    * @param spare Dead bytes that do not count.
    */
   #chooseSegmentToEmpty(spare: number): void {

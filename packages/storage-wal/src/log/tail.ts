@@ -1,27 +1,27 @@
 import { findMagic, HEADER_BYTES, readHeader } from './record.js';
 
-/** The least that a disk writes or loses as a whole. */
+/** The smallest unit that a disk writes atomically. */
 const SECTOR_BYTES = 512;
 
-/** What comes behind the last whole write of a log. */
+/** The part of a log after its last complete write. */
 export interface Tail {
-  /** Its segment. */
+  /** The entire segment. */
   readonly bytes: Buffer;
   readonly seed: number;
-  /** Where that write ends. */
+  /** The offset at which the last complete write ends. */
   readonly start: number;
-  /** The first place at which there is no sound record; behind `start` where a write of several records is cut off. */
+  /** The first offset without a valid record. Greater than `start` if a write of several records is incomplete. */
   readonly stop: number;
-  /** The number that the next write has. */
+  /** The number of the next write. */
   readonly write: number;
 }
 
 /**
- * Tells the end of a log from damage. A write that a crash has torn was not acknowledged, and is cut off in peace; one that was
- * acknowledged is whole on the disk, so that whatever is wrong with it is damage. It was acknowledged where
- * - the mark says so, which is written shortly after each write; or
- * - another write is there behind it: each begins when the one before is acknowledged; or
- * - none of its sectors are missing. Where a write has not arrived, there are the zeros that were there before.
+ * Distinguishes the end of a log from damage. A write that a crash tore was never acknowledged and can be discarded.
+ * An acknowledged write was complete on disk, so any defect in it is damage. A write counts as acknowledged if
+ * - the mark covers it (the mark is written shortly after each write); or
+ * - a later write follows it, because each write starts only after the previous one is acknowledged; or
+ * - none of its sectors is missing. A sector that was never written still holds zeros.
  *
  * @param marked The number of the last write that is known to be acknowledged.
  */
@@ -36,7 +36,7 @@ export function judgeTail(tail: Tail, marked: number): 'clean' | 'torn' | 'damag
   return lacksSectors(bytes, stop, stop + HEADER_BYTES + (header?.bodyLength ?? 0)) ? 'torn' : 'damaged';
 }
 
-/** Whether a part of these bytes has never been written. Their last one is not zero. */
+/** Whether part of this range was never written. If it is complete, its last byte is not zero. */
 function lacksSectors(bytes: Buffer, from: number, to: number): boolean {
   if (to > bytes.length || bytes[to - 1] === 0) return true;
   for (let at = from; at < to; ) {

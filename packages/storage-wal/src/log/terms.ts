@@ -1,6 +1,6 @@
 /**
- * The terms of consecutive entries, as flat pairs: the index where a term begins, and the term. Terms rarely change, so
- * that a log of millions has a few of them, and nothing needs to be read to know the term of an entry.
+ * The terms of consecutive entries, as flat pairs of first index and term. Terms rarely change, so the list is short
+ * even for millions of entries, and looking up a term needs no disk read.
  */
 export type TermList = readonly number[];
 
@@ -11,7 +11,7 @@ export class Terms {
     return this.#pairs;
   }
 
-  /** The term of an entry that is held, or that was; 0 before the first one. */
+  /** The term of the entry at `index`, or 0 if it precedes the first known term. */
   at(index: number): number {
     const pairs = this.#pairs;
     for (let i = pairs.length - 2; i >= 0; i -= 2) {
@@ -23,7 +23,7 @@ export class Terms {
   append(list: TermList): void {
     const pairs = this.#pairs;
     if (pairs.length === 0) {
-      // The first `push` makes room for 17 numbers.
+      // Copy instead: the first `push` would allocate capacity for 17 numbers.
       this.reset(list);
       return;
     }
@@ -32,7 +32,7 @@ export class Terms {
     }
   }
 
-  /** Forgets the entries behind `last`. */
+  /** Forgets the entries after `last`. */
   cut(last: number): void {
     const pairs = this.#pairs;
     while (pairs.length > 0 && (pairs.at(-2) as number) > last) pairs.length -= 2;

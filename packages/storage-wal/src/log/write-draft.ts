@@ -5,11 +5,11 @@ import { encodeChange, type GroupChange } from './group-change.js';
 import type { StoredChange } from './group-log.js';
 import { HEADER_BYTES, TRAILER, writeHeader } from './record.js';
 
-/** Shorter pieces are copied to where the fields are: that costs less than a piece of its own in the call to the system. */
+/** Buffers up to this size are copied into `#fields`, which is cheaper than passing them separately to `writev`. */
 const COPIED_BYTES = 8 * 1024;
-/** A record that holds something does not grow beyond this. */
+/** A non-empty record is ended before entries would grow it beyond this size. */
 const RECORD_BYTES = 64 * 1024;
-/** Memory that is kept for the next write. */
+/** The largest buffer that is kept for the next write. */
 const KEPT_BYTES = 1024 * 1024;
 
 /** Where the log ends, and what the next record is chained to. */
@@ -32,20 +32,20 @@ export interface DraftedWrite {
   readonly placed: readonly { readonly change: GroupChange; readonly place: Place }[];
 }
 
-/** The record that is being made. */
+/** The record that is being built. */
 interface OpenRecord {
-  /** Of its header in the fields. */
+  /** Offset of the record's header in `#fields`. */
   readonly at: number;
-  /** How many insertions stand before it. */
+  /** The number of insertions before the record. */
   readonly insertions: number;
-  /** Its length follows when it ends. */
+  /** The length is filled in when the record ends. */
   readonly place: { segment: number; offset: number; length: number };
 }
 
-/** Makes the records of one write after the other. What `finish` returned holds until the next `begin`. */
+/** Builds the records of one write at a time. The result of `finish` is valid until the next `begin`. */
 export class WriteDraft {
   #fields = new ByteWriter(16 * 1024);
-  /** Bytes that stand in the record behind so many bytes of fields. */
+  /** Buffers that are not copied, each with the offset in `#fields` at which it belongs. */
   #insertions: { readonly at: number; readonly bytes: Uint8Array }[] = [];
   #inserted = 0;
   #placed: { readonly change: GroupChange; readonly place: Place }[] = [];
@@ -82,12 +82,12 @@ export class WriteDraft {
     this.#placed.push({ change, place: record.place });
   }
 
-  /** What is added from now on is in another record than what was added before. */
+  /** Ends the current record, so that later changes go in a new one. */
   separate(): void {
     if (this.#record !== undefined) this.#endRecord(this.#record, false);
   }
 
-  /** Also where nothing was added: then it is one empty record. */
+  /** Ends the write. If nothing was added, the write is one empty record. */
   finish(): DraftedWrite {
     this.#endRecord(this.#record ?? this.#beginRecord(), true);
     const { segment, seed, offset, write } = this.#start;
@@ -95,7 +95,7 @@ export class WriteDraft {
     return { buffers: this.#pieces(0, 0), length: end.offset - offset, end, placed: this.#placed };
   }
 
-  /** Where the log ends with what was added so far. */
+  /** The log's end offset, including everything added so far. */
   get #length(): number {
     return this.#start.offset + this.#fields.length + this.#inserted;
   }
@@ -122,7 +122,7 @@ export class WriteDraft {
     this.#record = undefined;
   }
 
-  /** What was added, from a place in the fields on, in order. */
+  /** The buffers of the write, in order, starting at offset `from` of `#fields`. */
   #pieces(from: number, insertion: number): Uint8Array[] {
     const pieces: Uint8Array[] = [];
     for (const { at, bytes } of this.#insertions.slice(insertion)) {

@@ -4,13 +4,13 @@ import { replaceEntry } from './replace-entry.js';
 import { StoreInspector } from './store-inspector.js';
 import { withStore } from './with-store.js';
 
-/** Data directories as `WalStorage` keeps them. */
+/** The data directory format of `WalStorage`. */
 export const walFormat: DirectoryFormat = {
   name: 'wal',
   files: ['identity', 'mark', 'log'],
   open: (directory, options) => WalStorage.open(directory, options),
   succeed: (directory, origin) => withStore(directory, { create: true, origin }, async () => undefined),
-  // Looking changes nothing here, so that no copy is needed.
+  // Inspection is read-only, so it needs no copy.
   inspect: (directory) => StoreInspector.open(directory),
   replaceEntry,
 };

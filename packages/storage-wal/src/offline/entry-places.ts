@@ -1,25 +1,27 @@
 import type { Place } from '../log/block-index.js';
 
-/** Records in a row that hold entries of a group, and maybe of others; what they hold outside of `first` to `last` does not count. */
+/**
+ * Consecutive records with entries of a group, and maybe of other groups. Only entries from `first` to `last` count.
+ */
 export interface Stretch extends Place {
   readonly first: number;
   readonly last: number;
 }
 
-/** Bytes up to which records in a row are one stretch: so a log of single entries needs few. */
+/** Consecutive records share a span up to this length, so that a log of single appends needs few spans. */
 const STRETCH_BYTES = 64 * 1024;
 
 /**
- * Where the entries of a group lie, as far as they can be found: in a damaged log, where some are missing, and nothing can be said
- * about what follows what. What is put there later takes the place of what was there.
+ * Locates a group's entries in a possibly damaged log, which may have gaps and missing changes. A later location for
+ * an index replaces an earlier one.
  */
 export class EntryPlaces {
   /** In the order of their entries. */
   #stretches: Stretch[] = [];
-  /** Whether the last stretch may grow. */
+  /** Whether the last span may grow. */
   #isOpen = false;
 
-  /** Entries behind all others, maybe behind a gap; those from `first` on go. */
+  /** Appends entries, possibly after a gap. Replaces any existing entries from `first` on. */
   append(first: number, last: number, place: Place): void {
     this.cut(first - 1);
     const before = this.#stretches.at(-1);
@@ -30,7 +32,7 @@ export class EntryPlaces {
     this.#isOpen = true;
   }
 
-  /** Entries that lie somewhere else from now on. */
+  /** Relocates entries. */
   move(first: number, last: number, place: Place): void {
     const before = this.#stretches.flatMap((each) => within(each, 0, first - 1));
     const behind = this.#stretches.flatMap((each) => within(each, last + 1, Infinity));
@@ -38,7 +40,7 @@ export class EntryPlaces {
     this.#isOpen = false;
   }
 
-  /** Forgets the entries behind `last`. */
+  /** Forgets the entries after `last`. */
   cut(last: number): void {
     const end = this.#stretches.at(-1);
     if (end === undefined || end.last <= last) return;
@@ -56,13 +58,13 @@ export class EntryPlaces {
     if (begin !== undefined && begin.first < first) this.#stretches[0] = { ...begin, first };
   }
 
-  /** Those that hold entries from `from` to `to`, in order. */
+  /** The spans with entries from `from` to `to`, in order. */
   between(from: number, to: number): readonly Stretch[] {
     return this.#stretches.filter(({ first, last }) => last >= from && first <= to);
   }
 }
 
-/** What a stretch holds of the entries from `from` to `to`. */
+/** Clips a span to the entries from `from` to `to`. */
 function within(stretch: Stretch, from: number, to: number): Stretch[] {
   const first = Math.max(stretch.first, from);
   const last = Math.min(stretch.last, to);

@@ -17,7 +17,7 @@ export async function replaceEntry(
       throw new InvalidArgumentError(`${directory.root} has no group ${group}, only ${names.join(', ')}`);
     }
     checkReplaceable(found, index);
-    // A block has one place in the log, so all of it is written anew, as where old segments are emptied.
+    // A block has a single location, so rewrite all of it, as when an old segment is emptied.
     const at = found.blocks.find(index);
     const [first, last] = [found.blocks.first(at), found.blocks.last(at)];
     const block = await readAll(first, last, (from) => log.read(found, from, last, Infinity));
