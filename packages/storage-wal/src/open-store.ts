@@ -34,12 +34,12 @@ export interface OpenStore {
 interface LockedDirectory {
   readonly directory: DataDirectory;
   readonly lock: DirectoryLock;
-  /** Undefined where it holds no store, or one that is not finished. */
+  /** Undefined if the directory has no identity file yet. */
   readonly file: IdentityFile | undefined;
 }
 
 /**
- * @param origin What a new store takes over from another one; by default it is one of its own.
+ * @param origin The id and open count that a new store inherits. By default it gets a new id.
  * @throws as `WalStorage.open` does.
  */
 export function openStore(
@@ -55,7 +55,7 @@ export function openStore(
   });
 }
 
-/** Lets the directory be opened again. */
+/** Closes the files and releases the lock. */
 export async function closeStore({ log, marks, lock }: OpenStore): Promise<void> {
   await log.close();
   await marks.close();
@@ -63,8 +63,8 @@ export async function closeStore({ log, marks, lock }: OpenStore): Promise<void>
 }
 
 /**
- * Locks a directory, and has `open` make of it what goes on holding the lock.
- * @throws what `open` throws, as one of the port's errors that names the node; the directory is not locked then.
+ * Locks a directory and calls `open`, whose result takes ownership of the lock.
+ * @throws the error of `open` as a storage port error, after releasing the lock. A damage error names the node.
  */
 export async function withLocked<T>(
   path: string,
@@ -75,7 +75,7 @@ export async function withLocked<T>(
   let lock: DirectoryLock | undefined;
   let file: IdentityFile | undefined;
   try {
-    // Before anything is put into a directory that may be somebody else's.
+    // Check first, so that no lock folder is created in an unrelated directory.
     const heldStore = await requireStore(directory, create);
     lock = await DirectoryLock.acquire(directory.lock, heldStore);
     const holdsStore = await requireStore(directory, create);
@@ -96,7 +96,7 @@ async function requireStore(directory: DataDirectory, create: boolean): Promise<
   return holdsStore;
 }
 
-/** From the first step to the last the identity file says that the others hold nothing yet: a start goes on from there. */
+/** The identity file is marked as formatting until the last step, so the next start repeats an interrupted format. */
 async function format(
   directory: DataDirectory,
   begun: StoreId | undefined,
@@ -139,7 +139,7 @@ async function openFiles(
   }
 }
 
-/** What went wrong while opening, as one of the port's errors. */
+/** Converts an error during open to one of the storage port's errors. */
 function translate(root: string, error: unknown): unknown {
   if (error instanceof RaftError || !(error instanceof Error)) return error;
   const explained = explain(root, error);

@@ -9,13 +9,13 @@ export interface WalStorageOptions {
   /** Bytes that are left free on the disk: with less, writes with entries are refused. Default 256 MiB. */
   readonly reserveBytes?: number;
   /**
-   * Bytes of a file of the log, about. Files are deleted as a whole, so the log takes up to two of them more than twice its live
-   * entries. Default 64 MiB.
+   * Approximate size of a segment file. Only entire files are deleted, so the log takes up to twice the size of its
+   * live entries, plus two segments. Default 64 MiB.
    */
   readonly segmentBytes?: number;
   /**
-   * Milliseconds after a write until its mark is written. If the disk loses the end of the log, silently, then what was
-   * acknowledged in this time before a crash may be missing unnoticed. Default 100.
+   * Milliseconds from a write until the high-water mark covers it. If the disk silently loses the end of the log,
+   * writes acknowledged within this time before a crash may be lost undetected. Default 100.
    */
   readonly markIntervalMs?: number;
 }

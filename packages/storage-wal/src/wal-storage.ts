@@ -29,12 +29,13 @@ import type { TornEnd } from './log/replay.js';
 import { closeStore, openStore, type OpenStore } from './open-store.js';
 import { checkOptions, type WalStorageOptions } from './options.js';
 
-/** A commit that no other write takes along is written after so long. */
+/** A commit index that no other write has carried is written on its own after this delay. */
 const COMMIT_DELAY_MS = 1000;
 
 /**
- * Hard states, logs and snapshot records of any number of groups in one log on plain files, without native code. What a write
- * acknowledged survives the end of the process and a loss of power; the package's README says how, and what cannot be detected.
+ * Stores the hard states, logs and snapshot records of any number of groups in one log of plain files, without native
+ * code. Acknowledged writes survive a crash or a power loss. The package's README explains how, and which damage
+ * cannot be detected.
  */
 export class WalStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };
@@ -43,12 +44,12 @@ export class WalStorage implements RaftStorage {
   readonly #space: SpaceGuard;
   readonly #marking: DelayedTask;
   readonly #noting: DelayedTask;
-  /** What the groups have committed, as far as this was said and is not in the log. */
+  /** Reported commit indexes that may not be in the log yet. */
   readonly #commits = new Map<GroupId, number>();
   #identity: StoreIdentity | undefined;
-  /** Whether a caller has a change under way. */
+  /** Whether a caller's change is in progress. */
   #isChanging = false;
-  /** The end of the last change that was begun, a caller's or our own. */
+  /** Settles when the last queued change ends, whether a caller's or a background one. */
   #turn: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
@@ -63,15 +64,16 @@ export class WalStorage implements RaftStorage {
   }
 
   /**
-   * Opens the store in a directory and verifies everything in it; formats a directory that is empty or missing, unless
-   * `create` forbids it. Takes time in proportion to the log.
+   * Opens the store in a directory and verifies everything in it. Formats an empty or missing directory, unless
+   * `create` is false. Takes time proportional to the size of the log.
    *
-   * @throws {StorageLockedError} where it is open already, in this process or another.
-   * @throws {StorageFormatError} where the path is a file, the directory holds something else, or a newer build formatted it.
-   * @throws {CorruptionError} where acknowledged state is damaged or missing: it never opens with less than it promised.
-   * @throws {StorageFullError} where the disk has no room to open it.
-   * @throws {StorageFailedError} where it cannot be read, written or locked.
-   * @throws {InvalidArgumentError} on options out of range.
+   * @throws {StorageLockedError} if the store is already open, in this or another process.
+   * @throws {StorageFormatError} if the path is a file, the directory holds something else, or a newer build formatted
+   * it.
+   * @throws {CorruptionError} if acknowledged state is damaged or missing. The store never opens without it.
+   * @throws {StorageFullError} if the disk is too full to open the store.
+   * @throws {StorageFailedError} if the directory cannot be read, written or locked.
+   * @throws {InvalidArgumentError} if an option is out of range.
    */
   static async open(directory: string, options: WalStorageOptions = {}): Promise<WalStorage> {
     const checked = checkOptions(options);
@@ -80,10 +82,7 @@ export class WalStorage implements RaftStorage {
     return new WalStorage(await openStore(directory, create, { segmentBytes, failure }), failure, checked);
   }
 
-  /**
-   * What was cut off at the end of the log when the store was opened: a write that a crash had torn, which nobody was told about.
-   * Undefined where it was nothing.
-   */
+  /** The tail of the log that was discarded on open, if any: an unacknowledged write that a crash tore. */
   get tornEnd(): TornEnd | undefined {
     return this.#store.torn;
   }
@@ -144,9 +143,9 @@ export class WalStorage implements RaftStorage {
       try {
         return await log.read(found, from, to, maxBytes);
       } catch (error) {
-        // A write that ran beside the read may have moved the entries, and deleted the file that they were in.
+        // A concurrent write may have relocated the entries and deleted their old segment.
         if (log.moves !== moves) continue;
-        // The disk is sound, so the other groups go on.
+        // The disk is healthy, so do not fail the store for the other groups.
         if (isOutOfDescriptors(error))
           throw new StorageFailedError(`${this.#path} cannot be read. ${adviceFor(error)}, then start again.`, error);
         throw error instanceof RaftError ? error : this.#failure.note(error);
@@ -196,7 +195,7 @@ export class WalStorage implements RaftStorage {
     if (changes.length > 0) await this.#append(changes);
   }
 
-  /** @throws {StorageFullError} where the reserve is reached, also once what is dead was deleted. */
+  /** @throws {StorageFullError} if the write would use the reserve, even after a step of reclaiming dead space. */
   async #admit(bytes: number): Promise<void> {
     if (this.#space.takes(bytes) || (await this.#space.takesNow(bytes))) return;
     await this.#store.log.reclaim(this.#space.free);
@@ -250,7 +249,7 @@ export class WalStorage implements RaftStorage {
     this.#isChanging = true;
     try {
       await this.#inTurn(change);
-      // What was done in the background may have failed meanwhile: then nothing is known to be written.
+      // Background work may have failed meanwhile. The change is then not known to be durable.
       this.#failure.check();
     } catch (error) {
       throw isRefusal(error) ? error : this.#failure.note(error);
@@ -278,7 +277,7 @@ export class WalStorage implements RaftStorage {
   }
 }
 
-/** Reasons to refuse a change before anything of it was written. */
+/** Whether the error rejected a change before any of it was written. */
 function isRefusal(error: unknown): boolean {
   return (
     error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError

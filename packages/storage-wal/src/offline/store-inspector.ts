@@ -24,7 +24,7 @@ import { withLocked } from '../open-store.js';
 import type { Stretch } from './entry-places.js';
 import { type Surveyed, surveyLog } from './survey.js';
 
-/** A look into the data directory of a node that does not run, also where it is damaged and could not be started. Changes nothing. */
+/** Inspects the data directory of a stopped node, even one too damaged to start. Read-only. */
 export class StoreInspector implements StoreInspection {
   readonly path: string;
   readonly store: StoreId;
@@ -81,7 +81,7 @@ export class StoreInspector implements StoreInspection {
       }
     }
     yield* walk.missing(Math.min(found.reach, to) + 1);
-    // Nobody knows which groups they were about.
+    // The lost writes may have belonged to any group.
     const lost =
       lostWrites === 1
         ? 'the last write that was acknowledged is'
@@ -97,7 +97,7 @@ export class StoreInspector implements StoreInspection {
     return this.close();
   }
 
-  /** The stored entries of a stretch, whatever they are like. */
+  /** The stored entries of a span, including damaged ones. */
   async #read(group: GroupId, { segment, offset, length, first, last }: Stretch): Promise<StoredEntry[]> {
     const bytes = await readUpTo(this.#folder.file(segment), offset, length);
     const seed = segmentSeed(this.#folder.store, segment);
@@ -121,7 +121,9 @@ export class StoreInspector implements StoreInspection {
   }
 }
 
-/** Passes over the rest of a record that cannot be read: it is another one's, for the entries of this one were found before. */
+/**
+ * Skips the unreadable remainder of a record. It belongs to another group: the survey could read this group's entries.
+ */
 function readSound(...args: Parameters<typeof readChanges>): void {
   try {
     readChanges(...args);
@@ -149,7 +151,7 @@ async function readMark(
   }
 }
 
-/** Fewer bytes only where the file ends. */
+/** Returns fewer bytes only at the end of the file. */
 async function readUpTo(file: string, offset: number, length: number): Promise<Buffer> {
   const handle = await open(file, 'r');
   try {

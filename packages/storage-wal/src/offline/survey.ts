@@ -18,15 +18,15 @@ import { SurveyedGroup } from './surveyed-group.js';
 
 export interface Surveyed {
   readonly groups: ReadonlyMap<GroupId, SurveyedGroup>;
-  /** What is wrong with the log, for people. */
+  /** Human-readable problems of the log. */
   readonly problems: readonly string[];
-  /** Writes that were acknowledged, and would be behind the last one that is there. */
+  /** The number of acknowledged writes that are missing from the end of the log. */
   readonly lostWrites: number;
 }
 
 /**
- * Reads a log as `replay` does, and goes on behind what is damaged. Changes nothing.
- * @param marked What the log must hold at least.
+ * Reads a log like `replay`, but continues past damage. Read-only.
+ * @param marked The last write that the log must contain.
  */
 export async function surveyLog(folder: SegmentFolder, marked: Acknowledged): Promise<Surveyed> {
   const survey = new Survey(folder, marked);
@@ -52,9 +52,9 @@ class Survey implements Surveyed {
   readonly #folder: SegmentFolder;
   readonly #marked: Acknowledged;
   #segment: number | undefined;
-  /** The last record that was found, whatever its body is like. */
+  /** The last valid header, even if its body is damaged. */
   #last: RecordHeader | undefined;
-  /** Of a write that is not whole yet. */
+  /** The changes of the current, still incomplete write. */
   #changes: PlacedChange[] = [];
 
   constructor(folder: SegmentFolder, marked: Acknowledged) {
@@ -85,7 +85,7 @@ class Survey implements Surveyed {
         const write = (this.#last?.write ?? 0) + (this.#last?.endsWrite === false ? 0 : 1);
         const end = isLast ? judgeTail({ bytes, seed, start, stop: at, write }, this.#marked.write) : 'damaged';
         const next = header === undefined ? findRecord(bytes, at + 1, seed) : at;
-        // In an older segment the one behind it tells whether something is missing at its end.
+        // For an older segment, the next segment reveals whether its end is missing.
         if (end !== 'damaged' || (next === bytes.length && !isLast)) {
           this.#endSegment(isLast);
           return;
@@ -111,7 +111,7 @@ class Survey implements Surveyed {
     }
   }
 
-  /** What a crash has torn was never acknowledged. */
+  /** Drops the changes of a torn last write, which was never acknowledged. */
   #endSegment(isLast: boolean): void {
     if (isLast) this.#changes = [];
     else this.#applyAll();
@@ -135,8 +135,8 @@ class Survey implements Surveyed {
   }
 
   /**
-   * Takes entries from a record whose body is damaged: of groups that are known, and if the damage lies in an entry, whose own
-   * checksum tells. Nothing else of it is to be trusted.
+   * Recovers the entries of known groups from a record with a damaged body, if an entry's own checksum locates the
+   * damage. Nothing else in the record is trusted.
    */
   #salvage(bytes: Buffer, place: Place, header: RecordHeader): void {
     const found: { readonly group: SurveyedGroup; readonly entries: EntryRun }[] = [];
@@ -184,7 +184,7 @@ class Survey implements Surveyed {
   }
 }
 
-/** Whether an entry, maybe a damaged one, is the one that its record says. */
+/** Whether a possibly damaged entry contains the index that its record assigns to it. */
 function carriesIndex({ index, bytes }: InspectedEntry): boolean {
   if (bytes.length < ENTRY_HEADER_BYTES) return false;
   return new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(12, true) === BigInt(index);

@@ -10,7 +10,7 @@ import type { EntryRun, GroupChange, LogBounds } from '../log/group-change.js';
 import { Terms } from '../log/terms.js';
 import { EntryPlaces } from './entry-places.js';
 
-/** What can be found of one group in a log that may be damaged: `GroupLog` for changes of which some are missing. */
+/** The recoverable state of one group in a possibly damaged log. Like `GroupLog`, but tolerates missing changes. */
 export class SurveyedGroup implements InspectedGroup {
   readonly group: GroupId;
   readonly places = new EntryPlaces();
@@ -18,7 +18,7 @@ export class SurveyedGroup implements InspectedGroup {
   snapshot: SnapshotRecord | undefined;
   firstIndex = 0;
   reach = 0;
-  /** What the last segment said of the terms, and up to which entry that holds. */
+  /** The terms from the latest segment head, and the last index for which they are valid. */
   readonly #terms = new Terms();
   #known = 0;
 
@@ -26,7 +26,7 @@ export class SurveyedGroup implements InspectedGroup {
     this.group = group;
   }
 
-  /** Makes a change that is sound. @throws {CorruptionError} on a snapshot record that cannot be read. */
+  /** Applies a change from a valid record. @throws {CorruptionError} if its snapshot record is unreadable. */
   apply({ snapshot, bounds, hardState, cut, entries, firstIndex }: GroupChange, place: Place): void {
     if (snapshot !== undefined) this.snapshot = decodeSnapshotRecord(snapshot);
     if (bounds !== undefined) this.#reset(bounds);
@@ -40,20 +40,20 @@ export class SurveyedGroup implements InspectedGroup {
     }
   }
 
-  /** Entries of a record, which may be damaged. */
+  /** Adds the entries of a record, which may be damaged. */
   hold({ firstIndex: first, lastIndex: last, isMoved }: EntryRun, place: Place): void {
     if (isMoved) {
       this.places.move(first, last, place);
       this.reach = Math.max(this.reach, last);
       return;
     }
-    // Where the truncation before them is lost, this is one.
+    // Truncate, in case the record of the truncation before these entries is lost.
     this.#cut(first - 1);
     this.places.append(first, last, place);
     this.reach = last;
   }
 
-  /** Whether an entry of this term is one that a truncation had removed, which cannot be read any more. */
+  /** Whether an entry with this index and term was removed by a truncation whose record is unreadable. */
   isRemoved(index: number, term: number): boolean {
     return index <= this.#known && this.#terms.at(index) !== term;
   }
@@ -64,7 +64,7 @@ export class SurveyedGroup implements InspectedGroup {
     this.reach = Math.min(this.reach, last);
   }
 
-  /** Where a segment begins, it says all that is known of the group but where its entries lie. */
+  /** Applies a segment head, which has the group's full state except for entry locations. */
   #reset({ firstIndex, lastIndex, terms }: LogBounds): void {
     this.places.cut(lastIndex);
     this.places.dropBefore(firstIndex);

@@ -4,7 +4,7 @@ import { Failure } from '../failure.js';
 import { closeStore, openStore, type OpenStore } from '../open-store.js';
 import { DEFAULT_SEGMENT_BYTES } from '../options.js';
 
-/** Opens a store, has `use` change it, and closes it. @throws also where only the work in its background has failed. */
+/** Opens a store, runs `use`, and closes the store. @throws even if only background work failed. */
 export async function withStore(
   directory: string,
   { create, origin }: { readonly create: boolean; readonly origin?: StoreOrigin },

@@ -2,12 +2,12 @@ import type { TargetName } from '../options.js';
 
 export interface ClusterNode {
   readonly id: string;
-  /** Where clients reach it. */
+  /** The address for clients. */
   readonly address: string;
   readonly pid: number;
 }
 
-/** What one node says of the cluster; undefined leader: it knows none. */
+/** One node's view of the cluster. `leader` is undefined if the node knows none. */
 export interface NodeView {
   readonly leader: string | undefined;
   readonly term: number;
@@ -17,20 +17,20 @@ export interface NodeView {
 export interface Cluster {
   readonly target: TargetName;
   readonly nodes: readonly ClusterNode[];
-  /** One view per node, in the order of `nodes`; undefined where a node does not answer. */
+  /** One view per node, in the order of `nodes`. Undefined for a node that does not respond. */
   views(): Promise<readonly (NodeView | undefined)[]>;
-  /** Ends one node, and waits until it is gone. Its data stays. */
+  /** Stops one node and waits for its exit. Keeps its data. */
   end(id: string, signal: 'SIGTERM' | 'SIGKILL'): Promise<void>;
-  /** Starts a node again that was ended; it keeps its id, address and data, and has another process. */
+  /** Restarts a stopped node in a new process, with the same id, address and data. */
   restart(id: string): Promise<void>;
-  /** Ends the servers, and removes their data. @throws where one of them had ended by itself. */
+  /** Stops the servers and removes their data. @throws if one of them had exited unexpectedly. */
   stop(): Promise<void>;
 }
 
 const LEADER_TIMEOUT_MS = 30_000;
 const POLL_MS = 50;
 
-/** The leader that all nodes agree on, as soon as they do. */
+/** Waits until all nodes agree on a leader, and returns it. */
 export async function agreedLeader(cluster: Cluster): Promise<ClusterNode> {
   const until = performance.now() + LEADER_TIMEOUT_MS;
   for (;;) {

@@ -2,7 +2,7 @@ import type { TargetName } from '../options.js';
 import type { Cluster, ClusterNode, NodeView } from './cluster.js';
 import type { Servers } from './servers.js';
 
-/** What clusters of all targets have in common: their processes, and a connection to each node to ask it by. */
+/** Base class for the clusters of all targets: the server processes, and a status connection to each. */
 export abstract class ServerCluster<C extends { close(): Promise<void> }> implements Cluster {
   abstract readonly target: TargetName;
   readonly #servers: Servers;
@@ -20,7 +20,7 @@ export abstract class ServerCluster<C extends { close(): Promise<void> }> implem
 
   protected abstract connect(address: string): Promise<C>;
 
-  /** The answers in the order of `nodes`; undefined where a node gives none. */
+  /** The responses, in the order of `nodes`. Undefined for a node that does not respond. */
   protected askAll<T>(ask: (connection: C) => Promise<T>): Promise<(T | undefined)[]> {
     this.#servers.check();
     return Promise.all(this.nodes.map((node) => this.#ask(node, ask)));
@@ -35,7 +35,7 @@ export abstract class ServerCluster<C extends { close(): Promise<void> }> implem
       }
       return await ask(connection);
     } catch {
-      // Not up yet, or gone: the next look opens a new connection.
+      // The node is not up yet, or has stopped. The next poll reconnects.
       const connection = this.#connections.get(node);
       this.#connections.delete(node);
       await connection?.close();

@@ -6,13 +6,13 @@ export interface ServersOptions {
   readonly members: readonly { readonly id: string; readonly address: string }[];
   /** Starts the process of a node, for the first time or again. */
   readonly launch: (id: string) => Promise<ServerProcess>;
-  /** How they are asked to end. */
+  /** The signal that stops the servers. */
   readonly signal: 'SIGTERM' | 'SIGKILL';
   /** Called when all have ended. */
   readonly onStopped: () => void;
 }
 
-/** The processes of a cluster. A node keeps its address and its data, whatever process it has. */
+/** The processes of a cluster. A node keeps its address and data across restarts. */
 export class Servers {
   readonly nodes: readonly ClusterNode[];
   readonly #options: ServersOptions;
@@ -41,12 +41,12 @@ export class Servers {
     return servers;
   }
 
-  /** @throws where one has ended though nobody asked it to. */
+  /** @throws if a process has exited unexpectedly. */
   check(): void {
     for (const process of this.#processes.values()) process.check();
   }
 
-  /** Ends one node, and waits until it is gone. */
+  /** Stops one node and waits for its exit. */
   async end(id: string, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     await this.#processes.get(id)?.stop(signal);
   }

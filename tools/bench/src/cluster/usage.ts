@@ -8,10 +8,10 @@ export interface ProcessUsage {
   readonly rss: number;
 }
 
-/** Of /proc: fixed by the kernel's interface to user space on every architecture that Node runs on. */
+/** The tick rate of /proc (`USER_HZ`). It is the same on every architecture that Node runs on. */
 export const TICKS_PER_SECOND = 100;
 
-/** Undefined where the system has no /proc. */
+/** Undefined if the system has no /proc, or the process has exited. */
 export function processUsage(pid: number): ProcessUsage | undefined {
   try {
     return {
@@ -25,7 +25,7 @@ export function processUsage(pid: number): ProcessUsage | undefined {
   }
 }
 
-/** Ticks of user and system time in /proc/PID/stat. The name in parentheses may hold anything, also spaces and parentheses. */
+/** Ticks of user and system time in /proc/PID/stat. The process name may itself contain spaces and parentheses. */
 export function parseStat(text: string): number {
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return Number(fields[11]) + Number(fields[12]);
@@ -37,7 +37,7 @@ export function parseRss(text: string): number {
   return match === null ? 0 : Number(match[1]) * 1024;
 }
 
-/** Seconds of CPU that were not idle on this machine so far, over all of its CPUs; undefined where the system has no /proc. */
+/** Total busy seconds of all CPUs of this machine. Undefined outside Linux. */
 export function machineBusy(): number | undefined {
   if (process.platform !== 'linux') return undefined;
   return parseBusy(readFileSync('/proc/stat', 'utf8')) / TICKS_PER_SECOND;

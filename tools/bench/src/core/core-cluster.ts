@@ -7,7 +7,9 @@ import { emptyApp } from './empty-app.js';
 const IDS = ['n1', 'n2', 'n3'];
 const POLL_MS = 10;
 
-/** Three nodes in this process, over memory: what the protocol costs, all three nodes and the copying network together. */
+/**
+ * Three in-memory nodes in this process. Measures the protocol's cost: all three nodes, plus the network's copying.
+ */
 export class CoreCluster implements BenchClient {
   readonly #hosts: readonly RaftHost[];
   readonly #leader: RaftGroup;
@@ -30,7 +32,7 @@ export class CoreCluster implements BenchClient {
           groups: { [DEFAULT_GROUP]: { app: { ...emptyApp, snapshot: () => ({ read: () => [] }) } } },
           transport: network.transport(address),
           storage: new MemoryStorage(),
-          // Without them the logs grow by gigabytes, and the time goes into getting memory from the system.
+          // Without snapshots, the logs grow by gigabytes and memory allocation dominates the time.
           snapshots: new MemorySnapshots(),
         }),
       ),

@@ -8,7 +8,7 @@ const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
 const STATUS = '/etcdserverpb.Maintenance/Status';
 
-/** Calls over several connections to one member, in turn. */
+/** Sends calls to one member, round-robin over several connections. */
 export class EtcdClient implements BenchClient {
   readonly #connections: readonly GrpcConnection[];
   #next = 0;

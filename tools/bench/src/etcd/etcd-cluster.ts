@@ -9,7 +9,7 @@ import { EtcdClient } from './etcd-client.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
-/** The first line of `etcd --version`; undefined where etcd is not installed. */
+/** The first line of `etcd --version`, or undefined if etcd is not installed. */
 export function etcdVersion(): string | undefined {
   const { status, stdout } = spawnSync('etcd', ['--version'], { encoding: 'utf8' });
   return status === 0 ? stdout.split('\n')[0] : undefined;
@@ -35,7 +35,7 @@ export async function startEtcd(data: string | undefined): Promise<Cluster> {
       ['--listen-peer-urls', peer],
       ['--initial-advertise-peer-urls', peer],
       ['--initial-cluster', initial],
-      // Of no effect where there is data.
+      // Ignored if the member has data.
       ['--initial-cluster-state', 'new'],
     ].flat();
     return ServerProcess.start(`etcd ${id}`, 'etcd', args, path.join(folder.path, `${id}.log`));
@@ -43,14 +43,14 @@ export async function startEtcd(data: string | undefined): Promise<Cluster> {
   const servers = await Servers.start({
     members: members.map(({ id, client }) => ({ id, address: client })),
     launch,
-    // Asked to end, its leader would look for a successor, for seconds, among members that end as well.
+    // On SIGTERM, the leader would spend seconds transferring leadership to members that are also stopping.
     signal: 'SIGKILL',
     onStopped: () => folder.remove(),
   });
   return new EtcdCluster(servers, 'etcd');
 }
 
-/** Three nodes that speak etcd's API, whatever they are. */
+/** Three nodes of any server that implements etcd's API. */
 export class EtcdCluster extends ServerCluster<EtcdClient> {
   readonly target: TargetName;
   readonly #ids = new Map<bigint, string>();

@@ -26,19 +26,19 @@ interface Call {
   readonly resolve: (message: Uint8Array) => void;
   readonly reject: (error: Error) => void;
   readonly received: Buffer[];
-  /** Bytes that the server lets this call still send. */
+  /** The stream's remaining send window, in bytes. */
   window: number;
-  /** What is still to be sent, from `sent` on. */
+  /** The request body, of which `sent` bytes have been sent. */
   readonly body: Buffer;
   sent: number;
 }
 
 /**
- * One HTTP/2 connection that carries unary gRPC calls, any number at a time, and writes what one turn of the event loop
- * produces at its end. node:http2 costs about ten times the CPU, which on a small machine would be the server's.
+ * One HTTP/2 connection for any number of concurrent unary gRPC calls. Batches its writes per event loop iteration.
+ * node:http2 needs about ten times the CPU, which a small machine would take from the server.
  *
- * It does not decode header blocks: a gRPC server sends a message with an answer of status "OK" only, so an answer that
- * ends without one is a failure.
+ * Header blocks are not decoded. A gRPC server sends a message only with status OK, so a response without one is a
+ * failure.
  */
 export class GrpcConnection {
   readonly #socket: Socket;
@@ -107,7 +107,7 @@ export class GrpcConnection {
     this.#out.push(bytes);
   }
 
-  /** @throws {Error} where the server refuses the call, or the connection breaks. */
+  /** @throws {Error} if the server refuses the call, or the connection breaks. */
   unary(path: string, message: MessageWriter): Promise<Uint8Array> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
@@ -121,7 +121,7 @@ export class GrpcConnection {
     });
   }
 
-  /** Sends what the windows allow; false where there is more. */
+  /** Sends as much as the windows allow. Returns false if data remains. */
   #send(call: Call): boolean {
     const { body } = call;
     while (call.sent < body.length) {
@@ -203,7 +203,7 @@ export class GrpcConnection {
     const all = received.length === 1 ? (received[0] as Buffer) : Buffer.concat(received);
     if (all.length < GRPC_PREFIX_BYTES) call.reject(new Error('the server has refused the call'));
     else if (all[0] !== 0 || all.readUInt32BE(1) !== all.length - GRPC_PREFIX_BYTES) {
-      call.reject(new Error('an answer is not one uncompressed message'));
+      call.reject(new Error('a response is not one uncompressed message'));
     } else call.resolve(all.subarray(GRPC_PREFIX_BYTES));
   }
 

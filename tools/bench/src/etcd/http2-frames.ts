@@ -1,4 +1,4 @@
-/** HTTP/2 frames (RFC 9113), as far as a client needs them that only makes unary gRPC calls. */
+/** The HTTP/2 frames (RFC 9113) that a client needs for unary gRPC calls. */
 export const FrameType = {
   Data: 0,
   Headers: 1,
@@ -14,7 +14,7 @@ export const Flag = { EndStream: 1, Ack: 1, EndHeaders: 4, Padded: 8 } as const;
 export const Setting = { HeaderTableSize: 1, EnablePush: 2, InitialWindowSize: 4, MaxFrameSize: 5 } as const;
 
 export const FRAME_HEADER_BYTES = 9;
-/** Of a connection and of each stream, until a setting or an update says otherwise. */
+/** The initial flow-control window of a connection and of each stream. */
 export const DEFAULT_WINDOW = 65_535;
 /** Largest frame that either side sends before the other allows more. */
 export const DEFAULT_FRAME_BYTES = 16_384;
@@ -25,7 +25,7 @@ export interface Frame {
   readonly type: number;
   readonly flags: number;
   readonly stream: number;
-  /** A view of what was received: copy what is kept. */
+  /** A view of the received chunk. Copy it to keep it. */
   readonly payload: Buffer;
 }
 
@@ -65,11 +65,11 @@ export function windowUpdateFrame(stream: number, increment: number): Buffer {
   return frame(FrameType.WindowUpdate, 0, stream, payload);
 }
 
-/** Cuts what a socket delivers into frames. */
+/** Splits a socket's data into frames. */
 export class FrameParser {
   #rest: Buffer | undefined;
 
-  /** @throws {Error} where a frame is larger than we allowed. */
+  /** @throws {Error} if a frame exceeds the maximum size. */
   push(chunk: Buffer, onFrame: (frame: Frame) => void): void {
     const bytes = this.#rest === undefined ? chunk : Buffer.concat([this.#rest, chunk]);
     let at = 0;

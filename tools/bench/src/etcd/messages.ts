@@ -1,6 +1,6 @@
 import { MessageReader, MessageWriter } from './protobuf.js';
 
-/** etcd's v3 API (etcdserverpb), as far as the benchmark speaks it. */
+/** The subset of etcd's v3 API (etcdserverpb) that the benchmark uses. */
 
 export function putRequest(key: Uint8Array, value: Uint8Array): MessageWriter {
   return new MessageWriter().bytes(1, key).bytes(2, value);
@@ -11,7 +11,7 @@ export function rangeRequest(key: Uint8Array, serializable: boolean): MessageWri
   return serializable ? message.uint(7, 1) : message;
 }
 
-/** The value of the first key in a RangeResponse; undefined where it has none. */
+/** The value of the first key in a RangeResponse, or undefined if it has no key. */
 export function firstValue(bytes: Uint8Array): Uint8Array | undefined {
   const response = new MessageReader(bytes);
   while (response.next()) {

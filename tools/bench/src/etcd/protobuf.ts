@@ -40,7 +40,7 @@ export class MessageWriter {
     return this.#parts.length + this.#size;
   }
 
-  /** Writes the message to `target` from `offset` on, where there is room for `length` bytes. */
+  /** Writes the message to `target`, which must have space for `length` bytes at `offset`. */
   writeTo(target: Uint8Array, offset: number): void {
     let part = 0;
     for (const { at, bytes } of this.#blobs) {
@@ -52,11 +52,11 @@ export class MessageWriter {
   }
 }
 
-/** @throws {Error} where the bytes are no message. */
+/** @throws {Error} if the message is malformed. */
 export class MessageReader {
   readonly #bytes: Uint8Array;
   #at = 0;
-  /** Of the field that `next` has found. */
+  /** The number of the current field. */
   field = 0;
   #type = 0;
 

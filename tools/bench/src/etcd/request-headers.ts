@@ -7,7 +7,7 @@ const SCHEME_HTTP = 0x86;
 const NAME_AUTHORITY = 1;
 const NAME_PATH = 4;
 const NAME_CONTENT_TYPE = 31;
-/** Of the dynamic table, newest first. */
+/** The index of the newest entry in the dynamic table. */
 const NEWEST = 62;
 
 export class RequestHeaders {
@@ -19,7 +19,7 @@ export class RequestHeaders {
     this.#authority = authority;
   }
 
-  /** Has to be sent, and in the order of calls: the other side's table follows it. */
+  /** Every block must be sent, in call order, to keep the server's dynamic table in sync. */
   block(path: string): Buffer {
     if (this.#first) {
       this.#first = false;
@@ -42,7 +42,7 @@ export class RequestHeaders {
   }
 }
 
-/** A literal that is not entered into the table, behind the two fixed pseudo-headers. */
+/** The two fixed pseudo-headers, then the path as a literal without indexing. */
 function pathOf(path: string): Buffer {
   return Buffer.concat([Buffer.from([POST, SCHEME_HTTP, NAME_PATH]), text(path)]);
 }

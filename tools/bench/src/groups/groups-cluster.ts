@@ -7,15 +7,15 @@ import type { Answer, LoadJob, Look, Question, Written } from './messages.js';
 
 const NODE = fileURLToPath(new URL('node.js', import.meta.url));
 const IDS = ['n1', 'n2', 'n3'];
-/** Between two looks at a node, which goes through all groups for it: with thousands of them, less often. */
+/** Milliseconds between status polls: a minimum, and per group, because a poll visits every group. */
 const LOOK_EVERY = { least: 100, group: 0.025 };
-/** The longest that the groups may take, in milliseconds: for a start, and for each of them. */
+/** Milliseconds to wait until all groups serve: a minimum, and per group. */
 const BOUND = { least: 300_000, group: 10 };
 
 class GroupsNode {
   readonly id: string;
   readonly #child: ChildProcess;
-  /** Answers come in the order of the questions. */
+  /** Responses arrive in request order. */
   readonly #asked: { resolve: (answer: Answer) => void; reject: (error: Error) => void }[] = [];
   readonly ended: Promise<void>;
 
@@ -46,11 +46,11 @@ class GroupsNode {
 
   async look(collect = false): Promise<Look> {
     const { look } = await this.ask({ type: 'look', collect });
-    if (look === undefined) throw new Error(`${this.id} says nothing of itself`);
+    if (look === undefined) throw new Error(`${this.id} returned no status`);
     return look;
   }
 
-  /** Seconds of processor time so far; 0 if the system does not tell. */
+  /** CPU seconds so far, or 0 if unavailable. */
   get cpu(): number {
     return processUsage(this.#child.pid ?? 0)?.cpu ?? 0;
   }
@@ -125,7 +125,7 @@ export class GroupsCluster {
     };
   }
 
-  /** Ends the node as a crash does. */
+  /** Crashes the node. */
   async kill(node: GroupsNode): Promise<void> {
     this.nodes = this.nodes.filter((each) => each !== node);
     await node.end('SIGKILL');

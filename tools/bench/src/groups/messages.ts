@@ -11,14 +11,14 @@ export interface NodeJob {
 export interface LoadJob {
   /** Groups that are written to, of all nodes together; each node writes to those of them that it leads. */
   readonly groups: number;
-  /** Open calls at any time, for each of them. */
+  /** Concurrent calls per group. */
   readonly open: number;
   readonly valueBytes: number;
   /** Milliseconds. */
   readonly duration: number;
 }
 
-/** What the benchmark asks of a node. Each question has one answer. */
+/** A request from the benchmark to a node. Each request gets one response. */
 export type Question =
   | { readonly type: 'start'; readonly job: NodeJob }
   | { readonly type: 'look'; readonly collect: boolean }
