@@ -1,12 +1,12 @@
-/** Something that happens at a moment of simulated time. */
+/** A callback scheduled at a simulated time. */
 export interface SimEvent {
   at: number;
   order: number;
-  /** Cleared by whoever cancels the event; it is then skipped. */
+  /** Set to undefined to cancel the event. */
   run: (() => void) | undefined;
 }
 
-/** A binary heap of events by time; those of the same moment in the order of their making. */
+/** A binary heap of events, ordered by time and then by insertion. */
 export class EventQueue {
   readonly #heap: SimEvent[] = [];
   #order = 0;
@@ -31,7 +31,7 @@ export class EventQueue {
     return event;
   }
 
-  /** The moment of the next event that is not cancelled; `Infinity` where there is none. */
+  /** The time of the next event that is not cancelled, or `Infinity` if there is none. */
   get next(): number {
     for (;;) {
       const top = this.#heap[0];
@@ -41,7 +41,7 @@ export class EventQueue {
     }
   }
 
-  /** Takes the event that `next` told of. */
+  /** Removes and returns the next event that is not cancelled. */
   take(): SimEvent | undefined {
     return this.next === Infinity ? undefined : this.#remove();
   }

@@ -2,7 +2,7 @@ import { EventQueue, type SimEvent } from './event-queue.js';
 import { SimRandom } from './random.js';
 import { Trace } from './trace.js';
 
-/** A broken invariant, or a promise not kept: the reason why a run has failed. */
+/** The broken invariant or guarantee that failed a run. */
 export interface Violation {
   readonly rule: string;
   readonly what: string;
@@ -10,43 +10,43 @@ export interface Violation {
   readonly at: number;
 }
 
-/** Somebody who has a turn of its event loop to end. */
+/** A process with deferred callbacks to run at the end of its event loop turn. */
 export interface Turn {
   runTurn(): void;
 }
 
-/** Somebody who is looked at after each step that touched it. */
+/** An object that is checked after each step that touched it. */
 export interface Inspectable {
   inspect(): void;
 }
 
-/** After so many events the real event loop gets its turn: for progress lines, signals and the timeouts of tests. */
+/** Steps between yields to the real event loop, which runs progress output, signal handlers and test timeouts. */
 const BREATHE = 20_000;
 
 const READY = Promise.resolve();
 
-/** Not imported, so that what else this package has can be bundled for browsers; the simulator itself needs Node. */
+/** Not imported, so that the rest of this package can be bundled for browsers. The simulator itself needs Node. */
 const { process: node } = globalThis as { readonly process?: { readonly nextTick: (run: () => void) => void } };
 
-/** Runs it once no microtask is left. */
+/** Calls `run` once the microtask queue is empty. */
 function whenQuiet(run: () => void): void {
   if (node === undefined) throw new Error('the simulator runs in Node only');
   node.nextTick(run);
 }
 
 /**
- * Simulated time: one event after another, each with all microtasks that it caused, nothing in parallel. What a host does
- * at the end of a turn happens after everything that was ready at the same moment.
+ * The discrete-event scheduler. It runs one event at a time, together with all microtasks that the event causes. A
+ * host's end-of-turn callbacks run after all events of the same simulated time.
  *
- * Each step is a microtask itself. One that ran code of a host asks for a tick of Node, which comes when no microtask is left,
- * however long their chains are; one that did not is followed by the next step at once.
+ * Each step runs in a microtask. After a step that ran host code, the kernel waits for `process.nextTick`, which fires
+ * when no microtask is left, however long the promise chains are. Other steps are followed by the next one at once.
  */
 export class Kernel {
   readonly random: SimRandom;
   readonly trace: Trace;
   readonly queue = new EventQueue();
   readonly #turns: Turn[] = [];
-  /** Each once; seldom more than one. */
+  /** Has no duplicates, and seldom more than one element. */
   readonly #touched: Inspectable[] = [];
   readonly #violations: Violation[] = [];
   #now = 0;
@@ -79,7 +79,7 @@ export class Kernel {
     this.trace.tell(this.#now, '!!', `${rule}: ${what}`);
   }
 
-  /** Does something after `delay` milliseconds, and waits for the microtasks of it. */
+  /** Schedules `run` after `delay` milliseconds. The next step waits for its microtasks. */
   after(delay: number, run: () => void): SimEvent {
     return this.queue.add(this.#now + Math.max(0, delay), () => {
       this.stir();
@@ -87,7 +87,10 @@ export class Kernel {
     });
   }
 
-  /** As `after`, where nothing settles a promise or runs a host's code but through the input of its process, `stir` or `touch`. */
+  /**
+   * Like `after`, but does not wait for microtasks. `run` may settle promises or run host code only through a
+   * process's `input`, or with `stir` or `touch`.
+   */
   quietly(delay: number, run: () => void): SimEvent {
     return this.queue.add(this.#now + Math.max(0, delay), run);
   }
@@ -96,7 +99,7 @@ export class Kernel {
     this.#turns.push(owner);
   }
 
-  /** This step causes microtasks, which are waited for. */
+  /** Makes the kernel wait for the microtasks of the current step. */
   stir(): void {
     this.#stirred = true;
   }
@@ -107,8 +110,8 @@ export class Kernel {
   }
 
   /**
-   * Goes on until `done` is true after some step, until `limit` (simulated milliseconds), or until a rule is broken. Returns
-   * whether `done` came true.
+   * Runs until `done` is true after a step, the simulated time reaches `limit` milliseconds, or a rule is violated.
+   * Returns whether `done` became true.
    */
   run(done: () => boolean, limit: number): Promise<boolean> {
     return new Promise((resolve, reject) => {
@@ -123,7 +126,8 @@ export class Kernel {
           reject(error instanceof Error ? error : new Error(String(error)));
         }
       };
-      // A tick comes before the microtasks that it causes: the next step is one of them, so that another tick comes after its own.
+      // Ticks run before microtasks. Running the step in a microtask makes the next tick wait for the step's own
+      // microtasks.
       const tick = (): void => {
         void READY.then(goOn);
       };
@@ -131,7 +135,9 @@ export class Kernel {
     });
   }
 
-  /** Goes on to the end of a step whose microtasks are to be waited for; or to the end of it all, and returns it. */
+  /**
+   * Runs steps until one has microtasks to wait for, and returns undefined. Returns the result if the run ends first.
+   */
   #advance(done: () => boolean, limit: number): boolean | undefined {
     while (this.#violations.length === 0) {
       if (done()) return true;
@@ -147,7 +153,7 @@ export class Kernel {
     return false;
   }
 
-  /** What escapes from a host would end its process: no fault may do that. */
+  /** Runs one step. An uncaught error would crash a real host, so it is a violation under any fault. */
   #act(turn: Turn | undefined, next: number): void {
     this.#stirred = false;
     try {
@@ -162,7 +168,7 @@ export class Kernel {
     }
   }
 
-  /** An error that nobody caught. */
+  /** Reports an uncaught error as a violation. */
   escaped(error: unknown): void {
     this.violate('escaped error', error instanceof Error ? (error.stack ?? error.message) : String(error));
   }

@@ -7,9 +7,9 @@ import { QUICK_DISK } from './sim-disk.js';
 import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
 import { QUIET_NETWORK } from './network-settings.js';
 
-/** Election timeouts after which a healed cluster must be whole again. */
+/** Election timeouts within which a healed cluster must recover. */
 const PATIENCE = 30;
-/** And so many milliseconds for each entry that a node may have to catch up with, one message at a time. */
+/** Additional milliseconds for each entry that a node may have to catch up on, one message at a time. */
 const PER_ENTRY = 8;
 /** Enough for the largest state of a scenario. */
 const STATE_CHECK_WRITES = 4;
@@ -17,8 +17,8 @@ const STATE_CHECK_WRITES = 4;
 const RETRY = 20;
 
 /**
- * Raft's promise once the faults are over: within a bound there is one leader for each group, it serves a fresh write and a linearizable
- * read, every member has the same log and state, and nobody waits for an answer any more.
+ * Checks liveness after the faults have ended. Within a bound, each group has one leader and serves a new write and a
+ * linearizable read, all members have the same log and state, and all calls settle.
  */
 export async function checkLiveness(cluster: SimCluster, isComplete: () => boolean = () => true): Promise<void> {
   cluster.network.settings = { ...QUIET_NETWORK, delayMax: 1, dialMax: 10 };
@@ -45,8 +45,8 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
   const whole = (): boolean => isComplete() && cluster.ledgers.every((_, group) => isWhole(cluster, group));
   if (!(await cluster.kernel.run(whole, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
   const repaired = (): boolean => cluster.ledgers.every((_, group) => isRepairedOrDisputed(cluster, group));
-  // Writes pay for the digest of a large state, so a group that has had few of them gets some more.
-  // Writes within one interval share a check.
+  // The work budget for digesting a large state comes from writes, so a group with few writes gets more. Writes within
+  // one interval share a check.
   const pause = cluster.consensus.electionTimeoutMin / 2 + (cluster.consensus.checkInterval ?? 0);
   for (let writes = 0; writes < STATE_CHECK_WRITES && !repaired(); writes++) {
     if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + Math.max(pause, patience / 20)))) break;
@@ -139,7 +139,7 @@ function lastIndex(disk: SimCluster['nodes'][number]['disk'], group: string): nu
   return disk.group(groupId(group))?.lastIndex ?? 0;
 }
 
-/** Asks whoever leads until a write and then a read are answered. */
+/** Retries at the current leader until a write and then a read succeed. */
 async function serve(cluster: SimCluster, group: number, deadline: number): Promise<boolean> {
   const key = 200;
   const write = (leader: SimNode, done: (end: CallEnd) => void) =>
@@ -157,14 +157,16 @@ async function serve(cluster: SimCluster, group: number, deadline: number): Prom
           ends.push(answer);
         }) !== undefined;
       if (asked) await cluster.kernel.run(() => ends.length > before, deadline);
-      // Nobody leads, or who leads does not know better yet.
+      // There is no leader, or only a stale one.
       if (ends.at(-1)?.type !== 'ok') await cluster.kernel.run(() => false, Math.min(deadline, cluster.now + RETRY));
     }
   }
   return true;
 }
 
-/** Asked after every step: it looks first at what is mostly not so. */
+/**
+ * Whether all members match the sole leader. Runs after every step, so the conditions that usually fail come first.
+ */
 function isWhole(cluster: SimCluster, group: number): boolean {
   let leader: SimNode | undefined;
   for (const node of cluster.nodes) {
@@ -203,7 +205,7 @@ function isRepairedOrDisputed(cluster: SimCluster, group: number): boolean {
   return nodes.some((node) => node.group(group)?.status().divergence !== undefined);
 }
 
-/** Rule 15: all that have applied the same know the same of sessions, and keep the same responses. */
+/** Rule 15: replicas at the same applied index have the same sessions and cached responses. */
 function checkSessions(cluster: SimCluster, group: number): void {
   let first: { readonly node: SimNode; readonly index: number; readonly digest: number } | undefined;
   for (const node of cluster.nodes) {

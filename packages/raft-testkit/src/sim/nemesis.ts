@@ -6,9 +6,8 @@ import type { SimNode } from './sim-node.js';
 import { Happening } from './trace.js';
 
 /**
- * Does harm: at random moments, and, where it does most harm, when a node stands for election or wins one, or has just
- * appended a configuration. Each fault ends
- * by itself after a while; all end with `stop`.
+ * Injects faults at random times and at critical moments: when a node campaigns, wins an election or appends a
+ * configuration. Each fault ends by itself after a while. `stop` ends them all.
  */
 export class Nemesis {
   readonly #cluster: SimCluster;
@@ -34,7 +33,7 @@ export class Nemesis {
     };
   }
 
-  /** Ends all harm: links heal, disks work, clocks run true, and whoever is down or has stopped starts again. */
+  /** Ends all faults: heals links and disks, resets clock rates, and restarts nodes that are down or have failed. */
   stop(): void {
     this.#stopped = true;
     const { nodes, network } = this.#cluster;
@@ -58,19 +57,19 @@ export class Nemesis {
     });
   }
 
-  /** A time that an election timeout is small or large against. */
+  /** Draws a fault duration, from well below to well above an election timeout. */
   #while(): number {
     return this.#cluster.consensus.electionTimeoutMax * this.#random.pick([0.1, 0.5, 1.5, 4]);
   }
 
-  /** Calls back later, unless all harm has ended by then. */
+  /** Calls `run` after `delay`, unless the nemesis has stopped by then. */
   #later(delay: number, run: () => void): void {
     this.#cluster.kernel.after(delay, () => {
       if (!this.#stopped) run();
     });
   }
 
-  /** Leaders make the better victims. */
+  /** Picks a node, with a bias towards leaders. */
   #victim(): SimNode {
     const group = this.#random.int(this.#cluster.ledgers.length);
     const leader = this.#random.chance(0.5) ? this.#cluster.leader(group) : undefined;
@@ -125,7 +124,7 @@ export class Nemesis {
     });
   }
 
-  /** Alone, while the others of its host go on. */
+  /** Restarts one group while the other groups of its host keep running. */
   restartGroup(node: SimNode): void {
     node.restartGroup(this.#random.int(this.#cluster.ledgers.length));
   }
@@ -135,7 +134,7 @@ export class Nemesis {
     if (this.#cluster.ledger(group).corrupted.size === 0) node.corrupt(group);
   }
 
-  /** Before, between or after the parts of one of its next writes. */
+  /** Crashes the node before, during or after one of its next writes. */
   crashAtWrite(node: SimNode): void {
     const point = this.#random.pick<CrashPoint>(['before', 'hardState', 'after']);
     this.#tell(node, `will crash ${point} one of its next writes`);
@@ -154,7 +153,7 @@ export class Nemesis {
     node.process?.block(time);
   }
 
-  /** As if the machine of all hosts stood still. Connections stay. */
+  /** Pauses all hosts, as if they shared a frozen machine. Connections stay open. */
   pauseAll(): void {
     const time = this.#while();
     for (const node of this.#cluster.nodes) {
@@ -178,7 +177,10 @@ export class Nemesis {
     this.#healLater(links);
   }
 
-  /** Sometimes its connections break at once, so that the others elect while it still believes itself the leader. */
+  /**
+   * Isolates the node. Sometimes its connections reset at once, so that the others hold an election while it still
+   * acts as leader.
+   */
   cutNode(node: SimNode): void {
     this.#tell(node, 'is cut off');
     this.#cut(this.#others(node).flatMap((other) => [[node.index, other] as const, [other, node.index] as const]));
@@ -204,7 +206,7 @@ export class Nemesis {
     this.#cut(some.map((other) => (out ? ([node.index, other] as const) : ([other, node.index] as const))));
   }
 
-  /** Two sides, and sometimes one node between them that hears both. */
+  /** Splits the cluster in two, sometimes with one bridge node that reaches both sides. */
   split(node: SimNode): void {
     const others = this.#random.shuffled(this.#others(node));
     const size = this.#random.int(others.length + 1);
@@ -236,7 +238,7 @@ export class Nemesis {
     });
   }
 
-  /** The write fails, every group on the node stops, and somebody restarts it later. */
+  /** Fails a write, which stops every group on the node. The node is restarted later. */
   fail(node: SimNode): void {
     this.#tell(node, 'has a disk that fails');
     node.disk.failWrite(1 + this.#random.int(3), this.#random.pick(['before', 'after']));
@@ -245,7 +247,7 @@ export class Nemesis {
     });
   }
 
-  /** Nothing of its snapshots can be read or written for a while. */
+  /** Makes the node's snapshot store unavailable for a while. */
   place(node: SimNode): void {
     this.#tell(node, 'cannot reach its snapshots');
     node.snapshots.away = true;

@@ -1,27 +1,27 @@
 /** How a simulated network behaves. Times are simulated milliseconds, probabilities are in [0, 1]. */
 export interface NetworkSettings {
-  /** One way, drawn for each message. */
+  /** One-way delay, drawn for each message. */
   readonly delayMin: number;
   readonly delayMax: number;
-  /** Some messages take up to so much instead. */
+  /** The probability of an additional delay of up to `tailMax`. */
   readonly tailChance: number;
   readonly tailMax: number;
-  /** Messages that are lost although their connection lives on: a full queue somewhere. */
+  /** The probability that a message is lost on a live connection, as by a full queue. */
   readonly loss: number;
   /** The share of host beats that are lost, of those that name a group as awake. Absent: 0. */
   readonly beatLoss?: number;
   /**
-   * Beyond what the port allows: messages of a class overtake each other, and arrive twice. Raft bears it, so the driver
-   * had better.
+   * The probabilities of reordering within a class, and of duplication. The transport contract allows neither, but
+   * Raft tolerates both, so the driver should too.
    */
   readonly disorder: number;
   readonly duplication: number;
-  /** From the wish to the connection, when nothing is in the way; and between failed dials. */
+  /** The duration of a dial, and the interval between failed dials. */
   readonly dialMin: number;
   readonly dialMax: number;
-  /** A broken connection is noticed by each end in its own time. */
+  /** The longest time that each end takes to notice a broken connection. */
   readonly noticeMax: number;
-  /** A connection on which nothing comes through is given up after so long. */
+  /** The idle timeout of a connection on a cut link. */
   readonly silence: number;
 }
 

@@ -1,14 +1,14 @@
 import type { Kernel } from './kernel.js';
 
 export interface ProcessSettings {
-  /** Each turn of the event loop keeps it busy for a time between the two (milliseconds): what arrives meanwhile waits. */
+  /** The range of milliseconds for which each turn blocks the event loop. Inputs wait meanwhile. */
   readonly turnMin: number;
   readonly turnMax: number;
 }
 
 /**
- * One life of a host's process: its event loop, with what waits for it. A process that is paused, or busy, takes nothing;
- * when it looks again, it sees due timers first and then what has arrived, as an event loop does.
+ * One incarnation of a host's process: its event loop and pending inputs. A paused or busy process handles nothing.
+ * When it resumes, it runs due timers before other inputs, as a real event loop does.
  */
 export class SimProcess {
   readonly kernel: Kernel;
@@ -36,12 +36,12 @@ export class SimProcess {
     return this.kernel.now < this.#blockedUntil;
   }
 
-  /** When its event loop has last come to the end of a turn, and so has sent what was due. */
+  /** When the event loop last finished a turn, and so sent its queued messages. */
   get lastTurnAt(): number {
     return this.#lastTurnAt;
   }
 
-  /** Something arrives: a message, a completed write, a client's call. */
+  /** Delivers an input: a message, a completed write or a client call. */
   input(run: () => void): void {
     if (!this.#alive) return;
     if (this.blocked) {
@@ -59,7 +59,7 @@ export class SimProcess {
     else this.input(run);
   }
 
-  /** At the end of this turn of the event loop. */
+  /** Calls `run` at the end of this event loop turn. */
   defer(run: () => void): void {
     if (!this.#alive) return;
     this.#deferred.push(run);
@@ -84,7 +84,7 @@ export class SimProcess {
     if (turnMax > 0) this.block(this.kernel.random.between(turnMin, turnMax));
   }
 
-  /** The event loop does nothing for so many milliseconds. */
+  /** Blocks the event loop for `milliseconds`. */
   block(milliseconds: number): void {
     const until = this.kernel.now + milliseconds;
     if (until <= this.#blockedUntil) return;
@@ -115,7 +115,7 @@ export class SimProcess {
     });
   }
 
-  /** The process is gone, between two events: nothing of it runs any more. */
+  /** Kills the process between two events. None of its callbacks run any more. */
   kill(): void {
     this.#alive = false;
     this.#timers = [];

@@ -56,7 +56,7 @@ export class SimRandom {
     return picked;
   }
 
-  /** One of the values, as often as its weight says. */
+  /** Picks a value with a probability proportional to its weight. */
   weighted<T>(choices: readonly (readonly [weight: number, value: T])[]): T {
     let total = 0;
     for (const [weight] of choices) total += weight;
@@ -68,7 +68,7 @@ export class SimRandom {
     return (choices[choices.length - 1] as readonly [number, T])[1];
   }
 
-  /** A random order of the list, as a new one. */
+  /** Returns a shuffled copy of the list. */
   shuffled<T>(list: readonly T[]): T[] {
     const result = [...list];
     for (let i = result.length - 1; i > 0; i--) {
@@ -78,7 +78,7 @@ export class SimRandom {
     return result;
   }
 
-  /** An independent generator: what it is used for does not disturb the others. */
+  /** Returns an independent generator, whose draws do not affect this one. */
   fork(): SimRandom {
     return new SimRandom(this.bits());
   }

@@ -20,23 +20,23 @@ export interface SeedResult {
   readonly seed: number;
   readonly violation: Violation | undefined;
   readonly scenario: Scenario;
-  /** 64 bits over everything that happened, in hexadecimal digits. */
+  /** A 64-bit hash of the trace, in hexadecimal. */
   readonly hash: string;
   /** Messages, timers, completed writes and client calls that reached a host. */
   readonly inputs: number;
   readonly simulatedMs: number;
   readonly committed: number;
   readonly calls: { readonly ok: number; readonly notApplied: number; readonly unknown: number };
-  /** Keys whose history was too tangled to be judged within bounds; the invariants have judged them all the same. */
+  /** Keys whose linearizability check exceeded its bound. The invariant checks still cover them. */
   readonly undecided: number;
 }
 
 export interface RunOptions {
   /** Gets one line for each event. */
   readonly onLine?: (line: string) => void;
-  /** In place of the drawn number of nodes. */
+  /** Overrides the drawn number of nodes. */
   readonly nodes?: number;
-  /** Sees the cluster before anything happens to it. */
+  /** Called with the cluster before the run starts. */
   readonly onCluster?: (cluster: SimCluster) => void;
 }
 
@@ -48,7 +48,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Promise<SeedRes
   return runScenario({ seed, scenario: drawScenario(new SimRandom(seed), options.nodes) }, options);
 }
 
-/** A run whose scenario is given; the seed decides the rest. */
+/** Runs a fixed scenario. The seed decides everything else. */
 export async function runScenario({ seed, scenario }: Replay, options: RunOptions = {}): Promise<SeedResult> {
   const { onLine, onCluster } = options;
   const cluster = new SimCluster({

@@ -1,12 +1,12 @@
 import type { Scenario } from './scenario.js';
 
-/** A run that can be repeated exactly: what decides it. */
+/** Everything needed to repeat a run exactly. */
 export interface Replay {
   readonly seed: number;
   readonly scenario: Scenario;
 }
 
-/** JSON has no `Infinity`, and some settings are. */
+/** Some settings are `Infinity`, which JSON cannot represent. */
 const INFINITE = 'Infinity';
 
 export function encodeReplay({ seed, scenario }: Replay): string {
@@ -14,7 +14,7 @@ export function encodeReplay({ seed, scenario }: Replay): string {
   return `${JSON.stringify({ seed, scenario }, finite, 2)}\n`;
 }
 
-/** @throws {Error} that says what is wrong with the text. */
+/** @throws {Error} if the text is not a valid replay. */
 export function decodeReplay(text: string): Replay {
   const infinite = (_key: string, value: unknown): unknown => (value === INFINITE ? Infinity : value);
   const { seed, scenario } = JSON.parse(text, infinite) as Partial<Replay>;

@@ -13,7 +13,7 @@ import type { ClockSettings } from './sim-clock.js';
 import type { DiskSettings } from './sim-disk.js';
 import type { SnapshotSettings } from './sim-snapshots.js';
 
-/** What a run can do to a cluster, with how often (weights). */
+/** The relative frequency of each kind of fault. */
 export interface FaultWeights {
   readonly crash: number;
   readonly crashAtWrite: number;
@@ -28,7 +28,7 @@ export interface FaultWeights {
   readonly fail: number;
   readonly clock: number;
   readonly place: number;
-  /** Absent: 0, as in runs that were written down before. */
+  /** Absent: 0, as in older scenario files. */
   readonly restartGroup?: number;
   /** Changes the state of one replica of a group, once. Absent: 0. */
   readonly corrupt?: number;
@@ -38,39 +38,39 @@ export interface FaultWeights {
   readonly cutLink?: number;
 }
 
-/** Administrators at work. */
+/** Random membership changes. */
 export interface MembershipSettings {
-  /** Nodes that are no members at the beginning, and wait to be added. */
+  /** Nodes that are not initial members, and wait to be added. */
   readonly spares: number;
-  /** Between two wishes, on average. */
+  /** Mean milliseconds between two requests. */
   readonly every: number;
-  /** How likely something befalls the leader at the moment when a configuration is appended. */
+  /** The probability of a fault at the leader when it appends a configuration. */
   readonly faults: number;
 }
 
 /** Clients that write in sessions. */
 export interface SessionSettings {
-  /** How often a write goes through a session. */
+  /** The fraction of writes that use a session. */
   readonly share: number;
-  /** How often a command is sent at most... */
+  /** The maximum number of attempts per command. */
   readonly attempts: number;
-  /** ...and after how many milliseconds again while nothing is answered, at most. */
+  /** The maximum milliseconds before a command without a response is resent. */
   readonly impatience: number;
-  /** How often a session is kept or closed instead. */
+  /** The probability of sending a keep-alive or closing the session instead. */
   readonly leave: number;
 }
 
-/** Operators who run nodes as other builds, raise the cluster version, and change settings of groups. */
+/** Rolling changes of build, raises of the cluster version, and changes of group settings. */
 export interface UpgradeSettings {
-  /** Between two deeds, on average. */
+  /** Mean milliseconds between two actions. */
   readonly every: number;
 }
 
 /** Disks that are lost, one at a time, and replaced as the runbook says. */
 export interface LossSettings {
-  /** Between two losses, on average. */
+  /** Mean milliseconds between two losses. */
   readonly every: number;
-  /** How long a node runs with its new disk by its usual command before somebody takes care, at most. */
+  /** The maximum milliseconds that a node runs with its new disk and its usual command before an operator steps in. */
   readonly neglect: number;
   /** How many starts of an old copy fail before it reaches a peer. Absent: 0. */
   readonly failedStarts?: number;
@@ -114,16 +114,16 @@ export interface DuplicateSettings {
 
 /** Everything that a seed decides before the first event. */
 export interface Scenario {
-  /** Founding members. */
+  /** The number of initial members. */
   readonly nodes: number;
-  /** Undefined: the membership stays as it is founded. */
+  /** Undefined: no random membership changes. */
   readonly membership?: MembershipSettings;
   /** Undefined: every node runs this build. */
   readonly upgrades?: UpgradeSettings;
-  /** Undefined: disks may fail, and keep what they have. */
+  /** Undefined: disks may fail, but keep their data. */
   readonly losses?: LossSettings;
   readonly groups: number;
-  /** What groups are founded with, where it is not the default. Clocks then stay within the drift that it names. */
+  /** Non-default bootstrap settings of the groups. If present, clocks stay within its `maxClockDrift`. */
   readonly settings?: Partial<FoundingSettings>;
   readonly consensus: ConsensusOptions;
   /** The `electionTimeoutMin` of each node; undefined: all have that of `consensus`, as they should. */
@@ -140,26 +140,26 @@ export interface Scenario {
   readonly snapshotPadding: number;
   /** Simulated milliseconds with faults. */
   readonly duration: number;
-  /** Between two faults, on average; Infinity for none. */
+  /** Mean milliseconds between two faults, or Infinity for none. */
   readonly faultEvery: number;
   /** Milliseconds at the beginning without such faults. Absent: 0. */
   readonly faultsFrom?: number;
   readonly faults: FaultWeights;
-  /** How likely something befalls a node at the moment when it stands for election, or wins one. */
+  /** The probability of a fault at a node when it campaigns or wins an election. */
   readonly electionFaults: number;
   readonly clients: number;
   readonly thinkMax: number;
-  /** How long a client waits for its calls before it goes on without their answers. */
+  /** Milliseconds that a client waits for responses before it continues without them. */
   readonly patience: number;
-  /** How often a client asks anybody instead of whom it takes for the leader. */
+  /** The probability that a client calls a random node instead of the presumed leader. */
   readonly stray: number;
   readonly keys: number;
-  /** Commands that a client has under way at once, at most. */
+  /** The maximum number of commands that a client has in flight. */
   readonly burst: number;
   readonly paddingMax: number;
   /** Undefined: no sessions. */
   readonly sessions?: SessionSettings;
-  /** Nodes, the first ones, whose builds are older than groups at rest; absent: none. */
+  /** How many nodes, from the first, run a build that does not support rest. Absent: none. */
   readonly restless?: number;
   readonly growth?: GrowthSettings;
   readonly lateStart?: LateStartSettings;
@@ -183,7 +183,7 @@ function consensusOf(random: SimRandom): ConsensusOptions {
     electionTimeoutMax: Math.floor(electionTimeoutMin * random.between(1, 4)),
     phiThreshold: random.pick([1, 4, 8, 16]),
     closedConnectionSpread: random.pick([0, 20, 60]),
-    // One entry per message brings out what happens between two entries.
+    // One entry per message exposes the states between two entries.
     maxAppendBytes: random.weighted([
       [35, 1],
       [15, 150],
@@ -272,7 +272,7 @@ function diskOf(random: SimRandom, electionTimeoutMin: number): DiskSettings {
   };
 }
 
-/** Some runs have a few kinds of faults only, so that one does not drown the other. */
+/** Some runs have only a few kinds of faults, so that one kind does not mask another. */
 function faultsOf(random: SimRandom): FaultWeights {
   const all = random.chance(0.4);
   const weight = (usual: number): number => (all || random.chance(0.35) ? usual : 0);
@@ -293,7 +293,7 @@ function faultsOf(random: SimRandom): FaultWeights {
   };
 }
 
-/** So small that a run takes many, and followers often find the log gone. */
+/** Thresholds so small that a run takes many snapshots, and followers often need compacted entries. */
 function compactionOf(random: SimRandom, electionTimeoutMin: number): Partial<CompactionOptions> {
   return {
     method: random.pick(['copy', 'copy', 'fold']),
@@ -312,7 +312,7 @@ function compactionOf(random: SimRandom, electionTimeoutMin: number): Partial<Co
   };
 }
 
-/** So quick that changes meet each other, elections and faults. */
+/** Changes so frequent that they overlap with each other, with elections and with faults. */
 function membershipOf(random: SimRandom, electionTimeoutMin: number): MembershipSettings {
   return {
     spares: random.pick([0, 1, 2, 2, 3, 4, 6]),
@@ -357,7 +357,7 @@ export function drawBasicScenario(random: SimRandom, fixedNodes?: number): Scena
       [10, 5],
     ]),
     consensus,
-    // All groups together have the memory for their logs that one has.
+    // All groups of a host share the log cache size of one group.
     limits: { ...limitsOf(random), maxCachedLogBytes: consensus.logCacheBytes },
     network: networkOf(random, electionTimeoutMin),
     disk: diskOf(random, electionTimeoutMin),
@@ -390,21 +390,21 @@ export function drawBasicScenario(random: SimRandom, fixedNodes?: number): Scena
   };
   const maxClockDrift = boundOf(drift);
   const founded: Scenario = random.chance(0.4) ? { ...scenario, settings: { leases: true, maxClockDrift } } : scenario;
-  // Drawn last, so that the runs without them are what they were.
+  // Drawn last, so that seeds without upgrades keep their runs.
   const upgrades = random.chance(0.2) ? { every: electionTimeoutMin * random.pick([0.5, 2, 5]) } : undefined;
-  // Leases may be switched on while it runs.
+  // Leases may be enabled during the run.
   const upgraded = upgrades && { settings: { leases: false, maxClockDrift }, ...founded, upgrades };
   return withHardships(random, { ...(upgraded ?? founded), ...lossesOf(random, nodes, electionTimeoutMin) });
 }
 
 function lossesOf(random: SimRandom, nodes: number, electionTimeoutMin: number): { readonly losses?: LossSettings } {
-  // Of fewer than three nodes none may be lost.
+  // A cluster of fewer than three nodes cannot tolerate a lost disk.
   if (nodes < 3 || !random.chance(0.35)) return {};
   const every = electionTimeoutMin * random.pick([0.5, 4, 15]);
   return { losses: { every, neglect: electionTimeoutMin * random.pick([0.5, 5, 15]) } };
 }
 
-/** Now and then nodes are set to different timeouts, or each write to a disk takes nearly as long as one. */
+/** Occasionally gives nodes different election timeouts, or makes each disk write take nearly an election timeout. */
 function withHardships(random: SimRandom, scenario: Scenario): Scenario {
   const { heartbeatInterval, electionTimeoutMin, electionTimeoutMax } = scenario.consensus;
   const timeouts = [Math.max(2 * heartbeatInterval, electionTimeoutMin / 2), electionTimeoutMin, electionTimeoutMax];
@@ -417,7 +417,7 @@ function withHardships(random: SimRandom, scenario: Scenario): Scenario {
       ? { disk: { ...scenario.disk, writeMin: electionTimeoutMin * 0.4, writeMax: electionTimeoutMin * 0.9 } }
       : undefined),
   };
-  // As above, after all others.
+  // Also drawn after the others, so that seeds keep their runs.
   const restarted = random.chance(0.1) ? { ...hard, faults: { ...hard.faults, restartGroup: 6 } } : hard;
   return withComparison(random, withRest(random, restarted));
 }
@@ -432,7 +432,7 @@ function withComparison(random: SimRandom, scenario: Scenario): Scenario {
   return { ...scenario, consensus, faults: isRepairable && random.chance(0.7) ? { ...faults, corrupt: 6 } : faults };
 }
 
-/** Groups rest when their clients leave them alone: in some runs they mostly do. In others nodes do not let them. */
+/** In some runs clients are mostly idle, so that groups rest. In others, rest is disabled or unsupported. */
 function withRest(random: SimRandom, scenario: Scenario): Scenario {
   const thinkMax = random.chance(0.25)
     ? scenario.consensus.electionTimeoutMin * random.pick([2, 8])
@@ -442,12 +442,12 @@ function withRest(random: SimRandom, scenario: Scenario): Scenario {
   return { ...scenario, thinkMax, consensus, ...restless };
 }
 
-/** The narrowest bound, in thousandths, that two clocks keep whose rates differ from 1 by up to `drift`. */
+/** The smallest drift bound, in thousandths, for two clocks whose rates differ from 1 by up to `drift`. */
 function boundOf(drift: number): number {
   return Math.ceil(1000 * ((1 + drift) / (1 - drift) - 1));
 }
 
-/** The inverse: how far from 1 the rates of clocks may be. */
+/** The inverse of `boundOf`: how far clock rates may differ from 1. */
 export function driftOf({ maxClockDrift = DEFAULT_GROUP_SETTINGS.maxClockDrift }: Partial<FoundingSettings>): number {
   const ratio = 1 + maxClockDrift / 1000;
   return (ratio - 1) / (ratio + 1);

@@ -1,12 +1,12 @@
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
 import { SimTransport } from './sim-transport.js';
 
-/** A simulated host's transport that clients reach as well, for one life of its process. */
+/** A simulated transport that also serves clients, for one incarnation of its host. */
 export class ServingTransport extends SimTransport {
   #handlers: TransportHandlers | undefined;
   readonly #onEnd = new Set<() => void>();
 
-  /** What answers clients; undefined where nobody listens. */
+  /** The handlers for client calls, or undefined if the host is not listening. */
   get handlers(): TransportHandlers | undefined {
     return this.#handlers;
   }
@@ -16,7 +16,7 @@ export class ServingTransport extends SimTransport {
     return super.start(identity, handlers);
   }
 
-  /** Calls `listener` when the host closes, or its process is gone; returns what takes it back. */
+  /** Calls `listener` when the host closes or dies. Returns a function that removes the listener. */
   onEnd(listener: () => void): () => void {
     this.#onEnd.add(listener);
     return () => {

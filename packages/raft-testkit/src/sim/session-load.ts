@@ -16,12 +16,12 @@ export interface ClientSession {
 
 export const noSession = (): ClientSession => ({ id: undefined, isOpening: false, next: 1, open: new Set() });
 
-/** Ends that no further attempt will change. */
+/** Error codes that a retry cannot change. */
 const FINAL: ReadonlySet<string> = new Set(['SESSION_EXPIRED', 'SEQUENCE_FORGOTTEN', 'RESPONSE_EVICTED']);
 
 /**
- * Writes of clients in sessions: each command is sent again and again, to whoever may lead, also while an earlier attempt is not answered,
- * until it is answered or its client has had enough.
+ * Client writes in sessions. Each command is resent to likely leaders, even while an earlier attempt is pending, until
+ * it gets a response or runs out of attempts.
  */
 export class SessionLoad {
   readonly #cluster: SimCluster;
@@ -35,12 +35,15 @@ export class SessionLoad {
     this.#random = random;
   }
 
-  /** What is open is given up at its next turn. */
+  /** Pending commands give up at their next attempt. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Whether the write was taken: where no session is open yet, one is on its way, and the caller does without. */
+  /**
+   * Returns false if the session is being opened, kept alive or closed instead. The caller then writes without a
+   * session.
+   */
   write(
     session: ClientSession,
     node: SimNode,
@@ -83,7 +86,7 @@ export class SessionLoad {
     if (asked === undefined) session.isOpening = false;
   }
 
-  /** Closes it, now and then only to keep it. */
+  /** Either sends a keep-alive or closes the session. */
   #leave(session: ClientSession, node: SimNode, group: number): void {
     const { id = 0, open, next } = session;
     if (this.#random.chance(0.5)) {

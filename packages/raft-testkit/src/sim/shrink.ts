@@ -6,7 +6,7 @@ import type { Replay } from './scenario-json.js';
 import { QUICK_DISK } from './sim-disk.js';
 import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
 
-/** What a step of the search changes, in words, and how. */
+/** One way to simplify a scenario, with a description. */
 interface Reduction {
   readonly what: string;
   readonly apply: (scenario: Scenario) => Scenario;
@@ -14,7 +14,7 @@ interface Reduction {
 
 const CALM_CLOCK = { rate: 1, origin: 0, slack: 0 };
 
-/** The bold ones first: each that holds makes all later runs quicker. */
+/** The largest reductions come first, because each that succeeds speeds up all later runs. */
 function reductions(from: Scenario): Reduction[] {
   const to = (what: string, change: Partial<Scenario>): Reduction => ({ what, apply: (s) => ({ ...s, ...change }) });
   const list: Reduction[] = [
@@ -67,27 +67,27 @@ function timesOf({ consensus }: Scenario) {
 }
 
 export interface ShrinkOptions {
-  /** Runs at most. */
+  /** The maximum number of runs. */
   readonly runs: number;
-  /** Other seeds that are tried with each smaller scenario: it draws other numbers, and may fail elsewhere. */
+  /** Seeds to try per smaller scenario. It draws different random numbers, so it may fail only with another seed. */
   readonly tries: number;
-  /** As for the run that failed. */
+  /** The options of the run that failed. */
   readonly run?: RunOptions;
   readonly onStep?: (what: string, result: SeedResult, runs: number) => void;
-  /** Between two runs: whether to go on. */
+  /** Called before each run. Return false to stop. */
   readonly goOn?: () => boolean;
 }
 
 export interface Shrunk extends Replay {
-  /** What was left out, in order. */
+  /** The reductions that were applied, in order. */
   readonly without: readonly string[];
   readonly result: SeedResult;
   readonly runs: number;
 }
 
 /**
- * Looks for a smaller scenario that breaks the same rule: leaves out one thing after another, and keeps each step after
- * which some seed still fails. The answer need not be the smallest one; it replays exactly.
+ * Searches for a smaller scenario that violates the same rule. It tries one reduction at a time, and keeps each after
+ * which some seed still fails. The result replays exactly, but need not be the smallest possible.
  */
 export async function shrink(failing: SeedResult, options: ShrinkOptions): Promise<Shrunk> {
   const rule = failing.violation?.rule;
@@ -103,7 +103,8 @@ export async function shrink(failing: SeedResult, options: ShrinkOptions): Promi
     }
     return undefined;
   };
-  // What did not hold seldom holds after the next step: it is tried again when all others have been, until a round changes nothing.
+  // A failed reduction seldom succeeds one step later, so it is retried only after all others. The search ends when a
+  // round changes nothing.
   const refused = new Set<string>();
   for (let progress = false; ; ) {
     const next = reductions(best.scenario).find(({ what }) => !refused.has(what));
@@ -126,7 +127,7 @@ export async function shrink(failing: SeedResult, options: ShrinkOptions): Promi
   return { seed: best.seed, scenario: best.scenario, without, result: best, runs };
 }
 
-/** A simpler scenario whose story is not much longer. */
+/** A simpler scenario counts only if its run is not much longer. */
 function isSmaller(result: SeedResult, best: SeedResult): boolean {
   return result.inputs <= best.inputs * 1.5 + 100;
 }

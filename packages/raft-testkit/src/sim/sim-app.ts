@@ -10,17 +10,17 @@ import { encodeResponse, encodeValue, type SimCommand, type SimResponse } from '
 import { SimState } from './sim-state.js';
 
 export interface AppWatcher {
-  /** A command takes effect; `digest` stands for the whole state after it. */
+  /** A command was applied. `digest` covers the entire state after it. */
   onApply(at: AppliedCommand, command: SimCommand, response: SimResponse, digest: number): void;
-  /** The state of a snapshot at `index` takes the place of whatever was there. */
+  /** A snapshot at `index` replaces the state. */
   onInstall(index: number, state: SimState): void;
   onQuery?(): void;
   onBroken(what: string): void;
-  /** Undefined: apply at once. Otherwise calls back after a while, in the meantime of which the app is busy. */
+  /** Schedules a delayed apply, during which the app is busy. Undefined: apply synchronously. */
   readonly later: ((run: () => void) => void) | undefined;
 }
 
-/** A map of registers with compare-and-set, that watches whether the node keeps the app's rules. */
+/** A map of compare-and-set registers. It also checks that the node follows the `RaftApp` contract. */
 export class SimApp implements RaftApp {
   readonly comparison: AppComparison = {
     repair: true,
@@ -30,7 +30,7 @@ export class SimApp implements RaftApp {
     },
   };
   readonly #watcher: AppWatcher;
-  /** Bytes that each snapshot is larger than its state. */
+  /** Extra bytes in each snapshot. */
   readonly #padding: number;
   #state = new SimState();
   #busy = false;
@@ -59,7 +59,7 @@ export class SimApp implements RaftApp {
     this.#state.corrupt();
   }
 
-  /** All or nothing: the new state takes its place once it is read whole. */
+  /** Atomic: the state is replaced only once the snapshot is fully read. */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     if (this.#busy) this.#watcher.onBroken('install during apply');
     this.#busy = true;

@@ -26,25 +26,25 @@ import type { ServingTransport } from './serving-transport.js';
 interface Side {
   readonly process: SimProcess;
   readonly clock: Clock;
-  /** Something arrives. */
+  /** Delivers an input to this side's process. */
   input(run: () => void): void;
 }
 
-/** From a client to one life of a node. */
+/** The network path from a client to one incarnation of a node. */
 export interface Path {
   readonly kernel: Kernel;
   readonly address: string;
   readonly client: Side;
   readonly node: Side & { readonly serving: ServingTransport };
   isCut(): boolean;
-  /** Of one message, one way (simulated milliseconds). */
+  /** Draws the one-way delay of a message, in simulated milliseconds. */
   delay(): number;
   readonly silence: number;
 }
 
 /**
- * A connection of a simulated client: what is sent arrives in order, later, in the process of the other end. Once something was
- * lost on it, nothing arrives any more, and each end gives it up after a while, as it would over TCP.
+ * A simulated client connection. Messages arrive in order, after a delay, in the process of the other end. As with
+ * TCP, nothing arrives after a loss, and both ends time out.
  */
 export class SimClientConnection implements ClientConnection {
   readonly closed: Promise<void>;
@@ -57,7 +57,7 @@ export class SimClientConnection implements ClientConnection {
   /** When the last message of each direction arrives. */
   readonly #last = { client: 0, node: 0 };
   #lost = false;
-  /** Why there are no calls any more. */
+  /** Set once the connection has ended. Creates the error for further calls. */
   #ended: ((outcome: Outcome) => RaftError) | undefined;
 
   constructor(path: Path, onEnd: () => void) {
@@ -72,7 +72,7 @@ export class SimClientConnection implements ClientConnection {
       });
     };
     this.#forgetNode = path.node.serving.onEnd(gone);
-    // It has gone while the answer to the dial was under way.
+    // The node went away while the response to the dial was in flight.
     if (!path.node.process.alive || path.node.serving.handlers === undefined) gone();
   }
 
@@ -100,7 +100,7 @@ export class SimClientConnection implements ClientConnection {
     });
   }
 
-  /** The client has gone, as the node sees it. */
+  /** Aborts the calls at the node, because the client has gone. */
   #leave(): void {
     for (const call of [...this.#served]) call.end();
   }
@@ -125,7 +125,7 @@ export class SimClientConnection implements ClientConnection {
         };
         answer().then(
           (response) => {
-            // All else is made for this answer.
+            // Other responses are freshly created and need no copy.
             const copied = 'value' in response ? copyResponse(response) : response;
             back(() => {
               resolve(copied);
@@ -159,7 +159,7 @@ export class SimClientConnection implements ClientConnection {
     };
   }
 
-  /** The far end of a stream, as it is asked from here. */
+  /** A proxy for the node's end of a stream. Each `next` is a round trip. */
   #source(request: StreamRequest, call: ClientCall, options: CallOptions): AsyncIterable<StreamItem> {
     let served: ServedCall | undefined;
     let source: AsyncIterator<StreamItem> | undefined;
@@ -208,7 +208,7 @@ export class SimClientConnection implements ClientConnection {
     };
   }
 
-  /** Undefined where it has failed at once. */
+  /** Returns undefined if the call fails immediately. */
   #begin(
     request: ServiceRequest | StreamRequest,
     options: CallOptions,
@@ -240,14 +240,14 @@ export class SimClientConnection implements ClientConnection {
     return served;
   }
 
-  /** What a node raises on purpose goes to the client, as it would come over a wire; anything else is a fault of the node. */
+  /** Passes expected errors to the client, as a real transport would. Any other error is a bug in the node. */
   #failure(error: unknown, served: ServedCall | undefined): RaftError {
     if (error instanceof AppError) {
       const { appCode, message, outcome, retryable, details } = error;
       return new AppError(appCode, message, { outcome, retryable, details });
     }
     if (error instanceof RaftError) return error;
-    // One that nobody waits for any more may end as it likes.
+    // An aborted call may fail with any error.
     if (served?.signal.aborted !== true) this.#path.kernel.escaped(error);
     return new InternalError('the node met an unexpected error');
   }
@@ -275,11 +275,11 @@ export class SimClientConnection implements ClientConnection {
   }
 }
 
-/** A call or stream, as its client sees it: it is over when it has its answer, or at once when it fails. */
+/** The client's side of a call or stream. It ends with the response, or immediately on failure. */
 class ClientCall {
-  /** At the node, once it has arrived there. */
+  /** The node's side, once the request has arrived. */
   served: ServedCall | undefined;
-  /** What a failure leaves open. */
+  /** The outcome to report if the call fails. */
   readonly outcome: Outcome;
   readonly #site: { onOver(): void; onFailure(error: RaftError): void };
   readonly #release: () => void;
@@ -309,7 +309,7 @@ class ClientCall {
     };
   }
 
-  /** Returns false where nobody waits for it any more. */
+  /** Returns false if the call has already ended. */
   finish(): boolean {
     if (this.#isOver) return false;
     this.#isOver = true;
@@ -323,7 +323,7 @@ class ClientCall {
   }
 }
 
-/** A call or stream, as its node sees it. */
+/** The node's side of a call or stream. */
 class ServedCall implements CallContext {
   readonly traceparent: string | undefined;
   readonly tracestate: string | undefined;
@@ -361,7 +361,7 @@ class ServedCall implements CallContext {
     this.onOver();
   }
 
-  /** Nobody waits for it any more. */
+  /** Aborts the call. */
   end(): void {
     this.finish();
     this.#controller.abort();

@@ -6,13 +6,13 @@ import { SimClientConnection, type Path } from './sim-client-connection.js';
 import { SimClock, type ClockSettings } from './sim-clock.js';
 import type { SimCluster } from './sim-cluster.js';
 
-/** Simulated milliseconds. */
+/** Times are in simulated milliseconds. */
 export interface ClientSettings {
   readonly clock: ClockSettings;
-  /** One way, drawn for each message. */
+  /** One-way delay, drawn for each message. */
   readonly delayMin: number;
   readonly delayMax: number;
-  /** After so long each end gives up a connection on which something was lost. */
+  /** The time until both ends close a connection that has lost a message. */
   readonly silence: number;
 }
 
@@ -24,8 +24,8 @@ export const QUICK_CLIENT: ClientSettings = {
 };
 
 /**
- * A client of a simulated cluster: a process with a clock of its own, which may be paused or die, and connections to the nodes
- * that may be cut. What runs in it takes its `clock`, and its `transport` to reach `sim:n1` and so on.
+ * A client of a simulated cluster: a process with its own clock that can be paused or killed, and links to the nodes
+ * that can be cut. Code that runs in it uses `clock`, and uses this object as its transport to `sim:n1` and so on.
  */
 export class SimClient implements ClientTransport {
   readonly process: SimProcess;
@@ -57,19 +57,19 @@ export class SimClient implements ClientTransport {
     );
   }
 
-  /** Does something in the client's process: later, where that is paused. */
+  /** Runs a callback in the client's process. If the process is paused, the callback waits. */
   run(what: () => void): void {
     this.process.input(what);
   }
 
-  /** The process ends without a word; the nodes find that its connections are closed. */
+  /** Kills the process. The nodes see its connections close. */
   kill(): void {
     this.process.kill();
     this.clock.freeze();
     for (const connection of [...this.#connections]) connection.drop();
   }
 
-  /** Nothing gets through to the node with this index any more, nor from it. */
+  /** Cuts the link to the node with this index, in both directions. */
   cut(node: number): void {
     this.#cuts.add(node);
   }
@@ -100,7 +100,7 @@ export class SimClient implements ClientTransport {
           });
         });
       };
-      // Where the path is cut, nobody answers: that is for the caller's patience.
+      // A dial over a cut link gets no response. The caller must time out.
       this.#kernel.after(this.#delay(), () => {
         const node = this.#cluster.nodes.find(({ id }) => address === `sim:${id}`);
         if (node !== undefined && this.#cuts.has(node.index)) return;

@@ -3,7 +3,7 @@ import type { EventQueue, SimEvent } from './event-queue.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
 
-/** What a clock needs of its surroundings. */
+/** The dependencies of a `SimClock`. */
 export interface ClockOwner {
   /** True time, in milliseconds. */
   readonly trueTime: () => number;
@@ -16,7 +16,7 @@ export interface ClockOwner {
 export interface ClockSettings {
   /** Local milliseconds per true millisecond. */
   readonly rate: number;
-  /** Where the local clock stands at the beginning: every host has an origin of its own. */
+  /** The initial reading of the clock, which differs between hosts. */
   readonly origin: number;
   /** Timers fire late by up to this many milliseconds. */
   readonly slack: number;
@@ -30,8 +30,7 @@ interface Pending {
 }
 
 /**
- * The clock of one host. It runs at a rate of its own, and may jump ahead, as after a suspended machine wakes up; it never goes
- * back.
+ * The monotonic clock of one host. It runs at its own rate and may jump ahead, as when a suspended machine resumes.
  */
 export class SimClock implements Clock {
   readonly #owner: ClockOwner;
@@ -84,9 +83,9 @@ export class SimClock implements Clock {
     timer.event = this.#owner.queue.add(this.#owner.trueTime() + wait, () => {
       timer.event = undefined;
       this.#owner.onTimer(() => {
-        // Cancelled while the host was not looking.
+        // The timer was cancelled while its callback waited for the blocked host.
         if (!this.#timers.delete(timer)) return;
-        // Rounding must not make it early.
+        // Rounding must not make the timer fire early.
         if (this.now() < timer.due) this.#last = timer.due;
         timer.callback();
       });
@@ -97,7 +96,7 @@ export class SimClock implements Clock {
     if (!this.#frozen) this.#owner.onDefer(callback);
   }
 
-  /** Goes ahead at once by `milliseconds`, with the timers that this makes due. */
+  /** Jumps ahead by `milliseconds` and reschedules the timers. */
   jump(milliseconds: number): void {
     this.#rebase(this.now() + milliseconds, this.#rate);
   }
@@ -111,7 +110,7 @@ export class SimClock implements Clock {
     this.#since = this.#owner.trueTime();
     this.#rate = rate;
     for (const timer of this.#timers) {
-      // One whose event has passed waits in the inbox of a host that is not looking.
+      // This timer has already fired, and waits for its blocked host.
       if (timer.event === undefined) continue;
       timer.event.run = undefined;
       this.#schedule(timer);

@@ -47,33 +47,37 @@ import {
 
 export interface ClusterSettings {
   readonly seed: number;
-  /** 1 to 7 founding voters. */
+  /** The number of initial voters, from 1 to 7. */
   readonly nodes?: number;
-  /** Nodes that wait to be added: `n4` is the first one where there are three founders. */
+  /** Nodes that wait to be added. With three initial members, the first is `n4`. */
   readonly spares?: number;
   readonly groups?: number;
   readonly consensus?: Partial<ConsensusOptions>;
-  /** What groups are founded with. */
+  /** The bootstrap settings of the groups. */
   readonly settings?: Partial<FoundingSettings>;
-  /** Where false, that leases exclude other leaders is not checked at each step: only what clients are told of it. */
+  /**
+   * If false, skips the per-step check that a lease excludes other leaders. Results that clients see are still
+   * checked.
+   */
   readonly leaseChecks?: boolean;
   readonly limits?: Partial<HostLimits>;
   readonly network?: Partial<NetworkSettings>;
   readonly disk?: Partial<DiskSettings>;
   readonly process?: ProcessSettings;
   readonly clock?: ClockSettings;
-  /** Milliseconds that the app takes for a batch; 0: it answers at once. */
+  /** The maximum milliseconds that the app takes to apply a batch. 0: synchronous. */
   readonly applyMax?: number;
-  /** Where given, groups take snapshots. */
+  /** If set, groups take snapshots. */
   readonly compaction?: Partial<CompactionOptions>;
   readonly snapshots?: Partial<SnapshotSettings>;
   readonly snapshotPadding?: number;
   /**
-   * Makes the app of each life of a node, in place of the registers: for state machines of the caller's own. The invariants of Raft are checked
-   * all the same. Calls of it go to `node.group(i)` within `node.process.input`, since `write`, `read` and their checks are of registers.
+   * Creates a custom state machine for each incarnation of a node, instead of the registers. Raft's invariants are
+   * still checked. Call it through `node.group(i)` inside `node.process.input`, because `write`, `read` and their
+   * checks assume registers.
    */
   readonly app?: (node: SimNode, group: number) => RaftApp;
-  /** Makes the services that each life of a node offers to clients (`SimClient`), beside the one that every node has. */
+  /** Creates additional services that each incarnation of a node offers to clients (`SimClient`). */
   readonly services?: (node: SimNode, host: RaftHost) => readonly MountedService[];
   /** Gets one line for each event. */
   readonly onLine?: (line: string) => void;
@@ -101,13 +105,13 @@ export class SimCluster {
   readonly consensus: ConsensusOptions;
   readonly #ledgers: Ledger[] = [];
   readonly #byGroup = new Map<string, { readonly ledger: Ledger; readonly i: number }>();
-  /** Whether a fault has begun. */
+  /** Whether any fault has been injected. */
   troubled = false;
-  /** While this holds, none begins. */
+  /** While true, no new fault is injected. */
   spared = false;
-  /** Changes of membership that were made and told. */
+  /** The number of acknowledged membership changes. */
   membershipChanges = 0;
-  /** Raises of the cluster version, and changes of settings of a group, that were made and told. */
+  /** The numbers of acknowledged cluster version raises and group setting changes. */
   raises = 0;
   settingChanges = 0;
   /** Called when a node's role changes, after the step. */
@@ -194,7 +198,7 @@ export class SimCluster {
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
     const repairs = new RepairWatch();
     this.network.onSend = (station, to, { group: name, message }) => {
-      // It says nothing of any group's term or log.
+      // These messages carry no term or log position.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
       const route = parseEnvelopeGroup(name);
       const { group } = route;
@@ -208,7 +212,7 @@ export class SimCluster {
       }
       node.lookAtCommit(found.i);
       repairs.sent(found.ledger, node.group(found.i)?.consensusState, message, this.now);
-      // Whatever it says, nobody who remembers its later start listens.
+      // Peers that remember a later start ignore all messages of an old copy.
       if (node.hasOldCopy) return;
       const sender = {
         id: replicaId(node.id, route.from),
@@ -222,7 +226,7 @@ export class SimCluster {
       const state = target?.stateOf(found.i, route.to);
       const process = target?.process;
       const leading = state === undefined || process === undefined ? undefined : { process, state };
-      // The bytes of snapshots say nothing about consensus.
+      // Snapshot transfer messages carry no consensus state.
       if (!isTransfer(message))
         checkSent(found.ledger, sender, replicaId(to, route.to), message, {
           leading,
@@ -255,7 +259,7 @@ export class SimCluster {
     for (const node of this.nodes) node.start();
   }
 
-  /** @throws {SimulationError} where a rule was broken. */
+  /** @throws {SimulationError} if a rule was violated. */
   check(): void {
     if (this.kernel.violation !== undefined) throw new SimulationError(this.kernel.violation);
   }
@@ -266,7 +270,10 @@ export class SimCluster {
     this.check();
   }
 
-  /** Goes on until `done` holds after some step. @throws {SimulationError | Error} where it does not in `within` milliseconds. */
+  /**
+   * Runs until `done` is true after a step.
+   * @throws {SimulationError | Error} if a rule is violated, or after `within` milliseconds.
+   */
   async until(what: string, done: () => boolean, within = 20_000): Promise<void> {
     const from = this.now;
     const came = await this.kernel.run(done, from + within);
@@ -274,7 +281,7 @@ export class SimCluster {
     if (!came) throw new Error(`not within ${within} simulated ms: ${what}`);
   }
 
-  // ---- looking ----
+  // ---- inspection ----
 
   /** @throws {RangeError} */
   node(index: number): SimNode {
@@ -289,7 +296,7 @@ export class SimCluster {
     return ledger;
   }
 
-  /** The leader of the newest term that anybody claims to lead. */
+  /** The running leader with the highest term. */
   leader(group = 0): SimNode | undefined {
     let newest: SimNode | undefined;
     let term = -1;
@@ -309,7 +316,7 @@ export class SimCluster {
 
   // ---- calls ----
 
-  /** Asks a node to write. Undefined where there is no process to ask, or it has not started. */
+  /** Sends a write to a node. Returns undefined if the node is down or has not started. */
   write(
     node: SimNode,
     command: SimCommand,
@@ -325,7 +332,7 @@ export class SimCluster {
     return this.calls.beginInSession({ index: -1, ledger: this.ledger(command.group) }, command, padding, done);
   }
 
-  /** Returns false where the node is not there to be asked. */
+  /** Returns false if the node is down or has not started. */
   tryInSession(node: SimNode, write: SessionWrite, options: ApplyOptions, done: (end: CallEnd) => void): boolean {
     const callee = this.#callee(node, write.call.command?.group ?? 0);
     if (callee === undefined) return false;
@@ -333,7 +340,7 @@ export class SimCluster {
     return true;
   }
 
-  /** Asks a node to open, keep or close a session. */
+  /** Opens, keeps alive or closes a session at a node. */
   session(
     node: SimNode,
     group: number,
@@ -357,13 +364,13 @@ export class SimCluster {
     return callee === undefined ? undefined : this.calls.read(callee, key, options, done);
   }
 
-  /** Asks a node to take a snapshot. */
+  /** Requests a snapshot at a node. */
   snapshot(node: SimNode, group: number, done: (end: CallEnd) => void = () => undefined): SimCall | undefined {
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.snapshot(callee, done);
   }
 
-  /** Asks a node to change the membership, or what the members agree on. */
+  /** Requests a change of the membership or of other replicated configuration. */
   change(
     node: SimNode,
     group: number,
@@ -375,7 +382,7 @@ export class SimCluster {
     return callee === undefined ? undefined : this.calls.change(callee, changes, options, done);
   }
 
-  /** Asks a node to hand leadership over. */
+  /** Requests a leadership transfer. */
   transfer(
     node: SimNode,
     group: number,
@@ -394,7 +401,7 @@ export class SimCluster {
     return { index: node.index, process, group, ledger: this.ledger(index) };
   }
 
-  /** A command that nobody has used yet. */
+  /** Creates a put command with a new id. */
   put(key: number, value: number, group = 0): SimCommand {
     return { id: this.calls.nextCommand(), group, op: 'put', key, value, expected: 0 };
   }

@@ -24,7 +24,7 @@ import { Happening } from './trace.js';
 export interface DiskSettings {
   readonly writeMin: number;
   readonly writeMax: number;
-  /** Some writes take up to so much instead. */
+  /** The probability of an additional delay of up to `tailMax`. */
   readonly tailChance: number;
   readonly tailMax: number;
   readonly readMin: number;
@@ -41,13 +41,13 @@ export const QUICK_DISK: DiskSettings = {
 };
 
 /**
- * - `before`: nothing of the write is there.
- * - `hardState`: only its hard states are there, as the port allows.
- * - `after`: the write is there, but nobody was told.
+ * - `before`: none of the write is stored.
+ * - `hardState`: only its hard states are stored, as the storage contract allows.
+ * - `after`: the write is stored, but not acknowledged.
  */
 export type CrashPoint = 'before' | 'hardState' | 'after';
 
-/** What a write makes of a group that is as it was `before`. */
+/** A validated write, with the group's state before and after it. */
 interface Plan {
   readonly write: GroupWrite;
   readonly before: StoredGroup | undefined;
@@ -62,8 +62,8 @@ interface Write {
 }
 
 /**
- * A disk that outlives the processes that write to it. What is in its image is synced; a write under way is not, and is
- * lost with its process, whole or in the one part that the port allows.
+ * A disk that outlives the processes that write to it. Its images hold the synced state. In a crash, a write in flight
+ * may be lost, entirely or except for its hard states.
  */
 export class SimDisk {
   settings: DiskSettings;
@@ -78,7 +78,7 @@ export class SimDisk {
   /** @internal */
   notes: Uint8Array | undefined;
   #opened = 0;
-  /** Made before the process that has it open, or had it last, was started. */
+  /** A backup from just before the disk was last opened. */
   #copies: readonly GroupImage[] = [];
   #copiedNotes: Uint8Array | undefined;
   /** While true, writes that need space are refused. */
@@ -88,12 +88,12 @@ export class SimDisk {
   #failAt: { write: number; point: 'before' | 'after' } | undefined;
   #crashAt: { write: number; point: CrashPoint; then: () => void } | undefined;
   #poisoned: StorageFailedError | undefined;
-  /** Under way, and not synced yet. */
+  /** The write that is not synced yet. */
   #inFlight: Write | undefined;
-  /** Under way, or done without the process knowing it yet. */
+  /** True from the start of a write until the process sees its completion. */
   #busy = false;
   #writes = 0;
-  /** Looks at each part of a write, before and after it takes effect. */
+  /** Called for each group's part of a write, before and after it takes effect. */
   onApply: (group: GroupImage, write: GroupWrite) => void = () => undefined;
   onApplied: (group: GroupImage, write: GroupWrite) => void = () => undefined;
 
@@ -139,7 +139,7 @@ export class SimDisk {
 
   // ---- faults ----
 
-  /** Nothing that is begun from now on, or under way, is finished until `resume`. */
+  /** No pending or new operation completes until `resume`. */
   hang(): void {
     this.#hanging = true;
   }
@@ -163,7 +163,7 @@ export class SimDisk {
     this.#crashAt = { write: this.#writes + k, point, then: crash };
   }
 
-  /** Planned faults are off, and there is room. */
+  /** Cancels planned faults, frees space and ends a hang. */
   heal(): void {
     this.#failAt = undefined;
     this.#crashAt = undefined;
@@ -171,7 +171,7 @@ export class SimDisk {
     this.resume();
   }
 
-  /** Another, empty disk is in its place. No process has it open. */
+  /** Replaces the disk with an empty one. It must not be open. */
   replace(): void {
     for (const [id, image] of this.#groups) this.#groups.set(id, new GroupImage(id, image));
     this.identity = undefined;
@@ -190,7 +190,7 @@ export class SimDisk {
     return this.#copies.length === this.#groups.size && this.#copies.every(({ state }) => state !== undefined);
   }
 
-  /** It is put back from that copy. No process has it open. */
+  /** Restores the disk from that copy. It must not be open. */
   putBack(): void {
     for (const copy of this.#copies) this.#groups.set(copy.group, copy.copy(this.#groups.get(copy.group)));
     this.notes = this.#copiedNotes;
@@ -206,7 +206,7 @@ export class SimDisk {
     this.#store = original.#store;
   }
 
-  /** The process is gone: what it was writing may be there, or not, or its hard states only. */
+  /** The process has died. A write in flight is stored completely, not at all, or with its hard states only. */
   powerLoss(): void {
     const write = this.#inFlight;
     this.#inFlight = undefined;
@@ -220,7 +220,7 @@ export class SimDisk {
     else if (chance < 0.3) this.#apply(write.plans);
   }
 
-  // ---- the port's calls, of the process that has it open ----
+  // ---- storage calls of the process that has the disk open ----
 
   /** Milliseconds for a write, or for a read. */
   #time(read: boolean): number {
@@ -229,7 +229,7 @@ export class SimDisk {
     return this.#random.chance(tailChance) ? time + this.#random.between(0, tailMax) : time;
   }
 
-  /** Calls back after the disk's time, unless the process is gone or the disk hangs. */
+  /** Calls `run` after the disk's latency and any hang, unless the process has died. */
   later(process: SimProcess, read: boolean, run: () => void): void {
     this.#kernel.quietly(this.#time(read), () => {
       const go = (): void => {
@@ -287,7 +287,7 @@ export class SimDisk {
       });
     }
     let plans: readonly Plan[];
-    // Refused as a whole before anything is changed.
+    // An invalid write is rejected before any part of it takes effect.
     try {
       plans = given.map((write) => this.#plan(copyWrite(write)));
     } catch (error) {
@@ -305,7 +305,7 @@ export class SimDisk {
     });
   }
 
-  /** As the port says: hard states, records and compaction go on while the disk is full. */
+  /** By the storage contract, hard states, snapshot records and compaction still work on a full disk. */
   #needsRoom({ group, entries }: GroupWrite): boolean {
     return (entries?.length ?? 0) > 0 || this.#groups.get(group)?.state === undefined;
   }
@@ -329,7 +329,7 @@ export class SimDisk {
     } else {
       this.#apply(plans);
     }
-    // The bytes are safe now; the process learns it once it looks.
+    // The write is finished. A blocked process sees that only when it resumes.
     process.input(() => {
       this.#busy = false;
       this.#kernel.trace.add(this.#kernel.now, Happening.DiskDone, this.#index, number);
@@ -347,7 +347,7 @@ export class SimDisk {
     return image;
   }
 
-  /** @throws {InvalidArgumentError} where the write contradicts what is there. */
+  /** @throws {InvalidArgumentError} if the write contradicts the stored state. */
   #plan(write: GroupWrite): Plan {
     const image = this.#image(write.group);
     return { write, before: image.state, next: image.plan(write) };

@@ -14,7 +14,7 @@ import type { SimRandom } from './random.js';
 import { Happening } from './trace.js';
 import { Wire } from './wire.js';
 
-/** One host on the network, for one life of its process. */
+/** One incarnation of a host on the network. */
 export interface Station {
   readonly index: number;
   readonly process: SimProcess;
@@ -31,7 +31,7 @@ interface End {
   /** Between the calls of `onPeerUp` and `onPeerDown`. */
   up: boolean;
   closed: boolean;
-  /** What arrives here in a class arrives in order. */
+  /** The latest arrival time per class, which keeps each class in order. */
   readonly lastArrival: Record<MessageClass, number>;
 }
 
@@ -46,24 +46,24 @@ interface Held {
   readonly envelope: PeerEnvelope;
 }
 
-/** Messages that a test keeps back. */
+/** Messages that a test holds back. */
 export interface Hold {
-  /** How many are kept now. */
+  /** The number of held messages. */
   readonly count: number;
-  /** Delivers the kept ones, each `times` times, whatever became of their connection; later ones pass. */
+  /** Delivers each held message `times` times, even if its connection has closed, and ends the hold. */
   release(times?: number): void;
-  /** Loses the kept ones; later ones pass. */
+  /** Drops the held messages and ends the hold. */
   drop(): void;
 }
 
-/** In the order in which they leave. */
+/** In sending order. */
 const CLASSES: readonly MessageClass[] = ['control', 'bulk', 'background'];
 
 type Filter = (from: NodeId, to: NodeId, envelope: PeerEnvelope) => boolean;
 
 /**
- * The network between the hosts: connections that open, break and are dialled again; links that are cut in one direction
- * or both; delay, loss, and queues of two classes. Every message is encoded and decoded.
+ * The network between the hosts: connections that open, break and are redialled, links that are cut in one or both
+ * directions, delay, loss, and ordering per message class. Every message is encoded and decoded.
  *
  * Each node has one address. One more address is for a second process of any node: it dials, and is never dialled.
  */
@@ -78,7 +78,7 @@ export class SimNetwork {
   readonly #stations: (Station | undefined)[];
   readonly #connections = new Map<number, Connection>();
   readonly #dialling: boolean[];
-  /** What one host does that dials another, by `a * n + b`: where they are apart for long, this is the most frequent event. */
+  /** Cached dial callbacks, indexed by `a * n + b`. During a long partition, dialling is the most frequent event. */
   readonly #dials: (() => void)[] = [];
   /** The number of the cut for each cut link, by `from * n + to`; 0 for the others. */
   readonly #cuts: number[];
@@ -86,7 +86,7 @@ export class SimNetwork {
   readonly #holds = new Set<{ readonly filter: Filter; readonly held: Held[] }>();
   /** Messages that arrived. */
   delivered = 0;
-  /** Looks at everything that a host sends, whether it arrives or not. */
+  /** Called for every message that a host sends, whether it arrives or not. */
   onSend: (from: Station, to: NodeId, envelope: PeerEnvelope) => void = () => undefined;
   /** @internal Called before `at` gives up its connection to `former` for another process with the same node id. */
   onDisplace: (at: Station, former: Station, next: Station) => void = () => undefined;
@@ -104,7 +104,7 @@ export class SimNetwork {
     this.settings = settings;
   }
 
-  // ---- hosts come and go ----
+  // ---- hosts ----
 
   /** @internal The index of the address that belongs to no node. */
   get otherAddress(): number {
@@ -115,7 +115,7 @@ export class SimNetwork {
     this.#stations[station.index] = station;
   }
 
-  /** The host has closed, or its process is gone; its peers find out in their own time. */
+  /** The host has closed or died. Each peer notices after a delay. */
   detach(station: Station): void {
     if (this.#stations[station.index] !== station) return;
     this.#stations[station.index] = undefined;
@@ -165,7 +165,7 @@ export class SimNetwork {
     const first = this.#stations[a];
     const second = this.#stations[b];
     if (first === undefined || second === undefined) {
-      // Whoever wants the other goes on dialling: one that has joined knows nobody, and dials nobody itself.
+      // The host that has the other as a peer keeps dialling, because a joining node has no peers and does not dial.
       const caller = first ?? second;
       if (caller?.peers.has(this.#ids[first === undefined ? a : b] as NodeId) === true) this.#dial(a, b);
       return;
@@ -252,7 +252,7 @@ export class SimNetwork {
     }
   }
 
-  /** Both ends lose it, each when it notices. */
+  /** Breaks a connection. Each end notices after its own delay. */
   #break(key: number, connection: Connection, reason: string): void {
     if (!connection.open) return;
     connection.open = false;
@@ -291,7 +291,7 @@ export class SimNetwork {
     return this.#cuts[from * this.#size + to] !== 0;
   }
 
-  /** Nothing gets from `from` to `to` any more. A connection that this silences is given up after a while. */
+  /** Drops all messages from `from` to `to`. Their connection times out after a while. */
   cut(from: number, to: number): void {
     if (from === to || this.isCut(from, to)) return;
     const number = ++this.#cutNumber;
@@ -315,7 +315,7 @@ export class SimNetwork {
     for (let from = 0; from < n; from++) for (let to = 0; to < n; to++) if (from !== to) this.heal(from, to);
   }
 
-  /** Keeps back what the filter names, from now on. */
+  /** Holds back all further messages that match the filter. */
   hold(filter: Filter): Hold {
     const entry: { filter: Filter; held: Held[] } = { filter, held: [] };
     this.#holds.add(entry);
@@ -350,7 +350,7 @@ export class SimNetwork {
     return this.#random.chance(tailChance) ? delay + this.#random.between(0, tailMax) : delay;
   }
 
-  /** The address of the process that `from` takes for `peer`. */
+  /** The address of the process that `from` currently treats as `peer`. */
   #addressOf(from: Station, peer: NodeId): number {
     const ends = this.#connections.get(this.#key(from.index, this.otherAddress))?.ends;
     const isElsewhere =
@@ -385,7 +385,7 @@ export class SimNetwork {
     const sent = this.#holds.size === 0 ? envelopes : envelopes.filter((each) => !this.#isHeld(from, peer, to, each));
     const [first] = sent;
     if (first === undefined) return true;
-    // Mostly all are of one class.
+    // Fast path: usually all messages have the same class.
     const priority = classOf(first.message);
     if (sent.every(({ message }) => classOf(message) === priority)) {
       this.#carry(connection, own, priority, this.#wire.transmit(from.identity.node, sent));
@@ -442,7 +442,7 @@ export class SimNetwork {
         return;
       }
       end.station.process.input(() => {
-        // The connection may have closed while the host was not looking.
+        // The connection may have closed while the host was blocked.
         if (end.up) this.#deliver(from, end.station, envelopes);
       });
     });
