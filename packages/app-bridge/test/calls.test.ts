@@ -228,7 +228,7 @@ describe('an app that breaks the protocol is lost, and told why:', () => {
     'a request that there is not': [(id) => frame(FrameType.done, id + 100), 'which does not exist'],
     'a request of nobody': [() => frame(FrameType.done, 0), 'which does not exist'],
     'a type that there is not': [(id) => frame(99, id), 'type 99'],
-    'another kind of answer': [(id) => frame(FrameType.done, id), 'no answer to commands'],
+    'another kind of answer': [(id) => frame(FrameType.done, id), 'not a response to commands'],
     'responses that end early': [
       (id) => frame(FrameType.responses, id, responses('x').subarray(0, 6)),
       'ends before its last field',

@@ -160,7 +160,7 @@ describe('install', () => {
   it('lets nobody look at the app meanwhile', async () => {
     await using pair = await Pair.open();
     const installed = pair.app.install(undefined) as Promise<void>;
-    expect(() => pair.app.query(new Uint8Array(0))).to.throw('being given a state');
+    expect(() => pair.app.query(new Uint8Array(0))).to.throw('installing a snapshot');
     pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.install)).id);
     await installed;
     await settled(pair);

@@ -4,14 +4,14 @@ import { optionsOf } from './config-file.js';
 import type { NodeApp } from './node-app.js';
 import { environmentName } from './settings.js';
 
-/** Makes the command `health`. It has the flags of `serve`, so in the environment of a node it asks this node. */
+/** The `health` command. It shares its flags with `serve`, so in a node's environment it probes that node. */
 export function healthCommand({ name, variables }: Pick<NodeApp, 'name' | 'variables'>): Command {
   const option = (flag: string, description: string): Option =>
     fromEnvironment(new Option(flag, description), environmentName(variables, { flag }));
   const command = new Command('health');
   return command
     .description('ask the node of this machine whether it is alive, or ready')
-    .addArgument(new Argument('[endpoint]', 'what to ask').choices(['livez', 'readyz']).default('readyz'))
+    .addArgument(new Argument('[endpoint]', 'the probe to run').choices(['livez', 'readyz']).default('readyz'))
     .addOption(option('--config <file>', 'JSON file with the settings of the node'))
     .addOption(option('--http-listen <host:port>', 'where the node serves its health'))
     .addOption(

@@ -11,21 +11,21 @@ import { type AccessPolicy, Authenticator, checkPolicy, DEFAULT_NODE_NAME, NodeN
 
 const BEARER = /^bearer +(\S+)$/i;
 
-/** What an HTTP request tells about its caller. */
+/** The credentials of an HTTP request. */
 export interface HttpCaller {
   readonly headers: IncomingHttpHeaders;
   readonly certificate: PeerCertificate | undefined;
 }
 
-/** Who may use the routes of an app: the policy of the calls holds for them too. Health and metrics are not its affair. */
+/** Applies the node's access policy to the HTTP routes of an app. Health and metrics are exempt. */
 export class HttpAccess {
   readonly #nodes: NodeName;
   readonly #asksForCertificates: boolean;
   #authenticator: Authenticator | undefined;
 
   /**
-   * @param policy undefined: everybody may do everything.
-   * @param asksForCertificates whether that means everybody with a certificate, since the node lets nobody else call it.
+   * @param policy Undefined gives every caller full access.
+   * @param asksForCertificates Whether callers need a certificate even without a policy, as on the node's transport.
    */
   constructor(
     policy: AccessPolicy | undefined,
@@ -38,20 +38,20 @@ export class HttpAccess {
     if (policy !== undefined) this.renew(policy);
   }
 
-  /** Counts from the next request on. @throws {InvalidArgumentError} and goes on as before. */
+  /** Replaces the policy for later requests. @throws {InvalidArgumentError} and keeps the previous policy. */
   renew(policy: AccessPolicy): void {
     this.#authenticator = new Authenticator(checkPolicy(policy), this.#nodes);
   }
 
-  /** Whether callers have to show who they are. */
+  /** Whether an access policy is set. */
   get isOn(): boolean {
     return this.#authenticator !== undefined;
   }
 
   /**
-   * @returns the name of the caller, such as `token ci`; undefined if nobody needs one.
-   * @throws {UnauthenticatedError} if nobody knows who asks.
-   * @throws {PermissionDeniedError} if it may not.
+   * @returns the caller's name, such as `token ci`; undefined if there is no policy.
+   * @throws {UnauthenticatedError} if the caller cannot be identified.
+   * @throws {PermissionDeniedError} if the caller lacks the role.
    */
   authorize(needed: AccessRole, { headers, certificate }: HttpCaller): string | undefined {
     if (this.#authenticator === undefined) {
@@ -61,7 +61,7 @@ export class HttpAccess {
     }
     const security = certificate === undefined ? undefined : { authorized: true, problem: '', certificate };
     const caller = this.#authenticator.authenticate({ security }, credentialOf(headers), Date.now());
-    // A node has no reason to ask over HTTP but to look.
+    // Over HTTP, a node's certificate grants only read access.
     const role = caller.type === 'node' ? 'read' : caller.role;
     if (!grants(role, needed))
       throw new PermissionDeniedError(`this needs the role ${needed}, and ${caller.name} has ${role}`);

@@ -5,14 +5,14 @@ import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
 import { type Given, text } from './given.js';
 import type { AppHttp } from './node-app.js';
 
-/** The setting with the HTTP addresses of all members, for apps whose HTTP requests only the leader can answer. */
+/** The setting with the HTTP addresses of all members, for apps whose HTTP requests only the leader can serve. */
 export const HTTP_MEMBERS = {
   key: 'httpMembers',
   flag: '--http-members <list>',
-  description: 'HTTP addresses of all members, to pass requests on to the leader: n1=http://127.0.0.1:8001,n2=...',
+  description: 'HTTP addresses of all members, to forward requests to the leader: n1=http://127.0.0.1:8001,n2=...',
 } as const;
 
-/** Shown by `--check-config` as a file may have it. */
+/** Serializes as an object, so that `--check-config` prints the form that a configuration file accepts. */
 class MemberUrls extends Map<string, string> {
   toJSON(): Record<string, string> {
     return Object.fromEntries(this);
@@ -23,7 +23,10 @@ export function httpMembersOf(given: Given): ReadonlyMap<string, string> {
   return memberUrlsOf(given, 'httpMembers');
 }
 
-/** `n1=https://one.example:8443,n2=...`, or in a file an object of the same. @throws {InvalidArgumentError} that names the setting. */
+/**
+ * Parses `n1=https://one.example:8443,n2=...` or, in a file, the equivalent object.
+ * @throws {InvalidArgumentError} that names the setting.
+ */
 export function memberUrlsOf(given: Given, key: string): ReadonlyMap<string, string> {
   const urls = given[key];
   const pairs: readonly (readonly [string, unknown])[] =
@@ -50,7 +53,7 @@ export interface LeaderAccess {
   readonly authorize: (role: AccessRole, request: HttpRequest) => void;
 }
 
-/** Checks callers of an app, and passes their requests on to the leader. */
+/** Authorizes the callers of an app, and forwards their requests to the leader. */
 export function leaderAccess(http: AppHttp, httpMembers: ReadonlyMap<string, string>): LeaderAccess {
   return {
     leaderUrl: ({ id }) => httpMembers.get(hostOfReplica(id)),

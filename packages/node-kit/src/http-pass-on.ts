@@ -4,14 +4,14 @@ import { UnavailableError } from '@lolraft/raft-core';
 import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 
-/** On requests that a node has passed on: they are not passed on again. */
+/** Marks a forwarded request, which is not forwarded again. */
 export const PASSED_ON = 'lol-forwarded';
-/** What the answer to a caller is made of, beside its body. */
+/** The response headers that are relayed to the caller. */
 const ANSWER_HEADERS = ['retry-after', 'location'];
 const REQUEST_HEADERS = ['authorization', 'content-type', 'traceparent', 'tracestate'];
 const MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 
-/** Asks other nodes over HTTP what this one was asked, in the name of the caller: its credential goes along. */
+/** Forwards HTTP requests to other nodes, with the caller's credentials. */
 export class HttpPassOn {
   #tls: TlsOptions | undefined;
 
@@ -19,7 +19,7 @@ export class HttpPassOn {
     this.#tls = tls;
   }
 
-  /** Counts from the next request on. */
+  /** Uses these certificates for later requests. */
   renew(tls: TlsOptions): void {
     this.#tls = tls;
   }
@@ -33,9 +33,9 @@ export class HttpPassOn {
   }
 
   async #ask(url: string, asked: HttpRequest): Promise<HttpAnswer> {
-    const { answer, isSent } = this.#send(url, asked);
+    const { response, isSent } = this.#send(url, asked);
     try {
-      return await readAnswer(await answer);
+      return await readAnswer(await response);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new UnavailableError(
@@ -53,7 +53,7 @@ export class HttpPassOn {
       const value = headers[name];
       if (typeof value === 'string') own[name] = value;
     }
-    // A connection for each: one that was kept may end just when a request is on its way, which nobody may repeat then.
+    // One connection per request: a pooled one may close while a request is in flight, and a retry would be unsafe.
     const options = { method, headers: own, signal, agent: false as const };
     const isSecure = target.protocol === 'https:';
     const sent: ClientRequest = isSecure
@@ -61,12 +61,12 @@ export class HttpPassOn {
       : requestHttp(target, options);
     let isConnected = false;
     sent.once('socket', (socket) => socket.once(isSecure ? 'secureConnect' : 'connect', () => (isConnected = true)));
-    const answer = new Promise<IncomingMessage>((resolve, reject) => {
+    const response = new Promise<IncomingMessage>((resolve, reject) => {
       sent.once('response', resolve);
       sent.once('error', reject);
     });
     sent.end(body);
-    return { answer, isSent: () => isConnected };
+    return { response, isSent: () => isConnected };
   }
 
   #secure(): { ca?: (string | Buffer)[]; cert?: string | Buffer; key?: string | Buffer } {
@@ -88,7 +88,7 @@ async function readAnswer(response: IncomingMessage): Promise<HttpAnswer> {
   let size = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > MAX_ANSWER_BYTES) throw new Error(`its answer has over ${String(MAX_ANSWER_BYTES)} bytes`);
+    if (size > MAX_ANSWER_BYTES) throw new Error(`its response has over ${String(MAX_ANSWER_BYTES)} bytes`);
     chunks.push(chunk);
   }
   const headers: Record<string, string> = {};

@@ -17,17 +17,17 @@ import type { Logger } from 'pino';
 import { askIdentity } from './node-identity.js';
 import type { Settings } from './settings.js';
 
-/** What one member may take to answer. */
+/** The timeout of a request to one member. */
 const EACH_MS = 2_000;
 const PAUSE_MS = 250;
-/** How often it is said that nobody answers. */
+/** The interval between warnings that no member responds. */
 const PROGRESS_MS = 5_000;
-/** A node that knows its cluster starts whether or not somebody answers: all of them may be starting. */
+/** A node that knows its cluster starts even if no member responds: all members may be starting. */
 const KNOWN_MS = 1_000;
 
 export interface JoinOptions {
   readonly members: readonly string[];
-  /** One that the members run. */
+  /** A group that the members run. */
   readonly group: string;
   /** Milliseconds. */
   readonly timeout: number;
@@ -42,10 +42,10 @@ interface Answer {
 }
 
 /**
- * The cluster that a node joins. A directory that belongs to one already stays with that: then the members are asked only whether
- * they are of the same, and need not answer.
- * @throws {UnavailableError} if no member answers in time.
- * @throws {IdentityMismatchError} if the directory belongs to another cluster than the members.
+ * Finds the id of the cluster to join. If the data directory already belongs to a cluster, the members are only
+ * checked against it, and need not respond.
+ * @throws {UnavailableError} if no member responds in time.
+ * @throws {IdentityMismatchError} if the directory and the members belong to different clusters.
  * @throws {AbortedError} once `signal` fires.
  */
 export async function clusterToJoin({ identity }: StoredState, options: JoinOptions): Promise<ClusterId> {
@@ -65,12 +65,12 @@ export async function clusterToJoin({ identity }: StoredState, options: JoinOpti
   return identity.cluster;
 }
 
-/** The first answer of any member, which is asked again and again until then. */
+/** Polls all members, and returns the first response. */
 export async function askMembers(options: JoinOptions): Promise<Answer> {
   const { members, group, timeout, tls, log, signal } = options;
   const transport = new AnyClientTransport(tls);
   await using client = new RaftClient({ transport, endpoints: members, group });
-  // The request to each member listens to it.
+  // Each member's request adds a listener.
   setMaxListeners(0, signal);
   const end = performance.now() + timeout;
   let told = performance.now();
@@ -98,7 +98,7 @@ async function ask(client: RaftClient, address: string, timeout: number, signal:
   return { cluster, address };
 }
 
-/** Why each of them has not answered. @throws what was no failure of a call. */
+/** Describes why each member's request failed. @throws any error that is not a failed call. */
 function reasons(error: unknown, members: readonly string[]): string {
   if (!(error instanceof AggregateError)) throw error;
   const failures: readonly unknown[] = error.errors;
@@ -110,9 +110,9 @@ function reasons(error: unknown, members: readonly string[]): string {
     .join('; ');
 }
 
-/** What a node that is no member yet waits for, and how somebody sees to it. */
+/** Logs the command that adds this node, for each group that it is waiting to join. */
 export function logWaiting(host: RaftHost, { join, members: named }: Settings, log: Logger): void {
-  // The bootstrap record names this node, so nobody has to add it.
+  // The bootstrap record names this node, so it need not be added.
   if (named.some(({ initialStore }) => initialStore !== undefined)) return;
   const members = join ?? named.filter(({ id }) => id !== host.id).map(({ address }) => address);
   for (const { id: member, group, membership } of host.status()) {

@@ -6,7 +6,7 @@ import { resolveMember } from '@lolraft/raft-core/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 
-/** Milliseconds that a member may take to answer, and that all may take until the seat can be renewed, or is. */
+/** The timeout of one request, the total time for retries, and the delay between retries. */
 const ANSWER_MS = 2_000;
 const PATIENCE_MS = 5_000;
 const PAUSE_MS = 200;
@@ -15,11 +15,11 @@ export interface LostSeatOptions {
   /** The node whose seat it is. */
   readonly id: string;
   readonly group: string;
-  /** Of some other members. */
+  /** The addresses of some other members. */
   readonly endpoints: readonly string[];
   readonly tls: ClientTlsOptions | undefined;
   readonly log: Logger;
-  /** Ends all calls. */
+  /** Aborts all calls. */
   readonly signal: AbortSignal;
 }
 
@@ -30,13 +30,13 @@ export interface CheckedSeat {
   readonly isVoter: boolean | undefined;
 }
 
-/** The place of a node in a group that trusts another data directory than the one that the node has. */
+/** Renews the seat of a node whose group has bound its id to a different data directory. */
 export class LostSeat {
   readonly #options: LostSeatOptions;
   readonly #client: RaftClient;
-  /** Somebody has begun to renew it: an administrator, or this node before it was ended. */
+  /** Whether a renewal has already begun, by an administrator or by an earlier run of this node. */
   #isForgotten = false;
-  /** The original has answered. It keeps its seat, also if it stops a moment later. */
+  /** Whether the node with the original directory has responded. It keeps its seat even if it stops a moment later. */
   #hasMetOriginal = false;
   #renewal: Promise<void> | undefined;
 
@@ -52,10 +52,10 @@ export class LostSeat {
   }
 
   /**
-   * Waits until it is safe to give up the directory: all other voters answer, one of them leads, one knows that the directory is an
-   * old copy, and the original does not run. Then the copy has nothing that they have not got.
+   * Waits until it is safe to abandon the directory: all other voters respond, one is the leader, one knows that the
+   * directory is an old copy, and the original is not running. The copy then has no data that they lack.
    *
-   * @throws {RaftError} that says what is missing.
+   * @throws {RaftError} that names the unmet condition.
    */
   check(): Promise<CheckedSeat> {
     return this.#soon(async (call) => {
@@ -82,7 +82,7 @@ export class LostSeat {
     });
   }
 
-  /** The others may have lost the connection with the original a moment ago, and over this very node. */
+  /** Probes the original directly: the others may just have lost their connection to it, because of this very node. */
   async #answers(address: string | undefined, call: { timeout: number; signal: AbortSignal }): Promise<boolean> {
     if (address === undefined) return false;
     return this.#client.status(address, call).then(
@@ -104,9 +104,9 @@ export class LostSeat {
   }
 
   /**
-   * Waits until the node has its former role. The renewal gives the vote back, but it ends with its leader or with this
-   * process. Then the node is a learner, and asks for its vote itself.
-   * @returns False if the node ends first.
+   * Waits until the node has its former role. The renewal restores the vote, unless its leader or this process stops
+   * first. The node is then a learner, and requests its own promotion.
+   * @returns False if the node stops first.
    */
   async finish(isVoter: boolean): Promise<boolean> {
     const { log, signal } = this.#options;
@@ -118,7 +118,7 @@ export class LostSeat {
         break;
       } catch (error) {
         if (signal.aborted) return false;
-        if (error instanceof RaftError && error.code === 'INVALID_ARGUMENT') break; // it is a voter
+        if (error instanceof RaftError && error.code === 'INVALID_ARGUMENT') break; // already a voter
         log.warn({ err: error }, 'this node has no vote yet, and asks for it again');
       }
       await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
@@ -132,7 +132,7 @@ export class LostSeat {
     await this.#client.changeMembership([change], { signal: this.#options.signal });
   }
 
-  /** Tries until it succeeds; after a while with the error of the last time. */
+  /** Retries an attempt for up to `PATIENCE_MS`, and then throws its last error. */
   async #soon<T>(attempt: (call: { timeout: number; signal: AbortSignal }) => Promise<T>): Promise<T> {
     const { signal } = this.#options;
     const end = performance.now() + PATIENCE_MS;

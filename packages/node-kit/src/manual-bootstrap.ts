@@ -7,7 +7,7 @@ import type { Secrets } from './security.js';
 import type { Settings } from './settings.js';
 import { openTransport } from './transport.js';
 
-/** Whether the node finds its cluster by `initialize`. `join`, and `clusterId` without members, never bootstrap anyway. */
+/** Whether `initialize` finds the node's cluster. `join`, and `clusterId` without members, never bootstrap anyway. */
 export function isManual({ bootstrap, members }: Settings): boolean {
   return bootstrap === 'manual' && members.length > 0;
 }

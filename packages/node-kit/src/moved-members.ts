@@ -6,20 +6,20 @@ import type { NodeId, RaftHost } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import { askIdentity } from './node-identity.js';
 
-/** Milliseconds between two looks, and that a member may take to answer. */
+/** The polling interval, and the timeout of each request. */
 const LOOK_MS = 1_000;
 
 export interface MovedMembersOptions {
-  /** Where members are by the settings. */
+  /** The members' addresses according to the settings. */
   readonly addresses: readonly string[];
-  /** One that the members run. */
+  /** A group that the members run. */
   readonly group: string;
   readonly tls: ClientTlsOptions | undefined;
 }
 
 /**
- * Finds the members of a node that was told to join a cluster, and has done so, when all of them have new addresses: its own configuration
- * has the former ones, and `--join` has the new ones but does not say whose they are. So as long as no leader is known, they are asked.
+ * Finds the other members after all of them have changed their addresses. The node's Raft configuration has the old
+ * addresses, and `--join` has the new ones but no ids. So while no leader is known, each address is polled for its id.
  */
 export class MovedMembers {
   readonly #host: RaftHost;
@@ -32,12 +32,12 @@ export class MovedMembers {
     this.#host = host;
     this.#options = options;
     this.#transport = new AnyClientTransport(options.tls);
-    // The request to each address listens to it.
+    // Each address's request adds a listener.
     setMaxListeners(0, this.#end.signal);
     this.#ended = this.#run();
   }
 
-  /** Counts from the next question on. */
+  /** Uses these certificates for later requests. */
   reload(tls: ClientTlsOptions): void {
     this.#transport.reload(tls);
   }
@@ -61,7 +61,7 @@ export class MovedMembers {
       );
   }
 
-  /** Who answers at the addresses, of this cluster. */
+  /** The nodes of this cluster that respond at the addresses. */
   async #found(): Promise<ReadonlyMap<NodeId, string>> {
     const { addresses, group } = this.#options;
     await using client = new RaftClient({ transport: this.#transport, endpoints: addresses, group });
@@ -71,7 +71,7 @@ export class MovedMembers {
     );
     return new Map(
       answers.flatMap((answer) => {
-        // Whoever does not answer is asked again.
+        // The next poll retries an address that does not respond.
         if (answer.status === 'rejected' || answer.value.cluster !== this.#host.clusterId) return [];
         return [[answer.value.id, answer.value.address] as const];
       }),

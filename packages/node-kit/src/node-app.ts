@@ -34,8 +34,9 @@ export interface NodeApp<Own extends object = object> {
    */
   check(given: Given): Own;
   /**
-   * For an app that places groups on nodes while they run (see `Composition.placedGroup`): the group that says where all others are. Founders run it,
-   * and whoever joins asks for it. Undefined if the groups of a node are those of its settings.
+   * For an app that places groups on running nodes (see `Composition.placedGroup`): the group that records the
+   * placement of all others. The initial members run it, and joining nodes query it. Undefined if the settings list a
+   * node's groups.
    */
   directory?(own: Own): string | undefined;
   /** How backups hold the state. Without it, `--restore` takes the state as it is. */
@@ -52,8 +53,8 @@ export interface Composition {
   /** The app of a group. */
   group(id: GroupId): Pick<GroupOptions, 'app'>;
   /**
-   * For an app that places groups on this node while it runs: with what a group starts that the storage has. The node begins with those alone. The
-   * app founds the first ones in `attach`, and the node goes on without any.
+   * For an app that places groups on running nodes: the options of a group that is found in storage. The node starts
+   * only with those groups, and keeps running without any. The app bootstraps the first ones in `attach`.
    */
   placedGroup?(id: GroupId): GroupOptions;
   /**
@@ -63,7 +64,7 @@ export interface Composition {
   checkStored?(stored: StoredState): void;
   /** Size of the largest command in bytes. */
   readonly maxEntryBytes?: number;
-  /** Whether the app writes by itself, also on nodes that do not lead. */
+  /** Whether the app issues writes itself, even on followers. */
   readonly isWriter?: boolean;
   /** Whether a node that forwards a write acknowledges it only when it has applied it too. Default: no. */
   readonly readYourWrites?: boolean;
@@ -84,29 +85,29 @@ export interface Composition {
   placement?(): Placement;
   /**
    * Called once the node has started.
-   * @param http undefined if the node serves nothing over HTTP.
-   * @param security for servers that the app has beside that.
-   * @returns a function that is called before the node stops, while it still answers.
-   * @throws if the node cannot work like this: then it does not start.
+   * @param http Undefined if the node serves nothing over HTTP.
+   * @param security For other servers that the app runs.
+   * @returns a function that is called before the node stops, while it still serves requests.
+   * @throws to abort the node's start.
    */
   attach?(host: RaftHost, http: AppHttp | undefined, security: AppSecurity): MaybePromise<() => MaybePromise<void>>;
 }
 
-/** What a server of an app needs to keep out those who may not come in: the node's own certificates and access file. */
+/** The node's certificates and access policy, for an app's own servers. */
 export interface AppSecurity {
-  /** Whether callers have to show who they are. */
+  /** Whether an access policy is set. */
   readonly hasPolicy: () => boolean;
   /**
    * Checks that the caller has this role.
-   * @returns the name of the caller, such as `token ci`; undefined if nobody needs one.
+   * @returns the caller's name, such as `token ci`; undefined if there is no policy.
    * @throws {UnauthenticatedError | PermissionDeniedError}
    */
   authorize(role: AccessRole, caller: HttpCaller): string | undefined;
   /** Undefined if the node uses no TLS. */
   readonly tls: TlsOptions | undefined;
-  /** Calls with newer certificates from now on. */
+  /** Registers a callback for reloaded certificates. */
   onTls(renew: (tls: TlsOptions) => void): void;
-  /** Warns of what whoever runs the node should know. */
+  /** Logs a warning for the operator. */
   warn(text: string): void;
 }
 
@@ -117,10 +118,11 @@ export interface AppHttp {
   /** Checks that the caller has this role. Else it throws an `UNAUTHENTICATED` or `PERMISSION_DENIED` error. */
   authorize(role: AccessRole, caller: HttpCaller): void;
   /**
-   * Passes the request on to another node, with the credentials of the caller. Undefined if that is impossible: the
-   * request was passed on before, or the caller is known only by a certificate, which this node cannot show.
-   * @param url where that node serves HTTP.
-   * @throws {UnavailableError} if it does not answer; with outcome `unknown` if it may have got the request.
+   * Forwards the request to another node, with the caller's credentials. Returns undefined if the request has already
+   * been forwarded, or the caller is identified only by a certificate, which this node cannot present.
+   * @param url The other node's HTTP address.
+   * @throws {UnavailableError} if that node does not respond; with outcome `unknown` if it may have received the
+   * request.
    */
   passOn?(url: string, request: HttpRequest): Promise<HttpAnswer> | undefined;
 }

@@ -18,14 +18,14 @@ export interface NodeIdentity {
   readonly cluster: ClusterId;
 }
 
-/** For a node whose groups come and go. A status is that of one group, and such a node may run none. */
+/** Reports the identity of a node with placed groups. A status request needs a group, and such a node may run none. */
 export function identityService(host: Pick<RaftHost, 'id' | 'clusterId'>): MountedService {
   const handle = (): Promise<Uint8Array> => Promise.resolve(new TextEncoder().encode(`${host.id} ${host.clusterId}`));
   return { name: SERVICE, methods: { [METHOD]: { kind: 'unary', role: 'read', handle } } };
 }
 
 /**
- * Which node responds at an address. It needs the client's group there, or `identityService`.
+ * Identifies the node at an address. The node must run the client's group, or `identityService`.
  * @throws {RaftError}
  */
 export async function askIdentity(

@@ -2,12 +2,12 @@ import type { MountedService, RaftHost } from '@lolraft/raft-core';
 import { CountedMetrics, type MetricSource } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 
-/** The metrics of a node, counted once for all who ask: over HTTP, and as a service on the node's transport. */
+/** A node's metrics, collected once for both HTTP and the metrics service on the node's transport. */
 export class NodeMetrics implements Disposable {
   #counted: CountedMetrics | undefined;
   #app: readonly MetricSource[] = [];
 
-  /** Counts from now on. @param app what the app has beside the host. */
+  /** Starts collecting. @param app The app's additional metrics. */
   mount(host: RaftHost, app: readonly MetricSource[]): MountedService {
     const metrics = new CountedMetrics(host);
     this.#counted = metrics;
@@ -15,12 +15,12 @@ export class NodeMetrics implements Disposable {
     return new MetricsService(host, { metrics, sources: app }).mounted;
   }
 
-  /** Those of the host, and behind them the app's; none before they are mounted. */
+  /** The host's metrics, then the app's. Empty before `mount`. */
   get sources(): readonly MetricSource[] {
     return this.#counted === undefined ? [] : [this.#counted, ...this.#app];
   }
 
-  /** Counts no longer. */
+  /** Stops collecting. */
   [Symbol.dispose](): void {
     this.#counted?.[Symbol.dispose]();
   }

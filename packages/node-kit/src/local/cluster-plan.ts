@@ -11,7 +11,7 @@ export interface PlannedNode {
   readonly port: number;
 }
 
-/** What a folder's cluster was founded with, and keeps: its nodes' addresses are part of the replicated configuration. */
+/** The bootstrap settings of a folder's cluster. They are fixed, since the addresses are in the Raft configuration. */
 export interface ClusterPlan {
   readonly format: 1;
   readonly token: string;
@@ -56,7 +56,7 @@ function readPlan(file: string): ClusterPlan | undefined {
   );
 }
 
-/** What was asked for now must be what the folder holds. */
+/** Checks that the options match the folder's existing cluster. */
 function checkAgainst(plan: ClusterPlan, options: LocalOptions, folder: string): void {
   const differ = (what: string, holds: string): never => {
     throw new LocalFailure(
@@ -70,7 +70,7 @@ function checkAgainst(plan: ClusterPlan, options: LocalOptions, folder: string):
   if (basePort !== undefined && basePort !== first) differ(`port ${basePort}`, `whose ports begin at ${first ?? '?'}`);
 }
 
-/** The plan that the folder holds, or a new one, written down. Memory forgets, so such a cluster is a new one each time. */
+/** Loads the folder's plan, or creates and saves one. With memory storage, every start is a new cluster. */
 export async function planCluster(folder: string, options: LocalOptions): Promise<ClusterPlan> {
   const file = path.join(folder, 'cluster.json');
   const known = readPlan(file);
@@ -88,7 +88,7 @@ export async function planCluster(folder: string, options: LocalOptions): Promis
     nodes: Array.from({ length: count }, (_, i) => ({ id: `n${i + 1}`, port: base + i })),
   };
   mkdirSync(folder, { recursive: true });
-  // Whole or not at all: half a file would lock the folder's owner out of the data.
+  // Write atomically: a partial file would make the folder unusable.
   writeFileSync(`${file}.new`, `${JSON.stringify(plan, undefined, 2)}\n`);
   renameSync(`${file}.new`, file);
   return plan;

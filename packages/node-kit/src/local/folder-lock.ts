@@ -7,7 +7,7 @@ function isAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // EPERM: it is there, and somebody else's.
+    // EPERM: the process exists, and belongs to another user.
     return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
@@ -22,12 +22,12 @@ function holderOf(file: string): number | undefined {
 }
 
 /**
- * Keeps two local clusters out of one folder. A lock whose process has gone is taken over; the nodes' own locks on their
- * data stand behind it.
+ * Prevents two local clusters from using one folder. The lock of a dead process is taken over; the nodes' own locks
+ * still protect their data.
  */
 export class FolderLock {
   readonly #file: string;
-  /** The process that held it before has gone without a word: its nodes may still be ending. */
+  /** Whether the previous holder died without releasing the lock. Its nodes may still be exiting. */
   readonly tookOver: boolean;
 
   private constructor(file: string, tookOver: boolean) {

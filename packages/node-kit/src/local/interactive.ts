@@ -7,13 +7,13 @@ import { onEndingSignal } from './signals.js';
 import { Story } from './story.js';
 import { clock, instructions, nodeCount, nodeTable, seconds } from './text.js';
 
-/** Starts the cluster and tells what happens to it until somebody ends it; resolves with the exit code. */
+/** Starts the cluster, and prints its events until the user stops it. Resolves with the exit code. */
 export async function runInteractive(app: LocalApp, options: LocalOptions): Promise<number> {
   const folder = path.resolve(options.data ?? app.folder);
   const story = new Story((text) => {
     console.log(`${clock()}  ${text}`);
   });
-  // Several that are started by programs at once would find the same ports free.
+  // Default ports only on a terminal: clusters that scripts start concurrently would race for them.
   const cluster = await LocalCluster.open(app, folder, { ...options, usualPorts: process.stdin.isTTY }, story);
   const ended = new Promise<void>((resolve) => {
     onEndingSignal(

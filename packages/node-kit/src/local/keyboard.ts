@@ -1,4 +1,6 @@
-/** Calls back for single keys if there is a keyboard; Ctrl-C stays what it is. Returns what ends that. */
+/**
+ * Handles single key presses if stdin is a TTY. Ctrl-C still sends SIGINT. Returns a function that stops listening.
+ */
 export function onKey(keys: Readonly<Record<string, () => void>>): () => void {
   const { stdin } = process;
   if (!stdin.isTTY) return () => undefined;

@@ -1,13 +1,13 @@
-/** What is run on one machine, to be tried: a process of `program serve` for each node. */
+/** An app to try out on one machine, with one `program serve` process per node. */
 export interface LocalApp {
-  /** Its command line: the path of a module. */
+  /** The path of the module that runs the app's command line. */
   readonly program: string;
-  /** What its cluster is: `a replicated key-value cluster`. */
+  /** Describes the cluster: `a replicated key-value cluster`. */
   readonly what: string;
-  /** Where its data are, unless somebody says otherwise. */
+  /** The default data folder. */
   readonly folder: string;
-  /** Flags of `serve` for this node, besides what every app's nodes are told. */
+  /** Additional `serve` flags for the node with this index. */
   flags?(index: number): readonly string[];
-  /** Lines to paste into another terminal, in the folder of the project, once it runs. */
+  /** Example commands to paste into another terminal, in the project's folder, once the cluster runs. */
   lines(endpoints: readonly string[]): readonly string[];
 }

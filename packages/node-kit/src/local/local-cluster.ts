@@ -23,14 +23,14 @@ export interface LocalNode {
   readonly address: string;
   readonly logFile: string;
   readonly process: NodeProcess | undefined;
-  /** What it last said of itself; undefined while it cannot be heard. */
+  /** The last reported status; undefined while the node is unreachable. */
   readonly status: NodeStatus | undefined;
 }
 
 export interface LocalEvents {
-  /** A node's role, term or leader has changed, or it can be heard again. */
+  /** A node's role, term or leader has changed, or the node is reachable again. */
   onStatus(node: LocalNode, before: NodeStatus | undefined): void;
-  /** A node's process has ended, and nobody here asked it to. */
+  /** A node's process has exited while the cluster was not stopping. */
   onExit(node: LocalNode, pid: number, exit: Exit): void;
 }
 
@@ -52,7 +52,7 @@ class Node implements LocalNode {
   }
 }
 
-/** The processes of a cluster on this machine, and what they say of themselves. */
+/** The processes of a local cluster, and their statuses. */
 export class LocalCluster {
   readonly app: LocalApp;
   readonly folder: string;
@@ -73,7 +73,7 @@ export class LocalCluster {
   }
 
   /**
-   * Takes the folder and decides on the addresses; nothing runs yet. What this returns must be stopped.
+   * Locks the folder and chooses the addresses, without starting any node. The caller must call `stop`.
    * @throws {LocalFailure}
    */
   static async open(app: LocalApp, folder: string, options: LocalOptions, events: LocalEvents): Promise<LocalCluster> {
@@ -109,7 +109,7 @@ export class LocalCluster {
     return node;
   }
 
-  /** The node that says that it leads in the highest term. */
+  /** The node that reports itself as leader in the highest term. */
   get leader(): LocalNode | undefined {
     const leaders = this.#nodes.filter(({ status }) => status?.role === 'leader');
     return leaders.sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
@@ -119,7 +119,7 @@ export class LocalCluster {
     return this.#nodes.filter(({ process }) => process === undefined);
   }
 
-  /** Starts all nodes, and waits until one leads and all that run follow it. @throws {LocalFailure} */
+  /** Starts all nodes, and waits until they agree on a leader. @throws {LocalFailure} */
   async start(): Promise<void> {
     for (const { id, port } of this.#nodes) await this.#checkPort(id, port);
     await Promise.all(this.#nodes.map((node) => this.startNode(node.id)));
@@ -127,7 +127,7 @@ export class LocalCluster {
   }
 
   async #checkPort(id: string, port: number): Promise<void> {
-    // The nodes of a cluster whose process was killed end a moment after it.
+    // If the previous parent process was killed, its nodes take a moment to exit.
     const end = performance.now() + (this.#lock.tookOver ? PORT_BOUND : 0);
     while (!(await isFree(port))) {
       if (performance.now() >= end) {
@@ -139,7 +139,7 @@ export class LocalCluster {
     }
   }
 
-  /** Starts a node that does not run; one that somebody else starts just now is not started twice. */
+  /** Starts a node unless it is running. Concurrent calls start it only once. */
   async startNode(id: string): Promise<void> {
     const node = this.#find(id);
     if (node.process !== undefined) return;
@@ -163,12 +163,12 @@ export class LocalCluster {
     ];
     const process = await NodeProcess.start(this.app.program, args, node.logFile);
     if (this.#stopping !== undefined) {
-      // It began before the end was asked for, and too late to be ended with the others.
+      // `stop` was called during the spawn, and has missed this process.
       process.kill('SIGKILL');
       return;
     }
     node.process = process;
-    // A watch of its own for each process: what the one before still said when it was killed is no news of this one.
+    // One watch per process, so that a late status of the previous process is not attributed to this one.
     const watch = new NodeWatch(this.transport, node.address, (status) => {
       this.#heard(node, status);
     });
@@ -191,8 +191,8 @@ export class LocalCluster {
   }
 
   /**
-   * Resolves when a node leads, and all nodes that run agree that it does.
-   * @throws {LocalFailure} if a node ends before that, with its last words, or it takes too long.
+   * Resolves once all running nodes agree on a leader.
+   * @throws {LocalFailure} on timeout, or with the end of a node's log if that node exits first.
    */
   async whenLed(): Promise<void> {
     const running = this.#nodes.filter(({ process }) => process !== undefined);
@@ -222,12 +222,12 @@ export class LocalCluster {
     await process?.exited;
   }
 
-  /** Kills what is left, without waiting for it to end well. */
+  /** Kills all remaining processes, without waiting. */
   killAll(): void {
     for (const { process } of this.#nodes) process?.kill('SIGKILL');
   }
 
-  /** Ends all nodes, by force if they do not go, and gives the folder back. Idempotent. */
+  /** Stops all nodes, killing them after a grace period, and unlocks the folder. Idempotent. */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     return this.#stopping;

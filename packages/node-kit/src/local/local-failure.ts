@@ -1,4 +1,4 @@
-/** Something that a person can put right: its message says what happened and what to do. */
+/** An error that the user can fix. Its message says what happened and what to do. */
 export class LocalFailure extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);

@@ -10,12 +10,12 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** For people: how a process ended. */
+/** Describes how a process exited. */
 export function describeExit({ code, signal }: Exit): string {
   return signal === null ? `exit code ${String(code)}` : signal;
 }
 
-/** One process of a server. It has a process group of its own, so that a terminal's Ctrl-C leaves it to its parent. */
+/** One server process. It has its own process group, so that Ctrl-C in a terminal reaches only the parent. */
 export class NodeProcess {
   readonly pid: number;
   readonly exited: Promise<Exit>;
@@ -36,9 +36,9 @@ export class NodeProcess {
   }
 
   /**
-   * Starts `program serve` with these arguments. What it says goes to the end of `logFile`; the log before last is dropped once
-   * the file is large.
-   * @param preloads modules that the process loads first
+   * Starts `program serve` with these arguments, and appends its output to `logFile`. A large log is rotated first,
+   * keeping one old file.
+   * @param preloads Modules that the process imports first.
    */
   static async start(
     program: string,
@@ -54,7 +54,7 @@ export class NodeProcess {
         stdio: ['pipe', log, log],
         detached: true,
       });
-      // The pipe only says whether this process is there; that its reader has gone is no error.
+      // The pipe only lets the child detect this process's exit, so a closed reader is not an error.
       child.stdin?.on('error', () => undefined);
       const pid = await new Promise<number>((resolve, reject) => {
         child.once('error', reject);
@@ -77,10 +77,10 @@ export class NodeProcess {
     if (this.#exit === undefined) this.#child.kill(signal);
   }
 
-  /** Asks it to end, and kills it after `grace` milliseconds. */
+  /** Sends SIGTERM, then SIGKILL after `grace` milliseconds. */
   async stop(grace: number): Promise<Exit> {
     this.kill('SIGTERM');
-    // One that was paused can hear only once it goes on.
+    // A stopped process handles SIGTERM only after it resumes.
     this.kill('SIGCONT');
     const timer = setTimeout(() => {
       this.kill('SIGKILL');
@@ -92,7 +92,7 @@ export class NodeProcess {
     }
   }
 
-  /** The last lines that it said. */
+  /** The last lines of the log. */
   logTail(lines: number): string[] {
     try {
       return readFileSync(this.#logFile, 'utf8').trimEnd().split('\n').slice(-lines);

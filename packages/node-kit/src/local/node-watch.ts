@@ -7,9 +7,8 @@ const RETRY = 50;
 const SILENCE = 2000;
 
 /**
- * Follows the status of one node for as long as it is asked to: over a connection that is made again whenever it is lost, or
- * when the node has been silent too long. Calls back with `undefined` when the node cannot be heard, and never once it is
- * closed.
+ * Watches the status of one node, and reconnects if the connection is lost or idle for too long. The callback receives
+ * `undefined` if the node is unreachable, and is never called after `close`.
  */
 export class NodeWatch {
   readonly #transport: WsClientTransport;

@@ -3,23 +3,23 @@ import { DEFAULT_STORAGE, STORAGE_NAMES, type StorageName } from '@lolraft/data-
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { LocalApp } from './local-app.js';
 
-/** What the local cluster is told on its command line. */
+/** The command-line options of a local cluster. */
 export interface LocalOptions {
   /** Folder for data, logs and the settings of the cluster. */
   readonly data: string | undefined;
-  /** Undefined: what the folder was made with, or three. */
+  /** Default: the size of the folder's existing cluster, or three. */
   readonly nodes: number | undefined;
   readonly basePort: number | undefined;
-  /** Whether a new cluster takes the ports that the commands talk to by default, if they are free. */
+  /** Whether a new cluster uses the client commands' default ports, if they are free. */
   readonly usualPorts?: boolean;
-  /** Undefined: what the folder was made with, or the usual one. */
+  /** Default: the storage of the folder's existing cluster, or `DEFAULT_STORAGE`. */
   readonly storage: StorageKind | undefined;
 }
 
 export const STORAGE_KINDS = [...STORAGE_NAMES, 'memory'] as const;
 export type StorageKind = StorageName | 'memory';
 
-/** Reads a whole number. */
+/** Creates an option parser for an integer within a range. */
 export function whole(name: string, min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);

@@ -1,14 +1,13 @@
 import { createServer } from 'node:net';
 
-// Below the range from which systems choose the ports of outgoing connections: a node that is restarted finds its port
-// free, and no peer that dials it meanwhile is given it.
+// Below the ephemeral port range, so that no outgoing connection takes a node's port while the node restarts.
 const LOWEST = 15_000;
 const HIGHEST = 32_000;
 const TRIES = 200;
 
 export const LOOPBACK = '127.0.0.1';
 
-/** Whether somebody could listen there now. */
+/** Whether the port can be bound now. */
 export function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
@@ -33,10 +32,10 @@ export async function findFreePorts(count: number): Promise<number> {
   throw new Error(`no ${count} consecutive free ports were found between ${LOWEST} and ${HIGHEST}`);
 }
 
-/** What the commands talk to if no endpoints are named. */
+/** The port that client commands use if no endpoints are specified. */
 export const DEFAULT_PORT = 7_001;
 
-/** The default port if `count` ports from there on are free, else the first of others that are. */
+/** The first of `count` consecutive free ports, starting at the default port if possible. */
 export async function findUsualPorts(count: number, usual = DEFAULT_PORT): Promise<number> {
   const free = await Promise.all(Array.from({ length: count }, (_, n) => isFree(usual + n)));
   return free.every(Boolean) ? usual : findFreePorts(count);

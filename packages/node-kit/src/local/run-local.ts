@@ -1,9 +1,9 @@
 import process from 'node:process';
 import { LocalFailure } from './local-failure.js';
 
-/** Runs what was asked for until it ends, and tells what a person can put right; the result is the exit code. */
+/** Sets the exit code to the result of `run`. Prints a `LocalFailure` without a stack trace. */
 export async function runLocal(run: () => Promise<number>): Promise<void> {
-  // Whoever read what this says has gone, as when a terminal is closed: the cluster ends with them.
+  // Stop the cluster if its output loses its reader, as when a terminal is closed.
   let heard = true;
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', () => {

@@ -1,6 +1,8 @@
 const ENDING = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Calls back once for the first signal to end, and `again` for each further one. Returns what ends that. */
+/**
+ * Calls `first` on the first termination signal, and `again` on later ones. Returns a function that stops listening.
+ */
 export function onEndingSignal(first: (signal: NodeJS.Signals) => void, again: () => void): () => void {
   let seen = false;
   const listener = (signal: NodeJS.Signals): void => {

@@ -3,20 +3,20 @@ import type { LocalCluster, LocalEvents, LocalNode } from './local-cluster.js';
 import { describeExit, type Exit } from './node-process.js';
 import { killLine, seconds } from './text.js';
 
-/** Tells a person what happens, as it happens. */
+/** Prints the events of a local cluster as they happen. */
 export class Story implements LocalEvents {
   readonly #say: (text: string) => void;
   #cluster: LocalCluster | undefined;
   #leader: string | undefined;
-  /** When the last known leader was seen to be gone. */
+  /** When the last known leader exited. */
   #leaderLost: number | undefined;
 
-  /** `say` is handed each event that is worth a line, once the story has begun. */
+  /** @param say Receives one line for each notable event after `begin`. */
   constructor(say: (text: string) => void) {
     this.#say = say;
   }
 
-  /** From now on it tells what happens to this cluster. */
+  /** Starts reporting the events of this cluster. */
   begin(cluster: LocalCluster): void {
     this.#cluster = cluster;
     this.#leader = cluster.leader?.id;
@@ -69,7 +69,7 @@ export class Story implements LocalEvents {
   }
 }
 
-/** Another role, or another leader: a node that starts or has voted is a follower before it knows of whom. */
+/** Whether the role or the leader has changed. After a start or a vote, a follower does not yet know its leader. */
 function isNews(status: NodeStatus, before: NodeStatus | undefined): boolean {
   if (before === undefined || before.role !== status.role) return true;
   return status.leader !== undefined && status.leader !== before.leader;
