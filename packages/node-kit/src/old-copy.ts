@@ -10,7 +10,7 @@ import { readSecrets } from './security.js';
 import type { Settings } from './settings.js';
 
 const ASIDE = '.old-copy-';
-/** Lies in the old copy from before it is moved until the node has its votes again. A later start goes on from it. */
+/** A file in the old copy, from before the move until the node has its votes again. A later start resumes from it. */
 const PLAN = 'REPLACING';
 
 interface Plan {
@@ -21,13 +21,13 @@ interface Plan {
 }
 
 /**
- * Does what an administrator would do with a node whose data directory is an old copy: moves it aside, has the cluster
- * forget it, and lets the node join with an empty one. If anything could be lost by that (see `LostSeat.check`), it
- * changes nothing and logs why.
+ * Replaces a data directory that is an old copy, as an administrator would: moves it aside, has the cluster forget it,
+ * and lets the node join with an empty one. If that could lose data (see `LostSeat.check`), it changes nothing and
+ * logs why.
  *
  * @param failure Why the node has stopped.
- * @param signal Fires when the node ends. Until then the node asks for its vote.
- * @returns The settings to start again with; undefined if an administrator has to look.
+ * @param signal Fires when the node stops. Until then, the node keeps requesting its promotion.
+ * @returns The settings to restart with; undefined if an administrator must intervene.
  */
 export async function leaveOldCopy<S extends Settings>(
   settings: S,
@@ -49,7 +49,7 @@ export async function leaveOldCopy<S extends Settings>(
     await writeFile(path.join(directory, PLAN), JSON.stringify(plan), { flush: true });
     await syncDirectory(directory);
     await dropPlans(directory);
-    // Before anything that concerns others: a volume that is mounted there cannot be moved.
+    // Move before changing the cluster, because this fails if the directory is a mount point.
     await rename(directory, aside);
     undo = () => rename(aside, directory);
     // A symbolic link needs its target.
@@ -70,13 +70,13 @@ export async function leaveOldCopy<S extends Settings>(
 }
 
 /**
- * Goes on with a replacement during which the process ended. Call it before the node starts.
+ * Resumes a replacement that the process's exit interrupted. Call it before the node starts.
  * @returns The settings to start with.
  * @throws {LocalFileError}
  */
 export async function resumeReplacement<S extends Settings>(settings: S, log: Logger, signal: AbortSignal): Promise<S> {
   if (settings.storage === 'memory') return settings;
-  // If the path cannot be followed, the storage says why.
+  // If the path cannot be resolved, opening the storage reports the error.
   const directory = await targetOf(settings.dataDir).catch(() => undefined);
   const [aside] = directory === undefined ? [] : await unfinishedCopies(directory);
   const plan = aside === undefined ? undefined : await readPlan(aside);
@@ -108,12 +108,12 @@ function joining<S extends Settings>(settings: S, { join }: Plan): S {
 async function makePlan(seats: readonly LostSeat[], directory: string): Promise<Plan> {
   const earlier = await readPlan(directory);
   const checks = await Promise.all(seats.map(async (seat) => ({ group: seat.group, ...(await seat.check()) })));
-  // A forgotten seat no longer shows its role. If an administrator had it forgotten, it is taken for a voter's.
+  // A forgotten seat no longer shows its role. If an administrator began the renewal, assume a voter.
   const voting = checks.filter(({ group, isVoter }) => isVoter ?? earlier?.votesIn.includes(group) ?? true);
   return { join: [...new Set(checks.flatMap(({ others }) => others))], votesIn: voting.map(({ group }) => group) };
 }
 
-/** Undefined if the folder has no whole plan. */
+/** Undefined if the folder has no valid plan. */
 async function readPlan(folder: string): Promise<Plan | undefined> {
   const isList = (value: unknown): value is string[] =>
     Array.isArray(value) && value.every((each) => typeof each === 'string');
@@ -135,7 +135,7 @@ async function regainVotes(seats: readonly LostSeat[], { votesIn }: Plan, aside:
   }
 }
 
-/** The path behind all symbolic links, also if the directory is not there. */
+/** Resolves all symbolic links, even if the directory does not exist. */
 async function targetOf(directory: string): Promise<string> {
   const absolute = path.resolve(directory);
   try {

@@ -17,7 +17,7 @@ import type { Composition } from './node-app.js';
 import type { FileProblems } from './security.js';
 import type { Settings } from './settings.js';
 
-/** What people and programs that run a node look at: its health and its metrics. */
+/** A node's HTTP server for health and metrics. */
 export class Operations {
   readonly #health: Health;
   /** The list that `#health` reads. The app's notes are added once there is an app. */
@@ -41,7 +41,7 @@ export class Operations {
     this.#tls = tls;
   }
 
-  /** Undefined if they are served nowhere. @throws {InvalidArgumentError} */
+  /** Returns undefined if `httpListen` is not set. @throws {InvalidArgumentError} */
   static async open(
     { httpListen, httpTls }: Settings,
     tls: TlsOptions | undefined,
@@ -54,7 +54,7 @@ export class Operations {
     const metrics = new MetricsPage();
     let operations: Operations | undefined = undefined;
     const http = await HttpServer.start({
-      // For an app's API, 404 says that a key or a lease does not exist.
+      // Avoid 404 before the routes are mounted: in an app's API, it means that a key or a lease does not exist.
       isStarting: () => operations === undefined || !operations.#hasAllRoutes,
       listen: httpListen,
       maxConnections: connectionLimits().http,
@@ -76,7 +76,7 @@ export class Operations {
     for (const source of metrics) this.#metrics.attach(source);
   }
 
-  /** Serves these too. */
+  /** Adds an app's routes. */
   mount(routes: readonly Route[]): void {
     this.#http.mount(routes);
   }
@@ -86,7 +86,7 @@ export class Operations {
     this.#hasAllRoutes = true;
   }
 
-  /** For a node without an access policy. @throws {PermissionDeniedError} */
+  /** Protects a node without an access policy from DNS rebinding. @throws {PermissionDeniedError} */
   refuseRebinding({ headers }: HttpCaller): void {
     if (this.#http.mayBeRebound(headers))
       throw new PermissionDeniedError(
@@ -94,7 +94,7 @@ export class Operations {
       );
   }
 
-  /** Connections that begin from now on see these certificates. */
+  /** Uses these certificates for new connections. */
   reload(tls: TlsOptions): void {
     if (this.#tls !== 'off') this.#http.renewTls(httpsOf(tls, this.#tls === 'mutual'));
   }

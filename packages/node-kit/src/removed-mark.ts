@@ -3,7 +3,9 @@ import path from 'node:path';
 import { RemovedError } from '@lolraft/raft-core';
 import type { Settings } from './settings.js';
 
-/** In the data directory of a node that was removed: so it says so when it is started again, whoever runs by then. */
+/**
+ * A file in the data directory of a removed node, so that a restart reports the removal even if no peer is running.
+ */
 const MARK = 'REMOVED';
 
 type Place = Pick<Settings, 'id' | 'dataDir' | 'storage'>;
@@ -13,7 +15,7 @@ export function checkNotRemoved({ id, dataDir, storage }: Place): void {
   if (storage !== 'memory' && existsSync(path.join(dataDir, MARK))) throw new RemovedError(id);
 }
 
-/** Once a node has learned for good that it is no member any more. @throws {Error} of the file system. */
+/** Records that the node was permanently removed. @throws {Error} from the file system. */
 export function markRemoved({ dataDir, storage }: Place, why: RemovedError): void {
   if (storage !== 'memory') writeFileSync(path.join(dataDir, MARK), `${why.message}\n`);
 }

@@ -21,21 +21,21 @@ function tlsOf(given: Given): AskTls | undefined {
   };
 }
 
-/** The settings of the node, as far as they say how it is asked. @throws {InvalidArgumentError} */
+/** Reads the node's settings, which say how to reach it. @throws {InvalidArgumentError} */
 function givenOf(options: Options, tell: (line: string) => void): Given {
   const { config, httpListen } = options.values;
   if (typeof config !== 'string') return options.values;
   try {
     return overFile(readConfig(config), options);
   } catch (error) {
-    // Whoever probes a node need not be able to read its file, if the environment says the rest.
+    // A probe need not be able to read the node's file if the environment has the remaining settings.
     if (httpListen === undefined || !options.environment.includes('config')) throw error;
     tell(error instanceof Error ? error.message : String(error));
     return options.values;
   }
 }
 
-/** What `health` of the program `name` does; resolves with the exit code. */
+/** Runs the `health` command of the program `name`. Resolves with the exit code. */
 export function runHealth(name: string, endpoint: 'livez' | 'readyz', options: Options): Promise<number> {
   const tell = (line: string): void => processTerminal.note(line);
   return runToExit(name, false, tell, async () => {

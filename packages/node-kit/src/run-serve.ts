@@ -15,7 +15,7 @@ import type { Settings } from './settings.js';
 const EXIT = { ended: 0, failed: 1, settings: 2, removedBefore: 3, cutShort: 4 } as const;
 
 /**
- * Flags and environment, over the file that one of them may name.
+ * Merges flags and environment over the configuration file, if any, and validates the result.
  * @param environment Keys of the options that come from the environment.
  * @throws {InvalidArgumentError}
  */
@@ -46,7 +46,7 @@ function runOnce<Own extends object>(app: NodeApp<Own>, settings: Settings & Own
 async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & Own): Promise<number> {
   const log = createLog({ level: settings.logLevel, node: settings.id });
   const restoreLevel = switchLevelOnSignal(log);
-  // Without a listener it would end the process, at once and as if somebody had wanted that.
+  // Without a listener, SIGHUP would kill the process, and that would look like a deliberate stop.
   const onHangUp = (): void => {
     log.info('SIGHUP: certificates and access file are read anew, where there are any');
   };
@@ -57,7 +57,7 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
     for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log, over.signal); ; ) {
       end = await runOnce(app, current, log);
       if (end.type === 'signal') break;
-      // What other groups had there, only those who place them can replace.
+      // Replicas of placed groups can be replaced only by the app that places them.
       if (app.directory?.(current) !== undefined) break;
       current = await leaveOldCopy(current, end.error, log, over.signal);
       if (current === undefined) break;
@@ -77,7 +77,7 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
 
 function notStarted(name: string, error: unknown, log: Logger): number {
   if (!(error instanceof RaftError || error instanceof LocalFileError)) throw error;
-  // The search for a cluster ends so if a signal has ended it.
+  // A signal has aborted the search for a cluster.
   if (error instanceof AbortedError) return EXIT.ended;
   log.fatal({ code: error.code }, error.message);
   process.stderr.write(`${name}: ${error.message}\n`);
@@ -85,19 +85,19 @@ function notStarted(name: string, error: unknown, log: Logger): number {
   return error.code === 'INVALID_ARGUMENT' ? EXIT.settings : EXIT.failed;
 }
 
-/** That the node was removed is what somebody wanted: no failure. */
+/** A removal is intentional, so the exit code is 0. */
 function leave(name: string, settings: Settings, removed: RemovedError, log: Logger): number {
   try {
     markRemoved(settings, removed);
   } catch (error) {
-    log.warn({ err: error }, 'that the node was removed cannot be written down: started again, it asks the cluster');
+    log.warn({ err: error }, 'cannot record the removal of this node: after a restart, it checks with the cluster');
   }
   log.info({ code: removed.code }, removed.message);
   process.stderr.write(`${name}: ${removed.code}: ${removed.message}\n`);
   return EXIT.ended;
 }
 
-/** What `serve` does with its flags; resolves with the exit code. */
+/** Runs the `serve` command. Resolves with the exit code. */
 export async function runServe<Own extends object>(
   app: NodeApp<Own>,
   { values, environment }: Options,
@@ -112,7 +112,7 @@ export async function runServe<Own extends object>(
     return EXIT.settings;
   }
   if (values['checkConfig'] !== true) {
-    // What the node writes is for its owner alone, whatever the service file says.
+    // Make the node's files owner-only, regardless of the service manager's umask.
     process.umask(0o077);
     return await run(app, settings);
   }

@@ -11,7 +11,7 @@ export interface ReloadableTransport extends Transport {
   reload(options: ReloadOptions): void;
 }
 
-/** What files say of who is who; never logged. */
+/** The certificates and the access policy. Never logged. */
 export interface Secrets {
   readonly tls: TlsOptions | undefined;
   readonly access: AccessPolicy | undefined;
@@ -23,7 +23,7 @@ export interface Secrets {
  */
 export function readSecrets(settings: Settings): Secrets {
   const { tlsCert, tlsKey, tlsCa, accessFile } = settings;
-  // Whoever makes it, or the volume that it lies on, may come a moment later.
+  // Retryable: the file, or its volume, may appear a moment later.
   for (const [name, file] of Object.entries({ tlsCert, tlsKey, tlsCa, accessFile }))
     if (file !== undefined && !existsSync(fileNamed(file)))
       throw new UnavailableError(`${name} cannot be read: there is no ${file}`, 'not_applied');
@@ -72,13 +72,13 @@ function checkTls(name: string, tls: ClientTlsOptions | undefined): void {
   }
 }
 
-/** Somebody who goes on with other certificates, or another policy, from now on. @throws {InvalidArgumentError} and goes on as before. */
+/** Callbacks that apply new certificates or a new policy. @throws {InvalidArgumentError} and keeps the old ones. */
 export interface Reloads {
   readonly tls: readonly ((tls: TlsOptions) => void)[];
   readonly access: readonly ((policy: AccessPolicy) => void)[];
 }
 
-/** What is wrong with the files that a node follows, for people; undefined if nothing is. */
+/** The current problems with the watched certificate and access files. */
 export class FileProblems {
   #problems: readonly string[] = [];
 
@@ -96,9 +96,9 @@ export interface Follower {
 }
 
 /**
- * Goes on with what the files say whenever one of them changes, and on SIGHUP. Certificates that cannot be used are told of, and the
- * node goes on with those that it had; of an access file, it goes on with the rights that it had and the file still has. Undefined
- * if there is no file to follow.
+ * Reloads the certificates and the access file when one changes, and on SIGHUP. Invalid certificates are logged, and
+ * the previous ones stay in use. If the access file is invalid, only those previous grants remain that it still lists.
+ * Returns undefined if there are no files to watch.
  */
 export function followSecrets(
   settings: Settings,
@@ -135,7 +135,7 @@ export function followSecrets(
   const watched = new WatchedFiles(
     files,
     () => {
-      // Each for itself: a certificate that does not fit its key keeps no token alive.
+      // Reload independently, so that an invalid certificate cannot keep a revoked token valid.
       const found = [problemOf(reloadAccess), problemOf(reloadTls)].filter((problem) => problem !== undefined);
       problems.set(found);
       if (found.length > 0) return Promise.reject(new InvalidArgumentError(found.join('; ')));

@@ -50,13 +50,13 @@ async function storageOf({ storage: name, dataDir }: Settings, log: Logger): Pro
 /** A running server. */
 export interface Server {
   readonly host: RaftHost;
-  /** Resolves when no group is left that runs on this node, with why; a `RemovedError` only if it was removed from each. */
+  /** Resolves with the cause once all groups have stopped. A `RemovedError` means removal from every group. */
   readonly failed: Promise<RaftError>;
-  /** Whoever can take over does so before this node is gone. */
+  /** Transfers leadership if possible, and closes the node. */
   close(): Promise<void>;
 }
 
-/** Founders name their cluster; who joins asks the members for its id. */
+/** Initial members derive the cluster id from their settings. A joining node requests it from the members. */
 async function clusterOf(
   settings: Settings,
   storage: RaftStorage,
@@ -122,7 +122,7 @@ export async function serve<Own extends object>(
     logWaiting(host, settings, log);
     warnOfEditedMembers(host, settings, log);
     const moved = movedMembers(host, settings, secrets);
-    // The transport first: it checks what is new before it goes on with it.
+    // The transport comes first, because it validates the new values.
     const reloads: Reloads = {
       tls: [
         (tls) => transport.reload({ tls }),
@@ -145,7 +145,7 @@ export async function serve<Own extends object>(
   }
 }
 
-/** A node whose app cannot have what it needs does not stay. */
+/** Attaches the app, and closes the host if that fails. */
 async function attach(
   composition: Composition,
   host: RaftHost,
@@ -240,7 +240,7 @@ async function startHost(
     },
     ...(settings.leases ? { settings: { leases: true } } : undefined),
     ...(forward === undefined ? undefined : { forward }),
-    // An app that places groups here may place many, of which most have nothing to do at a time.
+    // Placed groups can be numerous and mostly idle, so they may become quiescent.
     consensus: { heartbeatInterval, electionTimeoutMin, electionTimeoutMax, rest: placed !== undefined },
     ...(maxEntryBytes === undefined ? undefined : { limits: { maxEntryBytes } }),
     services: (host) => [
@@ -259,7 +259,7 @@ interface Ends {
   readonly detach: (() => MaybePromise<void>) | undefined;
 }
 
-/** Says that it ends, and goes on for a moment; hands over, lets calls end, closes. */
+/** Reports "not ready", waits for `drainDelay`, transfers leadership, lets calls finish, and closes. */
 async function end(
   host: RaftHost,
   { operations, metrics, follower, moved, detach }: Ends,
@@ -279,9 +279,9 @@ async function end(
 }
 
 /**
- * One group may stop while others go on; a node whose groups have all failed is of no use.
- * @param isPlaced Whether groups come to this node and leave it: then it may get others after the last one has left.
- * @param knowsOthers Whether it can ask other nodes. Then the empty replicas of such a node start again by themselves,
+ * Resolves once all groups have stopped. A node keeps running as long as any group does.
+ * @param isPlaced Whether groups are placed dynamically. The node may then get new ones after its last one is removed.
+ * @param knowsOthers Whether the node can contact other nodes. Its empty placed replicas then restart by themselves,
  * once their groups have forgotten a lost directory.
  */
 function lastFailure(host: RaftHost, isPlaced: boolean, knowsOthers: boolean): Promise<RaftError> {

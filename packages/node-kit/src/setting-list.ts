@@ -4,7 +4,7 @@ import { DEFAULT_DRAIN_TIMEOUT, DEFAULT_JOIN_TIMEOUT, DEFAULT_SHUTDOWN_TIMEOUT }
 import type { NodeApp } from './node-app.js';
 import type { Setting, Settings } from './settings.js';
 
-/** What the nodes of every app can be told. */
+/** The settings that all apps share. */
 const COMMON: readonly Setting<keyof Settings>[] = [
   { key: 'id', flag: '--id <id>', description: 'the name of this node, one of the members' },
   { key: 'dataDir', flag: '--data-dir <path>', description: 'folder for the data (default: data/<id>)' },
@@ -75,7 +75,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'heartbeatInterval',
     flag: '--heartbeat-interval <ms>',
-    description: `time between signs of life of the leader; same value on all nodes (default: ${DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval})`,
+    description: `time between heartbeats of the leader; same value on all nodes (default: ${DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval})`,
   },
   {
     key: 'electionTimeoutMin',
@@ -85,7 +85,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'electionTimeoutMax',
     flag: '--election-timeout-max <ms>',
-    description: `the longest (default: ${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMax})`,
+    description: `upper bound of the election timeout (default: ${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMax})`,
   },
   { key: 'tlsCert', flag: '--tls-cert <file>', description: 'PEM certificate; with it the node speaks wss: or grpcs:' },
   { key: 'tlsKey', flag: '--tls-key <file>', description: 'PEM key of the certificate' },
@@ -152,7 +152,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'forward',
     flag: '--forward <true|false>',
-    description: 'pass writes on to the leader, instead of only naming it (default: false)',
+    description: 'forward writes to the leader, instead of only naming it (default: false)',
   },
   {
     key: 'restore',
@@ -199,7 +199,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   },
 ];
 
-/** All that the nodes of this app can be told. */
+/** The common settings, followed by the app's own. */
 export function settingsOf<Own extends object>({ settings }: NodeApp<Own>): readonly Setting[] {
   return [...COMMON, ...settings];
 }

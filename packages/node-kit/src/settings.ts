@@ -2,20 +2,20 @@ import type { StorageName } from '@lolraft/data-directory/names';
 import type { MemberOption } from '@lolraft/raft-core';
 import type { LogLevel } from '@lolraft/service-kit';
 
-/** `server`: with the certificate of the node; `mutual`: for callers that show one too. */
+/** `server` uses the node's certificate. `mutual` also requires a client certificate. */
 export const HTTP_TLS = ['off', 'server', 'mutual'] as const;
 
-/** All settings of `serve` that every app has, checked. */
+/** The validated `serve` settings that all apps share. */
 export interface Settings {
   readonly id: string;
   readonly dataDir: string;
   readonly listen: string;
   readonly advertise: string | undefined;
-  /** The founding members; empty if the node joins. */
+  /** The initial members; empty if the node joins. */
   readonly members: readonly MemberOption[];
-  /** Addresses of members of a running cluster that the node joins; undefined if it founds one. */
+  /** Member addresses of a running cluster to join; undefined if the node bootstraps one. */
   readonly join: readonly string[] | undefined;
-  /** How long to ask them for their cluster, in milliseconds. */
+  /** How long to wait for one of those members to respond, in milliseconds. */
   readonly joinTimeout: number;
   readonly clusterName: string;
   readonly clusterToken: string;
@@ -27,7 +27,7 @@ export interface Settings {
   /** `manual`: an empty directory waits for `raftctl init`, or for a cluster among `members`. Absent: `auto`. */
   readonly bootstrap?: 'auto' | 'manual';
   readonly groups: readonly string[];
-  /** Undefined: what the data directory is kept by, and for a new one the usual storage. */
+  /** Undefined means the storage of the existing data directory, or the default for a new one. */
   readonly storage: StorageName | 'memory' | undefined;
   readonly heartbeatInterval: number;
   readonly electionTimeoutMin: number;
@@ -35,9 +35,9 @@ export interface Settings {
   readonly tlsCert: string | undefined;
   readonly tlsKey: string | undefined;
   readonly tlsCa: string | undefined;
-  /** What names a node in its certificate, see `TlsOptions`. */
+  /** The pattern of a node's name in its certificate. See `TlsOptions`. */
   readonly tlsNodeName: string | undefined;
-  /** Who has to show a certificate. */
+  /** Which callers must present a certificate. */
   readonly tlsRequire: 'peers' | 'everybody';
   /** File that says who may call the node, see docs/security.md. */
   readonly accessFile: string | undefined;
@@ -50,18 +50,21 @@ export interface Settings {
   readonly s3Endpoint: string | undefined;
   readonly s3Region: string | undefined;
   readonly s3PathStyle: boolean;
-  /** File of a snapshot that the cluster starts from if it is founded. */
+  /** The snapshot file from which a new cluster bootstraps. */
   readonly restore: string | undefined;
-  /** Where the log of that cluster begins; undefined: far enough behind the snapshot, see `RESTORE_GAP`. */
+  /** The first log index of the restored cluster. Default: `RESTORE_GAP` above the snapshot's index. */
   readonly restoreIndex: number | undefined;
   /** A new cluster's leader may answer reads from a lease. */
   readonly leases: boolean;
-  /** Writes that reach this node while it does not lead go on to the leader. */
+  /** Whether a follower forwards writes to the leader. */
   readonly forward: boolean;
   /** Where health and metrics are served; undefined: nowhere. */
   readonly httpListen: string | undefined;
   readonly httpTls: (typeof HTTP_TLS)[number];
-  /** Milliseconds: how long a node that is to end goes on after it has said so, its open calls may take, and all of the end. */
+  /**
+   * Shutdown timings in milliseconds: `drainDelay` is how long the node keeps serving after it reports "not ready",
+   * `drainTimeout` limits the wait for open calls, and `shutdownTimeout` limits the entire shutdown.
+   */
   readonly drainDelay: number;
   readonly drainTimeout: number;
   readonly shutdownTimeout: number;
@@ -79,7 +82,7 @@ export interface Setting<Key extends string = string> {
   readonly description: string;
 }
 
-/** A flag for a setting that has one, by which another program knows it. Help does not show it. */
+/** An alternative flag for a setting, for compatibility with another program. Hidden from the help. */
 export type SettingAlias<Key extends string = string> = Omit<Setting<Key>, 'description'>;
 
 /** The environment variable of a setting: for `--data-dir <path>` of kvs, `KVS_DATA_DIR`. */

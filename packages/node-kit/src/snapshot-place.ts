@@ -17,7 +17,7 @@ export function snapshotPlace(text: string): SnapshotPlace {
   throw new InvalidArgumentError(`snapshots must be none, dir:PATH or s3://BUCKET/PREFIX, not ${JSON.stringify(text)}`);
 }
 
-/** By default beside the data; a node that forgets everything at its end has nothing to keep there. */
+/** A folder in the data directory, or `none` with memory storage. */
 export function defaultPlace(storage: Settings['storage'], dataDir: string): string {
   return storage === 'memory' ? 'none' : `dir:${path.join(dataDir, 'snapshots')}`;
 }

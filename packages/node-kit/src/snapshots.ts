@@ -3,7 +3,7 @@ import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Settings } from './settings.js';
 import { snapshotPlace } from './snapshot-place.js';
 
-/** Undefined: no snapshots are taken, and the log is kept for ever. */
+/** Returns undefined for `none`: no snapshots are taken, and the log is never compacted. */
 export async function openSnapshots(settings: Settings): Promise<SnapshotStore | undefined> {
   const { snapshots, s3Endpoint, s3Region, s3PathStyle } = settings;
   const place = snapshotPlace(snapshots);
@@ -13,9 +13,9 @@ export async function openSnapshots(settings: Settings): Promise<SnapshotStore |
     case 'dir':
       return new FsSnapshots(place.path);
     case 's3': {
-      // The AWS SDK takes longer to load than all the rest, and only who has a bucket needs it.
+      // Imported lazily: the AWS SDK takes longer to load than everything else.
       const { S3Snapshots } = await import('@lolraft/snapshot-s3');
-      // Credentials come the way that the users of the SDK expect: from the environment, the shared files, or the machine's role.
+      // Credentials come from the SDK's default chain: the environment, the shared files, or the machine's role.
       return new S3Snapshots({
         bucket: place.bucket,
         prefix: place.prefix,

@@ -9,12 +9,12 @@ import {
 import type { Check } from '@lolraft/service-kit';
 import type { FileProblems } from './security.js';
 
-/** As long as the value of a setting may be on the wire. */
+/** The wire format's limit on the value of a setting. */
 const MAX_TEXT = 1024;
 
 /**
- * Has a node tell what is wrong with its files to whoever asks for its status: among the settings that are not as they should be, under
- * the name `files`. The problems of its app are there too, under the name `notes`.
+ * Adds a node's problems to the `settings` of its status responses: file problems under the name `files`, and the
+ * app's problems under the name `notes`.
  */
 export function tellInStatus<T extends Transport>(transport: T, files: FileProblems, notes: readonly Check[] = []): T {
   const start = transport.start.bind(transport);

@@ -7,8 +7,8 @@ import type { ReloadableTransport, Secrets } from './security.js';
 import type { Settings } from './settings.js';
 
 /**
- * The transport of the addresses that the settings name: one cluster speaks one.
- * @throws {InvalidArgumentError} if they name both.
+ * Creates the WebSocket or gRPC transport, according to the addresses in the settings.
+ * @throws {InvalidArgumentError} if the addresses mix the two.
  */
 export async function openTransport(
   { listen, advertise, members, join = [] }: Settings,
@@ -37,7 +37,7 @@ export async function openTransport(
   return new GrpcTransport(options);
 }
 
-/** Has `signal` end the transport's start, which may wait long for a host name. The start then throws `AbortedError`. */
+/** Lets `signal` abort the transport's start, which may wait long for DNS. The start then throws `AbortedError`. */
 export function abortStartOn<T extends Transport>(signal: AbortSignal, transport: T): T {
   const start = transport.start.bind(transport);
   // The host closes the transport too, and reports a failure of that.

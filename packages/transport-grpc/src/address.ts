@@ -27,7 +27,7 @@ export function parseAddress(address: string): Destination {
   return { secure: url.protocol === 'grpcs:', host, port: Number(url.port) };
 }
 
-/** As in the authority of a URL. */
+/** Formats `host:port`, with brackets around an IPv6 address. */
 export function hostPort({ host, port }: Pick<Destination, 'host' | 'port'>): string {
   return `${host.includes(':') ? `[${host}]` : host}:${String(port)}`;
 }

@@ -1,6 +1,6 @@
 import { loadSync } from '@grpc/proto-loader';
 
-/** Field `file` of `google.protobuf.FileDescriptorSet`, as a length and that many bytes. */
+/** The tag of the length-delimited field `file` of `google.protobuf.FileDescriptorSet`. */
 const FILE_TAG = 0x0a;
 
 function lengthOf(bytes: Uint8Array): number[] {
@@ -11,10 +11,10 @@ function lengthOf(bytes: Uint8Array): number[] {
 }
 
 /**
- * Reads .proto files, and makes of them what a mounted service is described by (`MountedService.descriptors`): the same as
- * `protoc --include_imports --descriptor_set_out`. For the start of a program: it reads as long as it takes.
- * @param files relative to one of the folders.
- * @throws where a file is not there or is no protobuf.
+ * Compiles .proto files into `MountedService.descriptors`, like `protoc --include_imports --descriptor_set_out`. It
+ * reads synchronously, so call it at startup.
+ * @param files Relative to one of the folders.
+ * @throws if a file is missing or invalid.
  */
 export function readDescriptors(files: readonly string[], folders: readonly string[]): Uint8Array {
   const described = loadSync([...files], { includeDirs: [...folders], keepCase: true });

@@ -1,17 +1,17 @@
 import type { HostEvents, Member } from '@lolraft/raft-core';
 import type { LogLevel } from './logger.js';
 
-/** What one event says in the log; its fields are documented, and there is no other in the line. */
+/** The log line for one host event. `fields` lists all its fields, and is part of the documented format. */
 export interface HostLine<K extends keyof HostEvents = keyof HostEvents> {
   readonly event: K;
   readonly level: Exclude<LogLevel, 'silent'>;
   readonly message: string;
   readonly fields: readonly string[];
-  /** Undefined where the event does not say this. */
+  /** Extracts the fields. Returns undefined if this line does not apply to the event. */
   read(event: HostEvents[K]): Readonly<Record<string, unknown>> | undefined;
 }
 
-/** A definition, checked against the event that it is about. */
+/** Defines a line, type-checked against its event. */
 function line<K extends keyof HostEvents>(
   event: K,
   level: HostLine['level'],
@@ -53,7 +53,7 @@ export const HOST_LINES = [
   line(
     'latecomer',
     'warn',
-    'this data directory is new to a cluster that was founded before: it waits for a leader. If the peer has an ' +
+    'this data directory is new to a cluster that already exists: it waits for a leader. If the peer has an ' +
       'earlier attempt to restore a backup, stop all nodes, and start each with an empty data directory',
     ['group', 'peer'],
     (event) => ({ ...event }),
@@ -74,7 +74,7 @@ export const HOST_LINES = [
   line('diskFull', 'error', 'the reserve of disk space is reached: writes are refused', [], ({ full }) =>
     full ? {} : undefined,
   ),
-  line('diskFull', 'info', 'there is room on the disk again', [], ({ full }) => (full ? undefined : {})),
+  line('diskFull', 'info', 'the disk has free space again', [], ({ full }) => (full ? undefined : {})),
   line('snapshotTaken', 'info', 'snapshot taken', ['group', 'index', 'size', 'milliseconds'], (event) => ({
     ...event,
     milliseconds: Math.round(event.milliseconds),

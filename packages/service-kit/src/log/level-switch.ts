@@ -1,7 +1,7 @@
 import process from 'node:process';
 import type { Logger } from 'pino';
 
-/** Each SIGUSR2 switches between the level that a log began with and `debug`. Returns what ends that. */
+/** Each SIGUSR2 toggles between the initial log level and `debug`. Returns a function that stops listening. */
 export function switchLevelOnSignal(log: Logger): () => void {
   const standard = log.level;
   const change = (): void => {

@@ -4,7 +4,7 @@ import { HOST_LINES, type HostLine } from './host-lines.js';
 
 const MAX_REMEMBERED = 1024;
 
-/** Writes what happens to a host as lines of a log, from now on; what there is to tell is in `HOST_LINES`. */
+/** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Logger): void {
   for (const line of HOST_LINES) listen(host, log, line as HostLine);
   logRefusals(host, log);
@@ -26,7 +26,9 @@ function listen<K extends keyof HostEvents>(
 
 export const REFUSAL_MESSAGE = 'connection refused';
 
-/** A peer that is away is dialled again and again: the same refusal is news once, until somebody is there again. */
+/**
+ * An unreachable peer is redialled continually, so a repeated refusal is logged at debug level until a peer connects.
+ */
 function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Logger): void {
   const isRepeated = repetitions(events);
   events.on('connectionRefused', ({ reason, remote }) => {

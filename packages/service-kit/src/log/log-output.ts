@@ -2,17 +2,16 @@ import { constants, fstatSync, openSync, writeSync } from 'node:fs';
 import process from 'node:process';
 import type { DestinationStream } from 'pino';
 
-/** Bytes of lines that wait until they can be written; lines beyond that are lost. */
+/** Limit on buffered lines. Further lines are dropped. */
 const MAX_WAITING_BYTES = 1024 * 1024;
 const RETRY_MS = 50;
-/** What the last lines of a process may wait for a reader that is slow. */
+/** How long an exiting process waits for a slow reader. */
 const LAST_WORDS_MS = 500;
 const PAUSE_MS = 10;
 
 /**
- * Writes lines to a file descriptor before `write` returns, so that the last words of a process are not lost. Where that cannot be
- * done, because the volume is full or nobody reads the pipe, a few lines wait and later ones are lost: a log never stops or holds
- * up what it tells of.
+ * Writes lines synchronously, so that the last lines before an exit are not lost. If the volume or the pipe is full,
+ * some lines are buffered and later ones are dropped: logging must never stop or block the process.
  */
 export class LogOutput implements DestinationStream {
   readonly #fd: number;
@@ -23,7 +22,7 @@ export class LogOutput implements DestinationStream {
   #retry: NodeJS.Timeout | undefined;
   #isWatchingExit = false;
 
-  /** @param onLost told once lines can be written again, where some were lost; it may write one about that. */
+  /** @param onLost Called with the number of dropped lines once writing works again. It may write to the log. */
   constructor(fd: number, onLost: (lines: number) => void = () => undefined) {
     this.#fd = withoutBlocking(fd);
     this.#onLost = onLost;
@@ -50,14 +49,14 @@ export class LogOutput implements DestinationStream {
     this.#onLost(lost);
   }
 
-  /** Returns whether nothing waits any more. */
+  /** Returns whether all buffered lines were written. */
   #writeWaiting(): boolean {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       let written: number;
       try {
         written = writeSync(this.#fd, next);
       } catch {
-        // Told nowhere: this is where failures are told. How many lines it has cost is, once there is room.
+        // A failure of the log cannot be logged. The number of dropped lines is reported once writing works again.
         return false;
       }
       this.#waitingBytes -= written;
@@ -84,8 +83,8 @@ export class LogOutput implements DestinationStream {
 }
 
 /**
- * A pipe blocks its writer, and so the whole process, while its reader does not read. Opened anew it does not, and whoever else has
- * the pipe sees no difference. Only Linux can do that.
+ * A full pipe blocks its writer, and so the entire process. Reopening it as non-blocking avoids that without affecting
+ * other processes that share the pipe. Works only on Linux.
  */
 function withoutBlocking(fd: number): number {
   try {

@@ -7,7 +7,7 @@ export type LogLevel = (typeof LOG_LEVELS)[number];
 
 export interface LogOptions {
   readonly level: LogLevel;
-  /** On every line: who speaks. */
+  /** The node's id, included in every line. */
   readonly node: string;
   /** Default: standard output, see `LogOutput`. */
   readonly destination?: DestinationStream;
@@ -16,7 +16,7 @@ export interface LogOptions {
 const CAUSES = 4;
 const STANDARD_OUTPUT = 1;
 
-/** What a line has of an error: nothing that somebody has hung on it, which may be a request with its credentials. */
+/** Serializes only an error's standard properties: others may hold a request with its credentials. */
 function plainError(error: unknown, causes = CAUSES): object {
   if (!(error instanceof Error)) return { message: withoutCredentials(String(error)) };
   return {
@@ -28,7 +28,7 @@ function plainError(error: unknown, causes = CAUSES): object {
   };
 }
 
-/** Structured lines, a JSON object each: level, time, node, and what the line is about. */
+/** Creates a logger that writes one JSON object per line, with level, time and node. */
 export function createLog({ level, node, destination }: LogOptions): Logger {
   const log: Logger = pino(
     {

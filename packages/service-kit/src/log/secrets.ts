@@ -13,12 +13,12 @@ const NAMES = [
   ],
 ];
 
-/** Fields that are never written, at the top of a line and one level below. */
+/** Fields that are redacted, at the top level of a line and one level below. */
 export const SECRET_FIELDS: readonly string[] = NAMES.flatMap((name) => [name, `*.${name}`]);
 
 export const REDACTED = '[redacted]';
 
-/** Without who logs in, in whatever URL a text has. */
+/** Redacts the user name and password of every URL in a text. */
 export function withoutCredentials(text: string): string {
   return text.replace(/([a-z][a-z0-9+.-]*:\/\/)[^\s/@]+@/gi, `$1${REDACTED}@`);
 }

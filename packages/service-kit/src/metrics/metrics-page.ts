@@ -4,7 +4,7 @@ import type { MetricSource } from '@lolraft/raft-metrics';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
 import { collectDefaultMetrics, Registry } from 'prom-client';
 
-/** `/metrics` for Prometheus: the process from the beginning on, and the host once it is attached. */
+/** `/metrics` for Prometheus. Has process metrics from the start, and host metrics once a host is attached. */
 export class MetricsPage implements Disposable {
   /** An app may add metrics of its own. */
   readonly registry = new Registry();
@@ -14,7 +14,7 @@ export class MetricsPage implements Disposable {
     collectDefaultMetrics({ register: this.registry });
   }
 
-  /** @param source a host; or metrics of it, or of an app, that others show too. */
+  /** @param source A host, or a source of host or app metrics that other exporters may share. */
   attach(source: RaftHost | MetricSource): void {
     this.#attached.push(PrometheusMetrics.attach(source, { registry: this.registry }));
   }

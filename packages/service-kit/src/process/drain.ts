@@ -14,15 +14,15 @@ function pending(host: RaftHost): number {
 }
 
 /**
- * Hands over what this host leads, and lets the calls that it has come to their end, for at most `limit` milliseconds. It goes on as a
- * follower meanwhile, and is to be closed after it.
+ * Transfers this host's leaderships, and then waits up to `limit` milliseconds for its pending calls. The host keeps
+ * running as a follower; the caller closes it afterwards.
  */
 export async function drainHost(host: RaftHost, limit: number, log: Logger): Promise<void> {
   const led = [...host.groups.values()].filter((group) => group.status().role === 'leader');
   await host.handOver();
   for (const group of led) {
     const { role, leader } = group.status();
-    // Where nobody can take over, the others elect somebody once this node is gone.
+    // If the transfer failed, the others elect a leader once this node is gone.
     if (role === 'leader') log.info({ group: group.id }, 'nobody takes over');
     else log.info({ group: group.id, leader }, 'leadership handed over');
   }

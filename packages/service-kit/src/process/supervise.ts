@@ -2,23 +2,23 @@ import process from 'node:process';
 import type { RaftError } from '@lolraft/raft-core';
 import type { Logger } from 'pino';
 
-/** What a process runs until it is asked to end. */
+/** A service that runs until the process is stopped. */
 export interface Supervised {
-  /** Resolves where the service cannot go on, with why. */
+  /** Resolves with the cause if the service cannot continue. */
   readonly failed: Promise<RaftError>;
-  /** Ends it well: not ready any more, leadership handed over, calls settled, everything closed. */
+  /** Shuts down gracefully: reports "not ready", transfers leadership, settles calls, and closes everything. */
   close(): Promise<void>;
 }
 
 export interface SuperviseOptions<S extends Supervised> {
   readonly log: Logger;
-  /** `signal` fires where somebody wants the end before the start is over. */
+  /** `signal` fires if a shutdown is requested during the start. */
   readonly start: (signal: AbortSignal) => Promise<S>;
-  /** Told once it runs. */
+  /** Called once the service has started. */
   readonly onStarted?: (service: S) => void;
-  /** Milliseconds that the end may take. */
+  /** The time limit of the shutdown, in milliseconds. */
   readonly shutdownTimeout: number;
-  /** Exit code where it takes longer, or a second signal cuts it short. */
+  /** The exit code if the shutdown times out, or a second signal interrupts it. */
   readonly cutShort: number;
 }
 
@@ -30,9 +30,9 @@ export type End =
 const SIGNALS = ['SIGTERM', 'SIGINT'] as const;
 
 /**
- * Runs a service until SIGTERM, SIGINT or its own failure, and ends it well. A second signal, or a time limit, ends the process at
- * once with the exit code `cutShort`.
- * @throws what `start` throws, after a signal too.
+ * Runs a service until SIGTERM, SIGINT or its own failure, and shuts it down gracefully. A second signal or the
+ * timeout exits the process immediately with the code `cutShort`.
+ * @throws any error from `start`, even after a signal.
  */
 export async function supervise<S extends Supervised>(options: SuperviseOptions<S>): Promise<End> {
   const { log, start, onStarted, shutdownTimeout, cutShort } = options;
