@@ -5,12 +5,12 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** What nobody raised on purpose is a bug of ours; `what` says where. */
+/** Wraps an unexpected error as an `InternalError`, with `what` as the prefix of its message. */
 export function asRaftError(error: unknown, what: string): RaftError {
   return error instanceof RaftError ? error : new InternalError(`${what}: ${messageOf(error)}`, error);
 }
 
-/** Why the core did not take a call; `overload` says which bound was reached. */
+/** The error for a call that consensus refused. `overload` is the message to use if a limit was reached. */
 export function refusalError(refusal: Refusal, overload: string): RaftError {
   switch (refusal.reason) {
     case 'notLeader':
@@ -22,7 +22,7 @@ export function refusalError(refusal: Refusal, overload: string): RaftError {
   }
 }
 
-/** The app does not take the bytes for a command. */
+/** The error for a command that the app rejected as invalid. */
 export function commandRefused(error: unknown): RaftError {
   return error instanceof RaftError
     ? error
@@ -35,14 +35,14 @@ export function queryFailed(error: unknown): RaftError {
     : new RaftError('APP_FAILED', `the query failed: ${messageOf(error)}`, { cause: error });
 }
 
-/** The same failure for a call that has left no trace. */
+/** The same error with the outcome `not_applied`, for a call that had no effect. */
 export function notApplied(error: RaftError): RaftError {
   return error.outcome === 'not_applied'
     ? error
     : new RaftError(error.code, error.message, { outcome: 'not_applied', cause: error });
 }
 
-/** The same failure for a call that was appended. */
+/** The same error with the outcome `unknown`, for a call that was appended. */
 export function unknownOutcome(error: RaftError): RaftError {
   return error.outcome === 'unknown'
     ? error

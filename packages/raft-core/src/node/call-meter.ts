@@ -1,23 +1,23 @@
 import type { RaftError } from '../model/errors.js';
 import type { Settle } from './bounded-call.js';
 
-/** Who hears how calls ended. */
+/** Receives the measurements of a `CallMeter`. */
 export interface CallWatcher {
-  /** Whether anybody listens; calls that begin while nobody does are not measured. */
+  /** Whether there is a listener. Calls that start without one are not measured. */
   isWatched(): boolean;
-  /** Calls that ended well, by how many milliseconds each took. */
+  /** Receives the durations of successful calls. */
   onDone(milliseconds: readonly number[]): void;
   onFailed(error: RaftError): void;
 }
 
 /**
- * Measures calls of one kind from their beginning until their caller has an answer. Those that end well are told in batches, at
- * `flush`; costs nothing while nobody listens.
+ * Measures the latency of one kind of call. Successful calls are reported in batches by `flush`. Costs nothing without
+ * a listener.
  */
 export class CallMeter {
   readonly #now: () => number;
   readonly #watcher: CallWatcher;
-  /** When those have begun that have ended well and are not told yet. */
+  /** The start times of successful calls that are not reported yet. */
   #done: number[] = [];
   #isDue = false;
 
@@ -26,24 +26,24 @@ export class CallMeter {
     this.#watcher = watcher;
   }
 
-  /** A call begins, which ends by what is returned, once. */
+  /** Starts measuring a call. Settle the call exactly once, through the returned object. */
   begin<T>(settle: Settle<T>): Settle<T> {
     return this.#watcher.isWatched() ? new MeteredCall(this, this.#now(), settle) : settle;
   }
 
-  /** A call that has begun at this time has ended well. */
+  /** Records the success of a call that started at `begun`. */
   done(begun: number): void {
     this.#done.push(begun);
   }
 
-  /** A call has failed, maybe before it has begun. */
+  /** Reports a failed call, which may have been refused before it started. */
   failed(error: RaftError): void {
     this.#watcher.onFailed(error);
   }
 
   /**
-   * For calls that end as they begin: those of one callback are told together. If this comes before their end, they are told
-   * before a caller who awaits one goes on.
+   * Flushes in a microtask, to batch calls that complete synchronously. If this is called before they settle, they are
+   * reported before an awaiting caller resumes.
    */
   flushSoon(): void {
     if (this.#isDue || !this.#watcher.isWatched()) return;
@@ -54,7 +54,7 @@ export class CallMeter {
     });
   }
 
-  /** Tells what has ended well since the last time. */
+  /** Reports the calls that have succeeded since the last flush. */
   flush(): void {
     if (this.#done.length === 0) return;
     const now = this.#now();

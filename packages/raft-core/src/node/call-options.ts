@@ -1,37 +1,45 @@
 import type { Acknowledge, ReadLevel } from '../model/service.js';
 
 export interface CallerOptions {
-  /** Ends the call early; what became of a write is then unknown. */
+  /** Aborts the call. The outcome of a write is then unknown. */
   readonly signal?: AbortSignal | undefined;
   /** Milliseconds to wait. A write without one waits until it is applied or leadership is lost. */
   readonly timeout?: number | undefined;
-  /** Token of whoever wants this, for a leader that the call is passed on to. */
+  /** The caller's token, which is sent to the leader if the call is forwarded. */
   readonly credential?: string | undefined;
 }
 
 export interface WriteOptions extends CallerOptions {
-  /** The session that the command belongs to (thesis §6.3): however often the same sequence is written, it is applied once. 0 or none: no session. */
+  /**
+   * The command's session (thesis §6.3): a sequence number is applied once, however often it is written. 0 or absent
+   * means no session.
+   */
   readonly session?: number;
-  /** Of the command within its session, from 1 on; another one for each command. */
+  /** The command's unique number within its session, starting at 1. */
   readonly sequence?: number;
-  /** How many sequence numbers, up to this one, their writers still wait for; all before are forgotten. 1 by default: they are written one by one. */
+  /**
+   * How many sequence numbers, ending with this one, may still be pending. Earlier responses are discarded. Default:
+   * 1, for writes made one at a time.
+   */
   readonly window?: number;
-  /** By default `apply`. With `commit` it has no session: whether it is applied is known only then. */
+  /**
+   * Default: `apply`. `commit` allows no session, because a session command may still be rejected after its commit.
+   */
   readonly acknowledge?: Acknowledge;
 }
 
-/** Its caller waits for the app's answer. */
+/** Options of a write that waits for the app's response. */
 export type ApplyOptions = WriteOptions & { readonly acknowledge?: 'apply' };
 
-/** Nobody waits for the app's answer. */
+/** Options of a write that waits only for the commit. */
 export type CommitOptions = WriteOptions & { readonly acknowledge: 'commit' };
 
 export interface ReadOptions extends CallerOptions {
   /** By default `linearizable`. */
   readonly level?: ReadLevel | ReadLevel['type'];
   /**
-   * Whether the answer has a place to go: the app is asked only then. Undefined: it has; else this is called again when the promise
-   * resolves, which does not reject.
+   * Backpressure: the query runs only once this returns undefined, meaning that the response can be buffered. If it
+   * returns a promise, it is called again when that resolves. The promise must not reject.
    */
   readonly room?: () => Promise<void> | undefined;
 }
@@ -41,13 +49,13 @@ export interface SessionOptions extends CallerOptions {
   readonly acknowledged?: number;
 }
 
-/** A session, and what its user has to keep to. */
+/** A session and the limits that its client must observe. */
 export interface SessionTerms {
   readonly session: number;
-  /** Of the entry that opened, kept or closed it. */
+  /** The index of the entry that opened, kept alive or closed the session. */
   readonly index: number;
-  /** It is gone when nothing was heard of it for longer than this, in milliseconds of log time. */
+  /** The session expires after this many milliseconds of log time without activity. */
   readonly ttl: number;
-  /** Sequence numbers that may be under way at once. */
+  /** How many sequence numbers may be pending at once. */
   readonly window: number;
 }

@@ -4,16 +4,16 @@ import { InvalidArgumentError } from '../model/errors.js';
 import type { HostLimits } from './limits.js';
 
 /**
- * The largest command whose entry fits in a message of `maxMessageBytes`. A larger one would stay in the log of its
- * leader, and hold up all behind it.
+ * The size of the largest command whose entry fits in a message of `maxMessageBytes`. A larger one could not be
+ * replicated, and would block all later entries.
  */
 export function largestCommand(maxMessageBytes: number): number {
   return maxMessageBytes - ENTRY_HEADER_BYTES;
 }
 
 /**
- * Refuses settings with which entries could not be sent. What is not given is not looked at.
- * @throws {InvalidArgumentError} that says what is possible.
+ * Checks that entries and appends fit in a transport message. Absent settings are skipped.
+ * @throws {InvalidArgumentError} that states the maximum.
  */
 export function checkCarried(
   maxMessageBytes: number,

@@ -7,7 +7,7 @@ export interface Codec<T> {
   decode(bytes: Uint8Array): T;
 }
 
-/** The codecs of an app: what goes into the log, what comes back, what is asked, what is answered. */
+/** An app's codecs for commands, their responses, queries, and query results (`answer`). */
 export interface AppCodec<C, R, Q = C, A = R> {
   readonly command: Codec<C>;
   readonly response: Codec<R>;
@@ -28,7 +28,7 @@ function json<T>(): Codec<T> {
   };
 }
 
-/** As JSON, and `undefined` as no bytes. */
+/** JSON, with `undefined` encoded as zero bytes. */
 function optionalJson<T>(): Codec<T> {
   const codec = json<T>();
   return {
@@ -38,8 +38,8 @@ function optionalJson<T>(): Codec<T> {
 }
 
 /**
- * JSON in UTF-8: the shortest way to a running app. The types are promised by the caller, not checked. Queries and answers may be
- * `undefined`, commands not: that would be a slip of their writer's.
+ * Codecs for UTF-8 JSON. The types are not checked at run time. Responses, queries and query results may be
+ * `undefined`. Commands may not, because that is most likely a mistake.
  */
 export function jsonCodec<C, R, Q = C, A = R>(): AppCodec<C, R, Q, A> {
   const response = optionalJson<R>();
@@ -51,5 +51,5 @@ export function jsonCodec<C, R, Q = C, A = R>(): AppCodec<C, R, Q, A> {
   };
 }
 
-/** Bytes as they are. */
+/** Passes bytes through unchanged. */
 export const bytesCodec: Codec<Uint8Array> = { encode: (value) => value, decode: (bytes) => bytes };

@@ -3,20 +3,20 @@ import type { GroupId, NodeId } from '../model/ids.js';
 import { hostOfReplica } from '../model/replica-ids.js';
 
 /**
- * Whom a host is to be connected with, for the sake of all its groups. A change of one group costs nothing for the others, however
- * many there are.
+ * The peers that a host must connect to, over all its groups. The cost of updating one group does not depend on the
+ * number of groups.
  */
 export class Contacts {
   readonly #own: NodeId;
   readonly #groups = new Map<GroupId, readonly Member[]>();
-  /** Of each node how many groups have it at an address: the one that was told last is the last. */
+  /** For each node, the number of groups that list it at each address. The most recently set address comes last. */
   readonly #places = new Map<NodeId, Map<string, number>>();
 
   constructor(own: NodeId) {
     this.#own = own;
   }
 
-  /** Replaces what the group said before. */
+  /** Replaces the group's contacts. */
   set(group: GroupId, members: readonly Member[]): void {
     const before = this.#groups.get(group) ?? [];
     for (const { id, address } of members) this.#count(hostOfReplica(id), address, 1);
@@ -35,7 +35,7 @@ export class Contacts {
     if (places.size === 0) this.#places.delete(id);
   }
 
-  /** Where groups differ, the newest word counts: the others have not heard yet that the node has moved. */
+  /** If groups disagree on an address, the most recent one wins: the other groups have not seen the move yet. */
   get peers(): Map<NodeId, string> {
     const peers = new Map<NodeId, string>();
     for (const [id, places] of this.#places) for (const address of places.keys()) peers.set(id, address);

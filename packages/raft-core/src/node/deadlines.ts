@@ -1,4 +1,4 @@
-/** Something that wants to be looked at by a certain time. */
+/** An item with a deadline. */
 export interface Timed {
   /** In the clock's milliseconds; `Infinity` for never. */
   readonly deadline: number;
@@ -7,14 +7,14 @@ export interface Timed {
 interface Place<T> {
   readonly member: T;
   readonly order: number;
-  /** At most the deadline: one that was put off is found out when its turn comes. */
+  /** The heap key, at most the member's deadline. A postponement is noticed when the entry reaches the top. */
   at: number;
   position: number;
 }
 
 /**
- * Whose deadline is next, of thousands: a heap. Most deadlines are put off again and again, as each heartbeat does, and that costs
- * nothing here. Only one that has come nearer has to be told.
+ * A min-heap of deadlines. Postponing a deadline, as every heartbeat does, costs nothing. Only a deadline that moves
+ * earlier needs a call of `update`.
  */
 export class Deadlines<T extends Timed> {
   readonly #places = new Map<T, Place<T>>();
@@ -39,23 +39,23 @@ export class Deadlines<T extends Timed> {
     this.#rise(last);
   }
 
-  /** The deadline of this one may have come nearer. */
+  /** Call this if the member's deadline may have moved earlier. */
   update(member: T): void {
     const place = this.#places.get(member);
     if (place === undefined) return;
-    // Asked for once: a member may have to work it out.
+    // Read it once: it may be a costly getter.
     const { deadline } = member;
     if (deadline >= place.at) return;
     place.at = deadline;
     this.#rise(place);
   }
 
-  /** Whose deadline is the nearest. */
+  /** The member with the earliest deadline. */
   get first(): T | undefined {
     return this.next === Infinity ? undefined : this.#heap[0]?.member;
   }
 
-  /** The nearest deadline; `Infinity` where there is none. */
+  /** The earliest deadline, or `Infinity` if there is none. */
   get next(): number {
     for (;;) {
       const [first] = this.#heap;
@@ -67,7 +67,7 @@ export class Deadlines<T extends Timed> {
     }
   }
 
-  /** Those whose deadline has come, in the order in which they were added. */
+  /** The members that are due, in the order in which they were added. */
   due(now: number): T[] {
     const due: Place<T>[] = [];
     const look = (position: number): void => {

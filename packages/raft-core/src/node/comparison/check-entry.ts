@@ -71,7 +71,7 @@ export function encodeCheck(check: Check): Uint8Array {
   return bytes;
 }
 
-/** Undefined for what this build does not know: a newer one may add types and kinds. */
+/** Returns undefined for an unknown type, and skips unknown kinds of digest: a newer build may add both. */
 export function decodeCheck(bytes: Uint8Array): Check | undefined {
   const count = (bytes.length - HEADER_BYTES) / DIGEST_BYTES;
   if (!Number.isInteger(count) || count < 0 || count > MAX_DIGESTS) return undefined;
@@ -91,7 +91,7 @@ export function decodeCheck(bytes: Uint8Array): Check | undefined {
   return { type: 'report', mark, digests };
 }
 
-/** Undefined if the entry at `index` is no check entry. */
+/** Undefined if the entry at `index` is not a check entry. */
 export function checkAt(batch: EntryBatch, index: number): Check | undefined {
   return batch.kind(index) === EntryKind.Noop ? decodeCheck(batch.payload(index)) : undefined;
 }
@@ -106,7 +106,7 @@ export function fingerprint(digest: Digest): number {
   return hashBytes(encodeCheck({ type: 'report', mark: 0, digests: [{ ...digest, support: 'majority' }] }));
 }
 
-/** What the log holds for the self-check of a node that starts. */
+/** The reports in the stored log, against which a starting node checks its replay. */
 export class StoredChecks {
   /** Index of the last report. */
   lastReport = 0;

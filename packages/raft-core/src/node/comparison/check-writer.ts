@@ -9,9 +9,11 @@ import type { ReplicaDigests } from './replica-digests.js';
 import type { Round } from './round.js';
 import { asVote, tally } from './tally.js';
 
-/** Each mark pays for this many bytes of the next digest of the state: a state of this size is digested at every mark. */
+/**
+ * Each mark adds this to the budget for the next state digest. A state of up to this size is digested at every mark.
+ */
 const STATE_BYTES_PER_MARK = 64 * 1024;
-/** So many bytes of the log pay for one more byte. */
+/** This many applied log bytes add one byte to that budget. */
 const LOG_BYTES_PER_STATE_BYTE = 8;
 /** The longest wait before the state is checked after a report without a majority, in milliseconds. */
 const MAX_RECHECK_DELAY = 3_600_000;
@@ -19,14 +21,14 @@ const MAX_RECHECK_DELAY = 3_600_000;
 /** A shutdown that waits until the commands up to `index` are in a report. */
 interface Flush {
   readonly index: number;
-  /** Half of its time is over: it does not wait for a digest of the state any more. */
+  /** Whether half of the timeout has passed. The flush then no longer waits for a state digest. */
   isLate: boolean;
   readonly end: () => void;
 }
 
 /**
- * The leader's part. It appends a mark soon after a command, collects the digests of the voters at that mark, and
- * appends them as a report. Followers keep the same accounts, so a new leader goes on where the previous one stopped.
+ * The leader's part of the comparison. It appends a mark soon after a command, collects the voters' digests at that
+ * mark, and appends them as a report. Followers do the same bookkeeping, so a new leader can continue seamlessly.
  */
 export class CheckWriter {
   readonly #deps: ComparisonDeps;
@@ -80,7 +82,7 @@ export class CheckWriter {
     this.#dueAt = this.#deps.host.now();
   }
 
-  /** The state is to be compared soon, whatever its size. */
+  /** Schedules a comparison of the state, whatever its size. */
   wantState(): void {
     this.#isStateWanted = true;
     this.#schedule();
@@ -188,7 +190,7 @@ export class CheckWriter {
       this.#appended = { term, index };
       return;
     }
-    // The log has no room now.
+    // The disk is full, or consensus refused the proposal.
     this.#dueAt = host.now() + this.#interval;
     this.#flush?.end();
   }

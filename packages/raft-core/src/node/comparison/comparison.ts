@@ -31,7 +31,7 @@ interface WaitingRequest {
 }
 
 /**
- * Compares the replica of one group on this node with the others, and with its own past (`docs/comparison.md`).
+ * Compares this node's replica of a group with the other replicas, and with its own history (`docs/comparison.md`).
  *
  * All decisions come from the log: the leader appends a mark, collects the digests that the voters have at that mark,
  * and appends a report of them. Each replica, the leader included, compares its own digests with the report when it
@@ -49,7 +49,7 @@ export class Comparison implements DigestListener {
   #stateAgreedAt = 0;
   /** The state was loaded or replayed, and is to be compared once. */
   #wantsStateCheck: boolean;
-  /** The last term whose leader was asked for that. */
+  /** The last term in which this replica requested a state check. */
   #askedInTerm = 0;
 
   constructor(deps: ComparisonDeps, stored: StoredChecks) {
@@ -66,7 +66,7 @@ export class Comparison implements DigestListener {
     return this.#divergence?.status;
   }
 
-  /** Why this node gives out nothing of its state; undefined if it does. */
+  /** The error with which a diverged replica refuses to serve its state. Undefined if it serves. */
   get refusal(): UnavailableError | undefined {
     if (this.#deps.consensus.state.divergence === undefined) return undefined;
     return new UnavailableError(this.status?.message ?? 'this replica differs from the majority', 'not_applied');
@@ -100,9 +100,9 @@ export class Comparison implements DigestListener {
   }
 
   /**
-   * Whether no snapshot may be taken now. A snapshot after a report tells a peer that this replica agreed with it. And
-   * a snapshot of a wrong replay would end the way back to the previous code.
-   * @param isAsked whether a caller waits. It does not wait for reports that may never be committed.
+   * Whether no snapshot may be taken now. To a peer, a snapshot after a report implies that this replica agreed with
+   * it. And a snapshot of a wrong replay would prevent a rollback to the previous code.
+   * @param isAsked whether a caller requested the snapshot. It must not wait for reports that may never be committed.
    */
   blocksSnapshot(isAsked: boolean): boolean {
     const { applier, consensus } = this.#deps;
@@ -121,7 +121,7 @@ export class Comparison implements DigestListener {
     return app.comparison?.repair === true && consensus.state.options.repair !== false && this.#isOn;
   }
 
-  // ---- what the group tells ----
+  // ---- notifications from the group ----
 
   start(): void {
     const { divergence } = this.#deps.consensus.state;
@@ -192,7 +192,7 @@ export class Comparison implements DigestListener {
 
   // ---- requests of peers ----
 
-  /** Asks when the replica has caught up, because a replica that is far behind skips the digest. */
+  /** Sends the request only once the replica has caught up, because a replica that is far behind skips the digest. */
   #askForStateCheck(): void {
     const { group, host, app, applier, consensus } = this.#deps;
     const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;
@@ -239,7 +239,7 @@ export class Comparison implements DigestListener {
     this.#waiting = undefined;
   }
 
-  // ---- what the digests tell ----
+  // ---- DigestListener ----
 
   get isUrgent(): boolean {
     return this.#writer.isFlushing || this.blocksApply;
@@ -260,7 +260,7 @@ export class Comparison implements DigestListener {
       return reported.value === own.value && reported.support !== 'disputed';
     };
     const equal = new Map(round.digests.map((own) => [own.kind, compare(own)]));
-    // Other values give another digest of the order too, and have their own alarm.
+    // Different values also change the key-order digest, but are already reported as a state difference.
     if (equal.get('order') === false && equal.get('state') === true)
       this.#deps.app.comparison?.keyOrder?.differs(round.mark);
   }

@@ -25,7 +25,7 @@ const ADVICE =
 const REPLAY_ADVICE =
   'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
   'During development, delete the data folder instead. See docs/comparison.md.';
-/** A shutdown takes no snapshot of a replica that differs, because that would end the way back to the previous code. */
+/** A shutdown takes no snapshot of a diverged replica, because that would prevent a rollback to the previous code. */
 const KEEP =
   'take a snapshot on this node with "raftctl snapshot save --node ADDRESS FILE". ' +
   'Without it, the next start finds the difference again.';
@@ -38,7 +38,7 @@ export class Divergence {
   #status: DivergenceStatus | undefined;
   #finding: Finding | undefined;
   #isReplaying = false;
-  /** When the node asks for a snapshot; Infinity if it does not wait for that. */
+  /** When the node will request a snapshot. Infinity if no request is scheduled. */
   #repairAt = Infinity;
   /** Repairs in a row, each soon after the previous one, and when the last one ended. */
   #repairs = 0;

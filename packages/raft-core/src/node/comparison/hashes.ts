@@ -17,7 +17,7 @@ export function hashBytes(bytes: Uint8Array): number {
 const [QUOTE, COMMA, BACKSLASH] = [0x22, 0x2c, 0x5c];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
 
-/** Bounds the memory for bytes that are no JSON. In deeper objects the order of members counts. */
+/** Bounds the memory used for input that is not JSON. In deeper objects the order of members matters. */
 const MAX_DEPTH = 200;
 
 /** A JSON object whose end `hashResponse` has not reached. */
@@ -51,7 +51,7 @@ export function hashResponse(bytes: Uint8Array, length: number): number {
   return finishHash(hashPart(START, bytes, 0, length));
 }
 
-/** The same in steps. */
+/** Like `hashResponse`, but yields after every `STEP_BYTES`. */
 export function* hashResponseInSteps(bytes: Uint8Array, length: number): Generator<undefined, number, undefined> {
   let state = START;
   for (let at = 0; at < length; at += STEP_BYTES) {

@@ -23,10 +23,10 @@ export class ReplicaDigests {
   readonly #deps: ComparisonDeps;
   readonly #stored: StoredChecks;
   readonly #listener: DigestListener;
-  /** Of the long responses of the batch that is being applied. */
+  /** Precomputed hashes of the long responses in the current batch. */
   #hashes: WeakMap<Uint8Array, number> | undefined;
   #results: ResultDigest;
-  /** Of the last mark. A leader appends no mark before it has tried to report the previous one. */
+  /** The round of the last mark. A leader appends no mark before it has tried to report the previous one. */
   #round: Round | undefined;
   /** The round whose digest of the state is under way: one at a time. */
   #digesting: Round | undefined;
