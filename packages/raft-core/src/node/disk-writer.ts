@@ -12,50 +12,48 @@ const FULL_RETRY_MS = 250;
 export interface DiskWriterHandlers {
   /** Writes of the group up to number `write` are durable. */
   onWritten(group: GroupId, write: number): void;
-  /**
-   * The group's hard state of write number `write`, and with it every older one, is durable, ahead of entries that wait for room.
-   */
+  /** The group's hard state as of write number `write` is durable, ahead of entries that wait for disk space. */
   onHardState(group: GroupId, write: number): void;
-  /** The store is poisoned: nothing that is under way will ever be known to be written. */
+  /** The storage has failed for good. No pending write will ever be confirmed. */
   onFailed(error: StorageFailedError): void;
   onFull(full: boolean): void;
-  /** Entries were refused for want of room, and will be again and again until there is some. */
+  /** Entries were refused for lack of disk space. Called again after each failed retry. */
   onNoRoom(): void;
   onSlow(milliseconds: number): void;
-  /** A write has ended well, before anybody is told that it is durable. */
+  /** A write has succeeded. Called before `onWritten`. */
   onDone(batch: readonly PendingWrite[], milliseconds: number): void;
-  /** A write has ended well, and the next one may begin. */
+  /** The disk is idle, and the next write may begin. */
   onFree(): void;
 }
 
-/** Something that needs the storage for itself. */
+/** A task that needs exclusive access to the storage. */
 interface Task {
-  /** Never rejects; resolves with what has poisoned the storage. */
+  /** Never rejects. Resolves with the error if it is fatal to the storage. */
   readonly run: () => Promise<unknown>;
   readonly refuse: (error: Error) => void;
 }
 
 /**
- * Group commit: one write in flight, one forming, over all groups of a host. No timer decides when a batch is complete;
- * the disk does, by being ready.
+ * Group commit over all groups of a host: one batch is in flight while the next one forms. There is no timer: a batch
+ * is complete when the disk is ready for it.
  */
 export class DiskWriter {
   readonly #storage: Pick<RaftStorage, 'write'>;
   readonly #clock: Clock;
   readonly #slowAfter: number;
   readonly #handlers: DiskWriterHandlers;
-  /** Of each group at least one, in order; the next write takes the first of each. */
+  /** A non-empty queue of writes per group. The next batch takes the first of each queue. */
   readonly #forming = new Map<GroupId, PendingWrite[]>();
   #inFlight: Promise<void> | undefined;
-  /** What is in flight, and may have to be tried again. */
+  /** The batch in flight, which may have to be retried. */
   #batch: readonly PendingWrite[] = [];
   readonly #tasks: Task[] = [];
-  /** The next turn is the groups'. */
+  /** Whether a task ran last. Tasks and batches alternate. */
   #wasTask = false;
-  /** What found no room. It is tried again when `#retry` has fired. */
+  /** The batch that was refused for lack of space. It is retried after `#retry` fires. */
   #waiting: readonly PendingWrite[] | undefined;
   #retry: Timer | undefined;
-  /** Also what needs no room was refused: it waits with the rest. */
+  /** Whether even writes that need no space were refused. They then wait for the retry too. */
   #wholeRefused = false;
   #full = false;
   #stopped = false;
@@ -73,7 +71,7 @@ export class DiskWriter {
     return this.#full;
   }
 
-  /** What has poisoned the storage. */
+  /** The fatal error of the storage, if any. */
   get failure(): StorageFailedError | undefined {
     return this.#failure;
   }
@@ -82,7 +80,7 @@ export class DiskWriter {
     this.#open(group).add(effect);
   }
 
-  /** Writes what makes room, also where there is none for entries. */
+  /** Queues housekeeping that frees space. It is written even while the disk is too full for entries. */
   tidy(group: GroupId, housekeeping: Housekeeping): void {
     this.#open(group).tidy(housekeeping);
   }
@@ -98,16 +96,17 @@ export class DiskWriter {
     return last;
   }
 
-  /** Forgets what a group that has stopped wanted to write. What is in flight may still be written, and is not tried again. */
+  /** Discards the writes of a stopped group. A write in flight may still complete, but is not retried. */
   drop(group: GroupId): void {
     this.#forming.delete(group);
     for (const pending of [...this.#batch, ...(this.#waiting ?? [])]) if (pending.group === group) pending.abandon();
   }
 
   /**
-   * Runs a task while no write is in flight, in turn with the groups' writes. Whatever was dropped before is done with by then.
-   * @throws what the task throws. But for a refusal, that stops the storage as a failed write does.
-   * @throws {ClosedError | StorageFailedError} where the storage is not used any more.
+   * Runs a task while no write is in flight, alternating with the groups' writes. Writes that were dropped earlier
+   * have ended by then.
+   * @throws what the task throws. Unless that is a refusal (`isRefusal`), it stops the storage like a failed write.
+   * @throws {ClosedError | StorageFailedError} if the writer has stopped.
    */
   exclusively<T>(task: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
@@ -140,7 +139,7 @@ export class DiskWriter {
     return true;
   }
 
-  /** Starts the next write where the disk is free. */
+  /** Starts the next write or task if the disk is idle. */
   kick(): void {
     if (this.#stopped || this.#inFlight !== undefined) return;
     if (!this.#wasTask && this.#beginTask()) return;
@@ -195,7 +194,7 @@ export class DiskWriter {
     this.#handlers.onFull(false);
   }
 
-  /** Async, so that a storage that throws instead of rejecting is not ahead of the note that a write is in flight. */
+  /** Async, so that a synchronous throw of the storage is handled only after `#inFlight` is set. */
   async #write(batch: readonly PendingWrite[]): Promise<void> {
     const writes = batch.filter((pending) => !pending.isBare).map((pending) => pending.toGroupWrite());
     if (writes.length > 0) await this.#storage.write(writes);
@@ -210,8 +209,8 @@ export class DiskWriter {
   }
 
   /**
-   * Nothing was written: the same write is tried again until there is room. Only what needs no room overtakes it: hard states, so
-   * that this node votes and answers in every term, and what makes room.
+   * Retries a refused batch until there is space. Only writes that need no space may overtake it: housekeeping, and
+   * hard states, so that this node can still vote and respond in every term.
    */
   #wait(batch: readonly PendingWrite[]): void {
     if (this.#stopped) return;
@@ -244,7 +243,9 @@ export class DiskWriter {
     if (whole.length + hardStates.size > 0) this.#inFlight = this.#writeSmall(whole, hardStates);
   }
 
-  /** Of the groups whose next write waits for room; also those that came later, since they replace the older ones. */
+  /**
+   * The newest hard state of each group outside `but`. Includes queued writes, whose hard states replace older ones.
+   */
   #newestHardStates(
     batch: readonly PendingWrite[],
     but: readonly PendingWrite[],
@@ -267,7 +268,7 @@ export class DiskWriter {
       ]);
     } catch (error) {
       this.#inFlight = undefined;
-      // No storage here does that; one that has no reserve at all may.
+      // No bundled storage refuses such writes, but one without a space reserve may.
       if (error instanceof StorageFullError) this.#wholeRefused = true;
       else this.#fail(error);
       return;
@@ -287,7 +288,7 @@ export class DiskWriter {
     this.#written(whole);
   }
 
-  /** A snapshot that takes the place of what did not fit must not wait behind it. */
+  /** Merges a queued snapshot install into the refused write that it replaces, so that it does not wait behind it. */
   #joinReplacement(pending: PendingWrite): void {
     const waiting = this.#forming.get(pending.group);
     if (waiting === undefined || waiting.every(({ open }) => open)) return;
@@ -306,7 +307,7 @@ export class DiskWriter {
     const groups = new Set<GroupId>();
     const housekeeping: PendingWrite[] = [];
     for (const pending of waiting) {
-      // One part for each group, in order; the rest has its turn next time.
+      // One write per group, to keep their order. The others follow at the next retry.
       const split = groups.has(pending.group) ? undefined : pending.splitHousekeeping();
       if (split === undefined) continue;
       groups.add(pending.group);
@@ -346,7 +347,7 @@ export class DiskWriter {
     for (const { refuse } of this.#tasks.splice(0)) refuse(error);
   }
 
-  /** No new write; resolves when the one in flight has ended. */
+  /** Stops writing. Resolves when the write in flight has ended. */
   async close(): Promise<void> {
     this.#stopped = true;
     this.#retry?.cancel();
@@ -356,7 +357,7 @@ export class DiskWriter {
   }
 }
 
-/** Whether a storage that says so has done nothing, and stays usable. */
+/** Whether the error means that the storage changed nothing and is still usable. */
 function isRefusal(error: unknown): boolean {
   return error instanceof InvalidArgumentError || error instanceof StorageFullError;
 }

@@ -2,13 +2,13 @@ import type { Clock } from '../ports/clock.js';
 import { Deadlines, type Timed } from './deadlines.js';
 import type { Turns, Wakeable } from './turns.js';
 
-/** A group that may have to look for a leader. */
+/** A group that may need an election. */
 export interface Candidate extends Wakeable {
-  /** When it wants to; Infinity if it leads or has stopped. */
+  /** When its election timer expires. Infinity if it leads or has stopped. */
   readonly electionAt: number;
   /** Whether it waits for the responses of an election that it can win. It holds a slot only while this is true. */
   readonly isCampaigning: boolean;
-  /** Whether its leader is gone, and it is for this node to look for another one, before all others that are connected. */
+  /** Whether its leader is gone, and this node has the highest precedence to campaign among the connected voters. */
   readonly goesFirst: boolean;
 }
 
@@ -16,23 +16,26 @@ interface Place extends Timed {
   readonly group: Candidate;
 }
 
-/** Groups that look for a leader at once: at least as many as keep the node and its disk at work, and at most as many as one message between nodes has room for. */
+/**
+ * Bounds on concurrent elections. The minimum keeps the node and its disk busy. The maximum fits in one message
+ * between nodes.
+ */
 const AT_ONCE = { min: 16, max: 512 };
-/** Milliseconds by which nodes that have the same groups to look after take them in different orders. */
+/** Jitter on the queue order, so that nodes with the same groups process them in different orders. */
 const DISORDER = 20;
-/** Milliseconds by which a group seems to have come later that does not go first, if many wait. */
+/** In a long queue, a group without `goesFirst` is sorted as if it were due this much later. */
 const NOT_FIRST = 1_000;
 
 /**
- * The elections of a host. After a start, or when the host of thousands of leaders has died, many groups look for a leader at the same time. If all of them
- * asked at once, they would keep every node so busy that none came to its end before it was tried again. So the next one begins when another one has ended,
- * or is tried again. A slow machine takes as long as it needs.
+ * Limits the concurrent elections of a host. After a start, or when a host with thousands of leaders dies, many groups
+ * need an election at once. Together they would overload the nodes, and each would time out before it finished. So an
+ * election starts only when another ends or times out, at whatever pace the machine allows.
  *
- * Elections that run at once share the writes of the disks. So each that comes to its end makes room for one more, and one that has to be tried again
- * takes half of the room away, as a sender does that does not know its network. Others that ran at the same time met the same delay, and take no more.
+ * Concurrent elections share disk writes, so the limit adapts like a TCP congestion window. A finished election raises
+ * it by one, and a timeout halves it. Timeouts of elections that were already running then do not halve it again.
  *
- * The one whose time came first goes first, but behind those that are for this node. So nodes that look for leaders of the same groups share them, and
- * seldom split their votes.
+ * Groups start in the order in which they became due, with priority for those with `goesFirst`. So nodes divide the
+ * groups among themselves, and seldom split the vote.
  *
  * A slot cannot leak, because no event takes or frees one: `update` derives it from the group's state after each step.
  * A group that campaigns has a timer, and goes back into the queue when that expires.
@@ -41,15 +44,15 @@ export class Elections implements Wakeable {
   readonly deadline = Infinity;
   readonly #turns: Pick<Turns, 'wake' | 'retime'>;
   readonly #clock: Pick<Clock, 'now' | 'random'>;
-  /** With the number of each, in the order in which they were begun. */
+  /** The running elections, with their sequence numbers in order of start. */
   readonly #running = new Map<Candidate, number>();
   #begun = 0;
   #atOnce = AT_ONCE.min;
-  /** The last one that was begun before room was taken away. */
+  /** The sequence number of the last election that started before the limit was halved. */
   #lastBefore = 0;
   readonly #places = new Map<Candidate, Place>();
   readonly #waiting = new Deadlines<Place>();
-  /** The one that is called because its turn has come. */
+  /** The group that `takeQueued` is ticking right now. */
   #called: Candidate | undefined;
 
   constructor(turns: Pick<Turns, 'wake' | 'retime'>, clock: Pick<Clock, 'now' | 'random'>) {
@@ -57,7 +60,10 @@ export class Elections implements Wakeable {
     this.#clock = clock;
   }
 
-  /** Whether the group, whose time has come, may look for a leader now. If not, its `tick` is called when it may: in this turn, if there are few. */
+  /**
+   * Whether a due group may start its election now. If not, it is queued, and its `tick` is called once it may. With a
+   * short queue that happens in the same turn.
+   */
   admits(group: Candidate): boolean {
     if (group === this.#called) return true;
     if (this.#places.has(group)) return false;
@@ -73,7 +79,7 @@ export class Elections implements Wakeable {
     return false;
   }
 
-  /** It has had its turn. */
+  /** Frees the slot of an election that has timed out, and halves the limit. */
   #triesAgain(group: Candidate): void {
     const number = this.#running.get(group);
     if (number === undefined) return;
@@ -108,32 +114,33 @@ export class Elections implements Wakeable {
     if (place === undefined) return;
     this.#places.delete(group);
     this.#waiting.delete(place);
-    // It looks after its own time again.
+    // The scheduler tracks the group's election deadline again.
     this.#turns.retime(group);
   }
 
-  /** Calls those whose turn it is. */
+  /** Starts queued elections while slots are free. */
   takeQueued(): void {
     for (let begun = 0; begun < this.#atOnce && this.#running.size < this.#atOnce; ) {
       const group = this.#waiting.first?.group;
       if (group === undefined) return;
       this.#leave(group);
-      // It may have heard its leader meanwhile.
+      // The leader may have made contact meanwhile.
       if (group.electionAt > this.#clock.now()) continue;
       begun++;
       this.#called = group;
       group.tick();
       this.#called = undefined;
     }
-    // Groups that took no slot leave room for more. These begin in the next turn, so that the loop reads its input.
+    // Groups that took no slot leave slots free. Fill them in the next turn, so that the event loop can read its
+    // input.
     if (this.#running.size < this.#atOnce && this.#places.size > 0) this.#turns.wake(this);
   }
 
   tick(): void {
-    // It has no deadline.
+    // There is no deadline.
   }
 
   runApp(): void {
-    // It has none.
+    // There is no app.
   }
 }

@@ -3,7 +3,7 @@ import type { ErrorCode, Outcome, RaftError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { ReadLevel, Role } from '../model/service.js';
 
-/** What a host tells those who watch it. */
+/** The events that a host emits. */
 export interface HostEvents {
   /** Role, term or leader of a group changed on this node. */
   state: { readonly group: GroupId; readonly role: Role; readonly term: number; readonly leader: NodeId | undefined };
@@ -11,11 +11,12 @@ export interface HostEvents {
   configuration: { readonly group: GroupId; readonly configuration: Configuration; readonly index: number };
   /** A group has stopped on this node, and does not go on before it is started again. */
   stopped: { readonly group: GroupId; readonly error: RaftError };
-  /** A group has begun to run here, or runs here no more, as somebody wanted. Not told of the start and the end of the host. */
+  /** A group was started, stopped or removed on request. Not emitted when the host itself starts or closes. */
   groupChanged: { readonly group: GroupId; readonly change: 'started' | 'stopped' | 'removed' };
   /**
-   * A peer has a message for a group that does not run here. `state` says why; undefined: it was never here. Told once for each group and
-   * connection. A group that is to have a member here can be created then, with `initial: 'existing'`.
+   * A peer sent a message for a group that does not run here. `state` says why, and is undefined if the group was
+   * never here. Emitted once per group and connection. If the group should have a member here, create it with
+   * `initial: 'existing'`.
    */
   groupMissing: {
     readonly group: GroupId;
@@ -29,12 +30,13 @@ export interface HostEvents {
   };
   peerUp: { readonly peer: NodeId };
   peerDown: { readonly peer: NodeId; readonly reason: string };
-  /** A member, or this node, did not answer at the address that the configuration has, and did at this one. */
+  /** A member, possibly this node, responded at this address instead of its configured one. */
   memberFound: { readonly node: NodeId; readonly address: string };
   messagesDropped: { readonly peer: NodeId; readonly messages: number };
   connectionRefused: { readonly reason: string; readonly remote: string };
   /**
-   * The cluster was founded before, as `peer` says, and the store of this node is new: its group waits until a leader takes it in, or refuses it.
+   * `peer` reports that the cluster already exists, and this node's store is new. The group waits until a leader
+   * admits or refuses it.
    */
   latecomer: { readonly group: GroupId; readonly peer: NodeId };
   /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
@@ -45,14 +47,14 @@ export interface HostEvents {
   peerFault: { readonly group: GroupId; readonly peer: NodeId; readonly why: string };
   /** One write took this many milliseconds, more than half of electionTimeoutMin. */
   diskSlow: { readonly milliseconds: number };
-  /** A snapshot of the own state is recorded. */
+  /** A snapshot of the local state was recorded. */
   snapshotTaken: {
     readonly group: GroupId;
     readonly index: number;
     readonly size: number;
     readonly milliseconds: number;
   };
-  /** A snapshot of another node is on its way here. */
+  /** A snapshot is being fetched from another node. */
   snapshotProgress: {
     readonly group: GroupId;
     readonly from: NodeId;
@@ -65,12 +67,12 @@ export interface HostEvents {
     readonly group: GroupId;
     readonly index: number;
     readonly size: number;
-    /** That the app took for it. */
+    /** How long the app took to install it. */
     readonly milliseconds: number;
   };
   /** Bytes of a snapshot went to a peer. */
   snapshotServed: { readonly group: GroupId; readonly peer: NodeId; readonly bytes: number };
-  /** Something about snapshots failed, and is tried again; state and log are as they were. */
+  /** A snapshot operation failed and will be retried. The state and the log are unchanged. */
   snapshotFailed: {
     readonly group: GroupId;
     readonly what: 'take' | 'fetch' | 'read' | 'serve' | 'delete';
@@ -90,18 +92,18 @@ export interface HostEvents {
   repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
   /** `AppComparison.state` has failed, so only the results are compared. Not repeated before it has worked again. */
   digestFailed: { readonly group: GroupId; readonly index: number; readonly error: unknown };
-  /** The reserve of disk space is reached (`true`), or there is room again. */
+  /** Free disk space has fallen to the reserve (`true`), or is available again. */
   diskFull: { readonly full: boolean };
 
-  // ---- what happens all the time: told in batches, and measured only while somebody listens ----
+  // ---- frequent events: emitted in batches, and measured only while there is a listener ----
 
-  /** Writes of callers were appended to the leader's log, here: entries from `firstIndex` on. */
+  /** This node, as the leader, appended callers' writes to its log from `firstIndex` on. */
   writesProposed: { readonly group: GroupId; readonly firstIndex: number; readonly writes: number };
-  /** Writes of callers are applied, and answered: the milliseconds that each of them took. */
+  /** Writes have succeeded. Has the latency of each. */
   writesDone: { readonly group: GroupId; readonly milliseconds: readonly number[] };
-  /** A caller was told that a write failed: refused, or with an outcome that nobody here knows. */
+  /** A write has failed: it was refused, or its outcome is unknown. */
   writeFailed: { readonly group: GroupId; readonly code: ErrorCode; readonly outcome: Outcome };
-  /** Reads of one level are answered: the milliseconds that each of them took. */
+  /** Reads of one level have succeeded. Has the latency of each. */
   readsDone: {
     readonly group: GroupId;
     readonly level: ReadLevel['type'];
@@ -128,8 +130,8 @@ export interface HostEvents {
 type Listener<T> = (event: T) => void;
 
 /**
- * A typed emitter. Listeners are called in the turn of the event. What one throws is its owner's bug: it surfaces as an
- * uncaught error of the process, and neither the emitter nor the other listeners are touched by it.
+ * A typed event emitter that calls listeners synchronously. A listener's error is rethrown as an uncaught exception,
+ * and affects neither the emitter nor the other listeners.
  */
 export class Events<M> {
   readonly #listeners = new Map<keyof M, Set<Listener<never>>>();
@@ -148,7 +150,7 @@ export class Events<M> {
     };
   }
 
-  /** Whether anybody listens: what only serves an event need not be done otherwise. */
+  /** Whether the event has a listener. If not, the work to produce it can be skipped. */
   isWatched(name: keyof M): boolean {
     const set = this.#listeners.get(name);
     return set !== undefined && set.size > 0;

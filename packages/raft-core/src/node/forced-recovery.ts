@@ -18,9 +18,9 @@ export interface ForcedRecovery {
   readonly term: number;
   /** Former members that the log may not know. */
   readonly removed: readonly NodeId[];
-  /** The least that the group has from now on. */
+  /** The minimum cluster version after the recovery. */
   readonly clusterVersion: number;
-  /** They follow the old log at once, and are not validated. */
+  /** Commands to append right after the new configuration. They are not validated. */
   readonly commands: readonly Uint8Array[];
 }
 

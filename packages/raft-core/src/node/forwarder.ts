@@ -27,11 +27,11 @@ import type { CallerOptions } from './call-options.js';
 import type { HostLimits } from './limits.js';
 
 export interface ForwardOptions {
-  /** How the leader is reached: at its address in the group's configuration, with the credentials and certificates of this transport. */
+  /** Dials the leader at its address in the configuration, with this transport's credentials and certificates. */
   readonly transport: ClientTransport;
-  /** Milliseconds that a connection may take: 2,000. */
+  /** Milliseconds that connecting may take. Default: 2,000. */
   readonly connectTimeout?: number;
-  /** Whether calls of clients are passed on too, and not only those of this process: true. */
+  /** Whether to forward the calls of remote clients as well as those of this process. Default: true. */
   readonly clients?: boolean;
   /**
    * Whether a forwarded write ends only when this node has applied it too, so that its local reads show it: false.
@@ -42,35 +42,37 @@ export interface ForwardOptions {
 
 const CONNECT_TIMEOUT = 2_000;
 
-/** What only a leader does. */
+/** The requests that can be forwarded to the leader. */
 type Request = WriteRequest | SessionRequest | ChangeMembershipRequest | TransferLeadershipRequest | InvokeRequest;
 type ResponseTo<R extends Request> = Extract<ServiceResponse, { readonly type: R['type'] }>;
 export type PassOn = <R extends Request>(request: R, options: CallerOptions) => Promise<ResponseTo<R>>;
 
 interface PassedCall {
-  /** Undefined: a service's own, which its deadline and its connection end. */
+  /** Undefined for a service call, which a leader change does not end. */
   readonly group: GroupId | undefined;
   readonly leader: string;
   readonly fail: (errorOf: (outcome: Outcome) => RaftError) => void;
   readonly late: (errorOf: (outcome: Outcome) => RaftError) => void;
-  /** As far as this node knows, its leader leads no longer, and has this long to answer. */
+  /** Set once the call's target no longer seems to be the leader. The call fails when it fires. */
   patience: Timer | undefined;
 }
 
-/** A connection, and the calls that are on it. */
+/** A connection and its number of pending calls. */
 interface Line {
   readonly connection: Promise<ClientConnection>;
   calls: number;
-  /** When it last brought an answer. */
+  /** When the last response arrived. */
   heardAt: number;
-  /** Nothing more is sent on it: it closes with its last call. */
+  /** A retired connection takes no new calls, and closes after its last one. */
   retired: boolean;
 }
 
 /**
- * Passes on to the leader what a node was asked that does not lead: once, since a call that was passed on is not passed on again,
- * whoever may believe what. What is known of a call's outcome stays what it is: one that was sent and not answered is unknown.
- * Bounded like the writes of a group; each call ends by its deadline, its signal, or soon after its leader is known to lead no longer.
+ * Forwards calls from a follower to the leader. A forwarded call is never forwarded again, so there are no loops. A
+ * call that was sent but got no response has the outcome `unknown`.
+ *
+ * The limits are those of a group's writes. A call ends at its deadline, on abort, or soon after its target is known
+ * to have lost leadership.
  */
 export class Forwarder {
   readonly readYourWrites: boolean;
@@ -98,12 +100,12 @@ export class Forwarder {
     return this.#calls.size;
   }
 
-  /** How to pass on a call that was refused here with `error`; undefined where its caller has to be told. */
+  /** The function that forwards a call which failed here with `error`. Undefined if the caller must get the error. */
   target(error: unknown, origin: CallContext | undefined): PassOn | undefined {
     return error instanceof NotLeaderError ? this.to(error.leader, origin) : undefined;
   }
 
-  /** The same of a call that only this leader can answer, before there is an error: to make one takes longer than to pass the call on. */
+  /** Like `target`, but without an error: constructing one takes longer than forwarding the call. */
   to(leader: LeaderHint | undefined, origin: CallContext | undefined): PassOn | undefined {
     if (leader === undefined || leader.address === '' || origin?.forwarded === true) return undefined;
     if (!this.#clients && origin !== undefined && origin.isLocal !== true) return undefined;
@@ -137,7 +139,7 @@ export class Forwarder {
     if (this.#abort.signal.aborted) return new ClosedError('the node');
     const { maxPendingWrites, maxPendingWriteBytes } = this.#limits;
     if (this.#calls.size >= maxPendingWrites || this.#bytes + bytesOf(request) > maxPendingWriteBytes)
-      return new OverloadedError('too many calls wait for the leader that they were passed on to');
+      return new OverloadedError('too many forwarded calls are waiting for the leader');
     return undefined;
   }
 
@@ -168,7 +170,7 @@ export class Forwarder {
           giveUp.abort();
         });
       };
-      /** It has waited long enough: where nothing at all came meanwhile, nobody may be there any more. */
+      /** Fails the call. Also retires the connection if no response has arrived since the call was sent. */
       const late: PassedCall['late'] = (errorOf) => {
         if (sentAt !== undefined && line.heardAt < sentAt) this.#retire(address, line);
         fail(errorOf);
@@ -293,8 +295,8 @@ export class Forwarder {
   }
 
   /**
-   * Who leads the group, as far as this node knows. A call to anybody else has `patience` milliseconds left: who led has the answers of
-   * what it committed. If it is heard as the leader again, it was only this node that had lost sight of it, and the call goes on.
+   * Gives calls to any node other than `leader` another `patience` milliseconds, because a former leader can still
+   * respond for entries that it committed. If that node turns out to lead after all, the timer is cancelled.
    */
   leaderChanged(group: GroupId, leader: NodeId | undefined, patience: number): void {
     for (const call of this.#calls) {
@@ -305,12 +307,12 @@ export class Forwarder {
         continue;
       }
       call.patience ??= this.#clock.setTimer(patience, () => {
-        call.late((outcome) => new UnavailableError('who led when the call was passed on leads no longer', outcome));
+        call.late((outcome) => new UnavailableError('the call was forwarded to a node that is no longer the leader', outcome));
       });
     }
   }
 
-  /** Connections to other addresses than these close, each with its last call. */
+  /** Retires the connections to all other addresses. */
   keep(addresses: ReadonlySet<string>): void {
     for (const [address, line] of [...this.#lines]) if (!addresses.has(address)) this.#retire(address, line);
   }
@@ -329,7 +331,7 @@ function bytesOf(request: Request): number {
   return request.type === 'write' || request.type === 'invoke' ? request.payload.length : 0;
 }
 
-/** That a connection ends badly is of no interest to anybody who has no call on it. */
+/** Ignores errors: no call depends on the connection any more. */
 function dismiss(connection: ClientConnection): Promise<void> {
   return connection.close().catch(() => undefined);
 }

@@ -9,20 +9,20 @@ import type { RaftGroup } from './group.js';
 
 type Move = Extract<MemberChange, { type: 'move' }>;
 
-/** A member that is not where the configuration has it. */
+/** A member that was reached at an address other than its configured one. */
 interface Found {
   readonly address: string;
-  /** Where the configuration had it then: once that has changed, somebody knows better. */
+  /** The configured address at that time. If it changes, this record is stale. */
   readonly former: string;
 }
 
 const CHANGE_MS = 10_000;
-/** Until the next try, where another change is under way or the leader is not ready for one. */
+/** The delay before a retry, such as when another change is in progress or the leader is not ready. */
 const RETRY_MS = 1_000;
 
 /**
- * Members that were found at another address than that of the configuration, such as after a network was renumbered. Whoever leads
- * a group has its configuration say so, since clients and new members go by that.
+ * Tracks members that were found at a new address, such as after a network was renumbered. If this node leads a group,
+ * it updates the configuration, which clients and new members rely on.
  */
 export class FoundMembers {
   readonly #clock: Clock;
@@ -39,7 +39,7 @@ export class FoundMembers {
     this.#groups = groups;
   }
 
-  /** The transport has reached a node there, this one or another, and not at its address. */
+  /** Records that the transport reached a node, possibly this one, at `address` instead of its configured address. */
   add(host: NodeId, address: string): void {
     for (const [id, group] of this.#groups)
       for (const { id: node, address: former } of membersOf(group.consensusState.configuration)) {
@@ -50,7 +50,7 @@ export class FoundMembers {
       }
   }
 
-  /** What is known may be for this node to say by now. */
+  /** Proposes the group's pending address changes if this node is its leader. */
   consider(id: GroupId): void {
     const group = this.#groups.get(id);
     if (this.#closed || group === undefined || this.#changing.has(id)) return;
@@ -59,7 +59,7 @@ export class FoundMembers {
     void this.#change(id, group);
   }
 
-  /** What is still to be said; the rest is forgotten. */
+  /** The address changes that are still needed. Drops stale records. */
   #moves(id: GroupId, group: RaftGroup): Move[] {
     const found = this.#found.get(id);
     if (found === undefined) return [];
@@ -76,7 +76,7 @@ export class FoundMembers {
       if (moves.length > 0) await group.changeConfiguration(moves, { timeout: CHANGE_MS });
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
-      // What is not possible now will not be later.
+      // A retry cannot fix an invalid change.
       if (error instanceof InvalidArgumentError) this.#found.delete(id);
       failed = true;
     }

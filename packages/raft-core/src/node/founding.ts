@@ -19,20 +19,20 @@ export interface MemberOption {
   readonly initialStore?: string | undefined;
 }
 
-/** How a cluster is named: founders by what gives its id, a node that joins by the id itself too. */
+/** Identifies a cluster: by the name and token from which its id is derived or, for a joining node, by the id. */
 export type ClusterOption = ClusterName | { readonly id: string };
 
 export interface ClusterName {
-  /** For people; part of the cluster's identity. */
+  /** A human-readable name, which is part of the cluster's identity. */
   readonly name: string;
-  /** Tells apart clusters of the same name and members, such as a test's from the one before. Not a secret. */
+  /** Distinguishes clusters with the same name and members, such as those of successive tests. Not a secret. */
   readonly token: string;
 }
 
 /**
- * 128 bits of SHA-256 over name, token and the ids of the founding members: founders that were given the same settings
- * agree on it without talking, and a node of another cluster is refused at the handshake (rule 19). `restored` is the digest of
- * the snapshots that the cluster is founded from.
+ * 128 bits of SHA-256 over the name, the token and the ids of the initial members. Nodes with the same settings agree
+ * on it without communicating, and a node of another cluster is refused at the handshake (rule 19). `restored` is the
+ * digest of the snapshots that the cluster bootstraps from.
  */
 export function clusterIdOf(cluster: ClusterName, members: readonly MemberOption[], restored?: string): ClusterId {
   const ids = members.map((m) => m.id).sort();
@@ -45,7 +45,7 @@ export function isRecord(members: readonly MemberOption[]): boolean {
   return members.some(({ initialStore }) => initialStore !== undefined);
 }
 
-/** Of longer lists of members, not every subset is tried. */
+/** Subsets are not searched for longer member lists. */
 const MAX_SUBSET_MEMBERS = 12;
 
 /**
@@ -73,7 +73,7 @@ export function beganWithFewer(
   return !('id' in cluster) && initialMembersOf(id, members, (subset) => clusterIdOf(cluster, subset)) !== undefined;
 }
 
-/** The configuration of a new group: every founder is a voter. @throws {InvalidArgumentError} */
+/** The configuration of a new group, in which every initial member is a voter. @throws {InvalidArgumentError} */
 export function foundingConfiguration(
   members: readonly MemberOption[],
   settings: Partial<FoundingSettings> = {},
@@ -93,7 +93,7 @@ export function foundingConfiguration(
   });
 }
 
-/** The base of a new group's log: no state yet, and the founding configuration. */
+/** The base of a new group's log: no state, and the initial configuration. */
 export function foundingRecord(configuration: Configuration): SnapshotRecord {
   return {
     tag: undefined,
@@ -113,15 +113,14 @@ export interface IdentityOptions {
   readonly cluster: ClusterOption;
   readonly initial: 'new' | 'existing';
   readonly members: readonly MemberOption[];
-  /** What the groups that are founded now are restored from (see `restoreDigest`). */
+  /** The digest of the snapshots that new groups are restored from (see `restoreDigest`). */
   readonly restored: string | undefined;
-  /** All groups were founded before, some of them from snapshots perhaps, which need not be there any more. */
+  /** Whether all groups are already bootstrapped, possibly from snapshots that no longer exist. */
   readonly foundedFromSnapshots: boolean;
 }
 
 /**
- * Which cluster a store belongs to; a fresh one is bound where it may found. A store is founded once: it never changes
- * its node or cluster.
+ * Returns the store's cluster id, and binds a fresh store to it. A bound store never changes its node or cluster.
  * @throws {IdentityMismatchError | InvalidArgumentError}
  */
 export async function establishIdentity(

@@ -47,16 +47,16 @@ import type { Wakeable } from './turns.js';
 /** Calls of one group that are not settled. */
 export interface PendingCalls {
   readonly writes: number;
-  /** As they are counted against `maxPendingWriteBytes`. */
+  /** The bytes that count against `maxPendingWriteBytes`. */
   readonly writeBytes: number;
   readonly reads: number;
-  /** Of the queries' payloads; summed up when it is asked for. */
+  /** The total size of the query payloads, computed on demand. */
   readonly readBytes: number;
 }
 
 /**
- * Drives one group's consensus, feeds its app, and settles what callers wait for. Inputs are taken as they come; what they cause
- * leaves at the end of the turn.
+ * Drives one group's consensus, applies entries to its app, and settles its calls. Inputs are processed immediately.
+ * The resulting writes and messages are flushed at the end of the turn.
  */
 export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, ApplierSource, WriteSite, ReadSite {
   readonly id: GroupId;
@@ -68,7 +68,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   readonly applier: Applier;
   readonly comparison: Comparison;
   readonly snapshots: GroupSnapshots | undefined;
-  // Of thousands of groups, most have no calls: what serves them is made for the first one.
+  // Created lazily: among thousands of groups, most have no calls.
   #writes: GroupWrites | undefined;
   #reads: GroupReads | undefined;
   #administration: Administration | undefined;
@@ -77,11 +77,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #numbered: NumberedPeers | undefined;
   #failure: RaftError | undefined;
   #hasStarted = false;
-  /** The commit index that the storage was told. */
+  /** The last commit index reported to the storage. */
   #noted = 0;
-  /** When the disk first refused entries for want of room, since it last had some. */
+  /** Since when the disk has been refusing entries for lack of space. */
   #fullSince: number | undefined;
-  /** The group ends once the app has got everything up to `after`. */
+  /** The group stops with `error` once it has applied all entries up to `after`. */
   #ending: { readonly error: RaftError; readonly after: number } | undefined;
   /** Shutdowns that wait until the log is durable. Each is called after a write, and when the group stops. */
   #durableWaits: Set<() => void> | undefined;
@@ -140,7 +140,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.wake(this);
   }
 
-  // ---- what is applied ----
+  // ---- applying ----
 
   get clock(): Clock {
     return this.host.clock;
@@ -285,13 +285,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     const now = this.host.now();
     if (now >= this.consensus.deadline && this.host.elections.admits(this)) this.step({ type: 'tick', now });
     this.#reads?.expire(now);
-    // They may have waited for a transfer that is over.
+    // Queued writes may have been waiting for a leadership transfer that has now ended.
     if (this.#writes?.hasQueued === true) this.host.wake(this);
     if (now >= (this.snapshots?.deadline ?? Infinity)) this.snapshots?.tick(now);
     if (now >= this.comparison.deadline) this.comparison.update();
   }
 
-  /** Applies nothing more, and waits until the app is at rest; not for one that does not come to rest. */
+  /** Pauses applying, and waits until the app is idle, but at most `electionTimeoutMin`. */
   rest(): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.host.clock.setTimer(this.consensus.state.options.electionTimeoutMin, resolve);
@@ -302,7 +302,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     });
   }
 
-  /** Resolves when nothing of it reads the storage, or writes to the snapshot store, any more. Only after `stop`. */
+  /** Resolves when the group no longer reads the storage or writes to the snapshot store. Call only after `stop`. */
   async ended(): Promise<void> {
     await Promise.all([this.#logReads?.idle(Infinity), this.snapshots?.ended()]);
   }
@@ -343,13 +343,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     }
   }
 
-  /** @param build What the peer knows: one object for all groups. */
+  /** @param build The peer's capabilities. All groups share this object. */
   peerUp(host: PeerIdentity, build: PeerBuild): void {
     const numbered = this.#numbered?.hostUp(host.node) ?? [];
     for (const member of [host.node, ...numbered]) this.#memberUp(member, host, build);
   }
 
-  /** Tells consensus of a replica with a number, if it is new and its host is connected. */
+  /** Notifies consensus of a numbered replica, if it is new and its host is connected. */
   #connect(member: NodeId): void {
     this.#numbered ??= new NumberedPeers();
     if (this.#numbered.isConnected(member)) return;
@@ -377,7 +377,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation, history });
   }
 
-  /** Another size of messages is possible: entries are sent in such as fit. */
+  /** Passes the current message size limit to consensus, so that appends fit. */
   fitMessages(): void {
     const { maxMessageBytes } = this.host;
     this.step({ type: 'fitMessages', now: this.host.now(), maxMessageBytes });
@@ -407,7 +407,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   uncacheLog(): void {
-    // What is still to be applied is kept. Only while thousands of groups are loaded, that would be too much.
+    // Keep unapplied entries, except during loading: with thousands of groups they would take too much memory.
     this.consensus.uncacheLog(this.#hasStarted ? this.applier.applied : Infinity);
   }
 
@@ -415,7 +415,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.step({ type: 'hardStateWritten', now: this.host.now(), write });
   }
 
-  /** The disk has room again, or has refused entries once more for want of it. */
+  /** Called each time the disk refuses entries for lack of space, and when it has space again. */
   diskFull(full: boolean): void {
     const now = this.host.now();
     this.#fullSince = full ? (this.#fullSince ?? now) : undefined;
@@ -430,18 +430,18 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#numbered?.takeChanged()?.forEach((member) => this.#connect(member));
     if (this.#writes?.hasQueued === true && !this.#isHandingOver) this.#propose(this.#writes);
     if (this.#reads?.hasQueued !== true) return;
-    // A lease is judged by the time after the reads have arrived, however long they had to wait for this turn.
+    // Check the lease against a time after the reads arrived, however long they were queued.
     for (const { id, level } of this.#reads.startRounds())
       this.step({ type: 'read', now: this.host.now(), id, lease: level === 'lease' });
   }
 
-  /** Writes wait for the end of a transfer: with luck the next leader takes them in milliseconds. */
+  /** Writes stay queued during a leadership transfer, which usually takes only milliseconds. */
   get #isHandingOver(): boolean {
     const l = this.consensus.state.leadership;
     return l !== undefined && isHandingOver(l);
   }
 
-  /** Applies what this turn has committed, and answers the reads that waited for it. */
+  /** Applies newly committed entries, and serves the reads that waited for them. */
   runApp(): void {
     this.applier.run();
     this.#reads?.answer();
@@ -450,8 +450,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   /**
-   * Gives leadership to another voter, where there is one, before this node goes. One that goes at the same time is no obstacle:
-   * then the next one is asked. The only voter stores its log time instead.
+   * Transfers leadership to another voter before this node stops. If the target is stopping too, tries the next one. A
+   * sole voter stores its log time instead.
    */
   async handOver(): Promise<void> {
     const { state } = this.consensus;
@@ -468,7 +468,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         await this.administration.transfer(undefined, { timeout });
         return;
       } catch (error) {
-        // Where nobody can take over, the others elect somebody once this node is gone.
+        // If no transfer succeeds, the other voters elect a leader after this node has stopped.
         if (!(error instanceof RaftError)) throw error;
       }
     }
@@ -514,7 +514,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     });
   }
 
-  /** The group ends on this node: everything open is settled, nothing is written or sent any more. */
+  /** Stops the group on this node: fails all pending calls, and writes and sends nothing more. */
   stop(error: RaftError): void {
     if (this.#failure !== undefined) return;
     this.#failure = error;
@@ -531,7 +531,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#attachment?.stop(error);
     for (const check of this.#durableWaits ?? []) check();
     if (error instanceof ClosedError) return;
-    // It needs nobody any more, and the others see sooner that it is gone.
+    // Release the group's connections, so that peers notice sooner that it has stopped.
     this.host.contactsChanged(this.id, []);
     this.host.events.emit('stopped', { group: this.id, error });
   }
@@ -547,7 +547,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     if (effects !== undefined) this.#perform(effects);
   }
 
-  /** Undefined where the group has stopped, also by this very step: then the step's effects are void. */
+  /** Steps consensus and returns the effects. Undefined if the group has stopped, even if this step caused that. */
   #consult(input: Input): readonly Effect[] | undefined {
     if (this.#failure !== undefined) return undefined;
     this.host.turns.retime(this);
@@ -563,7 +563,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     }
   }
 
-  /** What is committed may be in memory only, for a while. */
+  /**
+   * Reports the commit index to the storage, capped at the durable index: committed entries may not be on disk yet.
+   */
   #noteCommit(): void {
     const { commitIndex, log } = this.consensus.state;
     const index = Math.min(commitIndex, log.durableIndex);
@@ -606,8 +608,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           this.#reads?.failRound(effect.id, new NotLeaderError(effect.leader));
           break;
         case 'state':
-          // What was committed when leadership ended, not by now: the same step may go on to replace the rest of the log by
-          // another leader's entries and commit those.
+          // Use the commit index from when leadership ended, not the current one: the same step may have replaced the
+          // remaining log with another leader's entries and committed them.
           if (effect.role !== 'leader') this.#writes?.leadershipLost(this.applier.committedIndex);
           this.#administration?.leaderChanged(effect.leader, effect.term);
           host.forwarder?.leaderChanged(this.id, effect.leader, this.consensus.state.options.electionTimeoutMax);
@@ -666,7 +668,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return !isNumbered(member) || this.#numbered?.isConnected(member) === true;
   }
 
-  /** A host without a place for snapshots cannot take one: the leader hears of it, again and again. */
+  /** A host without a snapshot store fails every fetch, and the leader is notified each time. */
   #declineSnapshot(type: Effect['type']): void {
     if (type !== 'fetchSnapshot') return;
     this.host.events.emit('snapshotFailed', { group: this.id, what: 'fetch', error: noSnapshots() });
