@@ -14,11 +14,13 @@ import { importSnapshot } from './restore.js';
 /** A group that is not in the storage yet. */
 export interface NewGroup {
   readonly write: GroupWrite;
-  /** What the storage has once that is written. */
+  /** The stored state after `write`. */
   readonly stored: StoredGroup;
 }
 
-/** What a new group begins with: a founder with the founding members, one that joins with nobody. */
+/**
+ * Builds the first write of a new group. An initial member starts with the initial members, a joining node with none.
+ */
 export async function beginGroup(
   owner: SnapshotOwner,
   initial: Configuration,
@@ -26,14 +28,14 @@ export async function beginGroup(
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
 ): Promise<NewGroup> {
   const { group, node, store } = owner;
-  // The record is of a directory that this node has lost.
+  // Start blank if the bootstrap record names a data directory that this node has lost.
   const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
       ? foundingRecord(configuration)
       : await importSnapshot(snapshots, clock, owner, configuration, restore);
   const { index, term } = snapshot;
-  // By the gap the first leader knows of the restore.
+  // The first leader detects the restore by this gap in the terms.
   const gap = snapshot.tag !== undefined && app.commandAfterRestore !== undefined ? RESTORE_TERM_GAP : 0;
   const hardState = { term: term + gap, votedFor: undefined };
   return {
@@ -47,7 +49,7 @@ interface FoundingOptions {
   readonly storage: Pick<RaftStorage, 'write'>;
 }
 
-/** First writes of new groups: of many that begin at a time, one for all. */
+/** Batches the first writes of groups that are created at the same time. */
 export class Foundings {
   readonly #options: FoundingOptions;
   readonly #disk: DiskWriter;
@@ -59,7 +61,7 @@ export class Foundings {
     this.#disk = disk;
   }
 
-  /** Resolves when it is durable. @throws {StorageFullError} and nothing is written then. */
+  /** Resolves when the write is durable. @throws {StorageFullError} in which case nothing was written. */
   write(write: GroupWrite): Promise<void> {
     this.#waiting.push(write);
     this.#writing ??= this.#writeAll();
@@ -67,7 +69,7 @@ export class Foundings {
   }
 
   async #writeAll(): Promise<void> {
-    // Those of the same turn come along.
+    // Wait for other writes of the same turn.
     await new Promise<void>((resolve) => {
       this.#options.clock.defer(resolve);
     });
@@ -79,7 +81,7 @@ export class Foundings {
 }
 
 /**
- * The configuration that a group begins with on a host that runs already.
+ * The initial configuration of a group that is created on a running host.
  * @throws {InvalidArgumentError}
  */
 export function beginningOf(
@@ -96,7 +98,7 @@ export function beginningOf(
     throw new InvalidArgumentError(
       `${id} is not among the founding members of group ${name}: create it on those, or join it with initial 'existing'`,
     );
-  // The cluster's id tells founders apart that were given different snapshots. Nothing does so here.
+  // At cluster bootstrap, members with different snapshots get different cluster ids. There is no such check here.
   if (restore !== undefined && members.length > 1 && !isRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
@@ -114,7 +116,8 @@ export function replicaOf(name: string, { initial, replica = 0 }: NewGroupOption
 }
 
 /**
- * A member whose address nobody can dial would be waited for without end. The own address may be anything: nobody here dials it.
+ * Rejects addresses that cannot be dialled, because the group would wait for such a member forever. Skips this node's
+ * own address, which it never dials.
  * @throws {InvalidArgumentError}
  */
 export function checkAddresses(

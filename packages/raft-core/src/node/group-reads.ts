@@ -14,7 +14,7 @@ import type { HostServices } from './host-services.js';
 import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from './steps.js';
 
-/** What a group gives to its reads. */
+/** What `GroupReads` needs of its group. */
 export interface ReadSite {
   readonly group: GroupId;
   readonly host: HostServices;
@@ -22,15 +22,15 @@ export interface ReadSite {
   readonly consensus: Consensus;
   readonly applier: Applier;
   readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
-  /** Something waits for the turn to end, or has a deadline. */
+  /** Schedules the group for the end of the turn, and updates its deadline. */
   wake(): void;
 }
 
-/** A read that the app is in the middle of answering. */
+/** A query that is running in steps. */
 interface Begun {
   readonly read: PendingRead;
   readonly steps: Steps<Uint8Array>;
-  /** Of the state that the answer is from. */
+  /** The applied index of the state that the query reads. */
   readonly index: number;
 }
 
@@ -40,14 +40,14 @@ function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
 }
 
 /**
- * The reads of one group: asks the app as soon as it may be asked at the level that the caller wants, and answers. That goes in slices, as applying
- * does: a read that is answered quickly does not wait for those that take long.
+ * The reads of one group. Queries the app as soon as the requested consistency level allows. Queries run in time
+ * slices, as applying does, so that quick reads do not wait for slow ones.
  */
 export class GroupReads {
   readonly #site: ReadSite;
   readonly #queue = new ReadQueue();
   readonly #meters = new Map<ReadLevel['type'], CallMeter>();
-  /** May be asked for by now. The queue has these, and those that are begun, among the ones that the app answers. */
+  /** Reads that may run now. The queue counts these, and those in `#begun`, as running. */
   #ready: PendingRead[] = [];
   #begun: Begun[] = [];
 
@@ -55,7 +55,7 @@ export class GroupReads {
     this.#site = site;
   }
 
-  /** Asks the app, at the level of consistency that `options.level` names. `caller` may be told before this returns. */
+  /** Queries the app at the consistency level `options.level`. `caller` may be notified before this returns. */
   read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined, caller: ReadCaller): void {
     const { host, applier } = this.#site;
     const level = levelOf(options);
@@ -67,11 +67,11 @@ export class GroupReads {
       return;
     }
     const read: PendingRead = {
-      // It may wait, and so may the app's answer. Whoever asks may use the memory again at once.
+      // Copy the payload: the query may run later, and the caller may reuse its buffer at once.
       payload: copyBytes(payload),
       caller,
       isLocal: level.type === 'local',
-      // Its timeout is the queue's to watch, together with those of all other reads.
+      // No timer here: the queue tracks the deadlines of all reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
       place: 0,
@@ -106,7 +106,7 @@ export class GroupReads {
     return meter;
   }
 
-  /** Those that the app has been asked for have their answers. */
+  /** Reports the latencies of completed reads. */
   #flush(): void {
     for (const meter of this.#meters.values()) meter.flush();
   }
@@ -128,7 +128,7 @@ export class GroupReads {
     if (refusal !== undefined) return refusal;
     if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
     if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');
-    // Any other node asks the leader for the index, and answers itself.
+    // A follower that knows the leader requests a read index from it, and serves the read itself.
     if (level.type !== 'local' && consensus.state.leader === undefined) return new NotLeaderError(undefined);
     return undefined;
   }
@@ -164,7 +164,7 @@ export class GroupReads {
     this.#queue.failAll(error);
   }
 
-  /** Asks for those that have waited for what is applied by now, for a slice; the rest has the next turns. */
+  /** Serves reads whose index is applied, for one time slice. The others continue in later turns. */
   answer(): void {
     const { host } = this.#site;
     if (this.#queue.count === 0) return;
@@ -193,7 +193,9 @@ export class GroupReads {
     this.#ready = this.#ready.slice(asked);
   }
 
-  /** If the app defers the read, or the response has no room, the read is ready again once that has ended. */
+  /**
+   * Runs the query, unless the app defers it or the caller applies backpressure. It then becomes ready again later.
+   */
   #askIfRoom(read: PendingRead): void {
     const wait = (read.isLocal ? this.#site.app.beforeLocalRead?.(read.payload) : undefined) ?? read.caller.room?.();
     if (wait === undefined) {
@@ -214,7 +216,7 @@ export class GroupReads {
     );
   }
 
-  /** One after the other, so that few answers are half done at a time. */
+  /** Continues stepwise queries one after the other, so that few partial results exist at a time. */
   #goOn(end: number): void {
     const { host } = this.#site;
     let done = 0;
@@ -252,7 +254,7 @@ export class GroupReads {
       const value = app.query(read.payload);
       if (value instanceof Promise) {
         this.#queue.answering(read);
-        // So that the read's deadline is among those that the host waits for.
+        // Makes the scheduler track the read's deadline.
         this.#site.wake();
         value.then(
           (v) => {

@@ -41,7 +41,7 @@ import { SessionRoom } from './session-room.js';
 
 const NO_ROOM = 'the disk of the leader is full: make room, or wait for compaction';
 
-/** What a group gives to its writes. */
+/** What `GroupWrites` needs of its group. */
 export interface WriteSite {
   readonly group: GroupId;
   readonly host: HostServices;
@@ -51,13 +51,13 @@ export interface WriteSite {
   readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
   /** Why the group has stopped, if it has. */
   readonly failure?: RaftError | undefined;
-  /** Something waits for the turn to end. */
+  /** Schedules the group for the end of the turn. */
   wake(): void;
 }
 
 /**
- * Whether the app is so far behind what is committed that more must not be appended. The writes that wait for it here are bounded by
- * themselves; this is about those that nobody waits for: of former leaders, of callers that have gone, of a start.
+ * Whether applying lags so far behind the commit index that new writes must be refused. Pending writes have their own
+ * limit. This one covers entries without a waiting caller: from former leaders, abandoned calls, or a restart.
  */
 function applyLags(
   { commitIndex, appliedIndex, log, uncommitted }: Readonly<ConsensusState>,
@@ -68,7 +68,7 @@ function applyLags(
   return lag > 0 && log.bytesAfter(appliedIndex) - uncommitted.bytes > limits.maxApplyLagBytes;
 }
 
-/** The writes of one group: takes commands or refuses them, hands them to the core turn by turn, and settles each call. */
+/** The writes of one group: admits or refuses commands, proposes them once per turn, and settles each call. */
 export class GroupWrites {
   readonly #site: WriteSite;
   readonly #proposals = new Proposals();
@@ -106,7 +106,7 @@ export class GroupWrites {
     return this.#proposals.bytes;
   }
 
-  /** `origin`: how it came, where it is a client's. `caller` may be told before this returns. */
+  /** `origin` is the call's context if it came from a client. `caller` may be notified before this returns. */
   write(
     payload: Uint8Array,
     options: WriteOptions,
@@ -123,7 +123,7 @@ export class GroupWrites {
     caller.reject(refused);
   }
 
-  /** Passes a command on, answers it from its session, or appends it. @returns why it does none of these. */
+  /** Forwards a command, responds from its session's cache, or appends it. @returns the error if it is refused. */
   #take(
     payload: Uint8Array,
     options: WriteOptions,
@@ -135,7 +135,7 @@ export class GroupWrites {
     const { group, host } = this.#site;
     const passOn = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
     if (passOn !== undefined) {
-      // It may wait for a connection, and whoever asks may use the memory again at once.
+      // Copy the payload: forwarding may wait for a connection, and the caller may reuse its buffer at once.
       const command = copyForCall(payload);
       const request = { type: 'write', group, session, sequence, window, payload: command, acknowledge } as const;
       const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
@@ -216,8 +216,9 @@ export class GroupWrites {
     if (refused !== undefined) throw refused;
     const crowded = operation === 'open' ? this.sessionRoom.refuseSession() : undefined;
     if (crowded !== undefined) throw crowded;
-    // A client that goes only says so: if that gets lost, the session expires. So nobody has to wait for the disk, and
-    // those who go one after the other share its writes. Callers in this process, or at another node, may build on the end.
+    // A client's close is acknowledged on append: if the entry is lost, the session expires anyway. So clients do not
+    // wait for the disk, and successive closes share a write. Local and forwarded calls wait for the apply, because
+    // their callers may rely on the session being closed.
     const acknowledge = operation === 'close' && origin?.forwarded === false ? 'append' : 'apply';
     const { index } = await new Promise<WriteResult<unknown>>((resolve, reject) =>
       this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge, { resolve, reject }),
@@ -243,7 +244,7 @@ export class GroupWrites {
     this.#site.wake();
   }
 
-  /** What a command that was applied before was answered, where that is known without the log. While a batch is with the app, nothing is. */
+  /** The cached result of an already applied command. Undefined if there is none, or while the applier is busy. */
   #answered(session: number, sequence: number): WriteResult | RaftError | undefined {
     const { applier, comparison } = this.#site;
     return applier.busy || comparison.isVerifying
@@ -259,7 +260,7 @@ export class GroupWrites {
     return this.#site.consensus.state.leaderElsewhere;
   }
 
-  /** Why no node can do it, as far as this one knows. */
+  /** The checks that apply even to a write that will be forwarded. */
   #refuseAnywhere(payload: Uint8Array, options: CallerOptions, failure: RaftError | undefined): RaftError | undefined {
     const { host } = this.#site;
     const { limits } = host;
@@ -277,7 +278,7 @@ export class GroupWrites {
     return undefined;
   }
 
-  /** Why this node cannot do it. */
+  /** The checks for appending a write on this node. */
   #refuseHere(payload: Uint8Array): RaftError | undefined {
     const { host, consensus } = this.#site;
     const { limits } = host;
@@ -319,8 +320,8 @@ export class GroupWrites {
   }
 
   /**
-   * Hands everything queued to the core, through `consult`; returns the core's effects, which are still to be performed.
-   * @param failure why the group has stopped before, if it has.
+   * Proposes all queued writes through `consult`. Returns the effects, which the caller must perform.
+   * @param failure why the group had already stopped, if it had.
    */
   propose(
     consult: (proposals: EntryDraft) => readonly Effect[] | undefined,
@@ -339,7 +340,10 @@ export class GroupWrites {
     return effects;
   }
 
-  /** The version falls where the entry that raised it is overwritten: what was let in under it meanwhile must not be appended without it. */
+  /**
+   * Refuses commands that were validated under a higher cluster version than the current one. The version drops if the
+   * entry that raised it is overwritten.
+   */
   #stillLetIn(queued: PendingProposal[]): PendingProposal[] {
     const now = this.#clusterVersion;
     if (!queued.some(({ clusterVersion }) => clusterVersion > now)) return queued;
@@ -374,7 +378,7 @@ export class GroupWrites {
     this.#meter.flush();
   }
 
-  /** The entries from `firstIndex` on are applied, and `ends` says how each of them ended: answers who waits for them. */
+  /** Settles the writes from `firstIndex` on with their results. */
   applied(firstIndex: number, ends: readonly (Applied | undefined)[]): void {
     this.#proposals.takeUpTo(firstIndex + ends.length - 1, (caller, index) => {
       const end = ends[index - firstIndex];
@@ -397,18 +401,18 @@ export class GroupWrites {
     );
   }
 
-  /** What is appended above `committed` may be replaced by another leader's entries. */
+  /** Fails the writes above `committed`, which another leader's entries may replace. */
   leadershipLost(committed: number): void {
     this.#proposals.failAppendedAbove(committed, () => new LeadershipLostError());
     this.sessionRoom.failAll(() => new NotLeaderError(this.#site.consensus.state.leaderElsewhere));
   }
 
-  /** The disk has been full for so long that what is appended above `committed` is not waited for any longer. */
+  /** Fails the writes above `committed`, because the disk has been full for too long. */
   withoutRoom(committed: number): void {
     this.#proposals.failAppendedAbove(committed, () => unknownOutcome(new StorageFullError(NO_ROOM)));
   }
 
-  /** The group stops. */
+  /** Fails all pending writes when the group stops. */
   failAll(error: RaftError): void {
     this.failOpen((outcome) => (outcome === 'unknown' ? unknownOutcome(error) : notApplied(error)));
   }
@@ -422,7 +426,7 @@ export class GroupWrites {
   }
 }
 
-/** Tells it what the leader has answered. */
+/** Passes the leader's response to the caller. */
 function tellCaller(passedOn: Promise<WriteResult<Uint8Array | undefined>>, caller: WriteCaller): void {
   passedOn.then(
     ({ index, value }) => caller.resolve({ index, value }),

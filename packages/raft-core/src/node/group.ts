@@ -35,7 +35,7 @@ import type { TakenSnapshot } from './snapshots/taking.js';
 import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
 import { groupStatus } from './status.js';
 
-/** Whether only addresses are asked for, and they are those that the members have. */
+/** Whether all changes are moves to addresses that the members already have. */
 function areThere(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
   return (
     changes.length > 0 &&
@@ -62,10 +62,10 @@ export class RaftGroup {
   }
 
   /**
-   * Appends a command and waits until it is applied here, or with `acknowledge: 'commit'` until it is committed: then
-   * there is no value. Where this node does not lead, it is passed on to the leader if the host is to (see
-   * `HostOptions.forward`). The payload is copied before this returns.
-   * @throws {RaftError} `outcome` says whether it may be applied all the same.
+   * Appends a command and waits until it is applied here. With `acknowledge: 'commit'` it waits only for the commit,
+   * and returns no value. A follower forwards the write if `HostOptions.forward` is set. The payload is copied before
+   * this returns.
+   * @throws {RaftError} `outcome` says whether the command may be applied anyway.
    */
   write(payload: Uint8Array, options?: ApplyOptions): Promise<WriteResult>;
   write(payload: Uint8Array, options: CommitOptions): Promise<WriteResult<undefined>>;
@@ -83,14 +83,17 @@ export class RaftGroup {
     return new Promise((resolve, reject) => writes.write(payload, options, failure, origin, { resolve, reject }));
   }
 
-  /** The role that a client needs to write this command. @throws {RaftError} as `write` does, for bytes that are none. */
+  /**
+   * The role that a client needs to write this command.
+   * @throws {RaftError} as `write` does, for an invalid command.
+   */
   roleOfCommand(payload: Uint8Array): AccessRole {
     return this.#driver.writes.roleOfCommand(payload);
   }
 
   /**
-   * Opens, keeps or closes a session, at the leader: `session` is 0 where one is opened. What a session promises is said in
-   * `docs/guarantees.md`.
+   * Opens, keeps alive or closes a session at the leader. Pass 0 as `session` to open one. See `docs/guarantees.md`
+   * for what a session guarantees.
    * @throws {RaftError} such as `TooManySessionsError` and `SessionExpiredError`.
    */
   session(
@@ -102,9 +105,7 @@ export class RaftGroup {
     return this.#driver.writes.operate(operation, session, options, this.#driver.failure, origin);
   }
 
-  /**
-   * Asks the app, at the level of consistency that `options.level` names. The payload is copied before this returns.
-   */
+  /** Queries the app at the consistency level `options.level`. The payload is copied before this returns. */
   read(payload: Uint8Array, options: ReadOptions = {}): Promise<ReadResult> {
     const { reads, failure } = this.#driver;
     const { room } = options;
@@ -112,8 +113,8 @@ export class RaftGroup {
   }
 
   /**
-   * Takes a snapshot of everything that this node has applied by now, and waits until it is recorded.
-   * @throws {RaftError} where it cannot be stored, or the host has no snapshot store.
+   * Takes a snapshot of this node's applied state, and waits until it is recorded.
+   * @throws {RaftError} if it cannot be stored, or the host has no snapshot store.
    */
   takeSnapshot(): Promise<TakenSnapshot> {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
@@ -128,9 +129,9 @@ export class RaftGroup {
   }
 
   /**
-   * Changes the membership, at the leader, and waits until that is done: who is to be a voter learns first. Where it fails half
-   * way, what is reached stays, and the same call goes on from there.
-   * @throws {RaftError} `code` says why: see the classes of errors.
+   * Changes the membership at the leader, and waits for completion. New voters first catch up as learners. After a
+   * failure, completed steps remain, and repeating the call resumes from there.
+   * @throws {RaftError} `code` says why: see the error classes.
    */
   changeMembership(
     changes: readonly MemberChange[],
@@ -138,14 +139,14 @@ export class RaftGroup {
     origin?: CallContext,
   ): Promise<ChangedMembership> {
     const { expected, force = false } = options;
-    // Where it is passed on, that comes later.
+    // Copy now: forwarding happens after this method has returned.
     const request = copyRequest({ type: 'changeMembership', group: this.id, changes, expected, force } as const);
     return this.#orPassOn(this.changeConfiguration(changes, options), origin, (to) =>
       to(request, options).then(({ index }) => ({ index })),
     );
   }
 
-  /** As `changeMembership`, for any kind of change; what the members agree on is changed more easily by `tune`. */
+  /** Like `changeMembership`, for any kind of change. For group settings, `tune` is simpler. */
   changeConfiguration(
     changes: readonly ConfigurationChange[],
     options: ChangeOptions = {},
@@ -153,7 +154,7 @@ export class RaftGroup {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const { settings, role, configurations, commitIndex } = this.#driver.consensus.state;
     const { index, configuration } = configurations.current;
-    // A leader moves members that it has found by itself: whoever asks for the same a moment later is right too.
+    // The leader updates the addresses of moved members by itself, so a request for the same move must still succeed.
     if (
       role === 'leader' &&
       index <= commitIndex &&
@@ -161,7 +162,7 @@ export class RaftGroup {
       areThere(changes, configuration)
     )
       return Promise.resolve({ index });
-    // A lower limit may have to wait.
+    // Copy the changes: lowering `maxSessionSequences` may have to wait.
     const own = copyChanges(changes);
     const change = (caller: CallerOptions): Promise<ChangedMembership> =>
       this.#driver.administration.change(own, { ...options, ...caller });
@@ -173,7 +174,7 @@ export class RaftGroup {
       : change(options);
   }
 
-  /** Hands leadership over, to `target` or to the fittest voter, and waits until that leads. */
+  /** Transfers leadership to `target`, by default the best-suited voter, and waits until that node leads. */
   transferLeadership(
     target?: NodeId,
     options: CallerOptions = {},
@@ -200,18 +201,18 @@ export class RaftGroup {
     });
   }
 
-  /** When snapshots are taken and what is kept, from now on. @throws {InvalidArgumentError} */
+  /** Changes when snapshots are taken and how much is retained. @throws {InvalidArgumentError} */
   tuneCompaction(options: Partial<CompactionOptions>): void {
     if (this.#driver.snapshots === undefined) throw noSnapshots();
     this.#driver.snapshots.tune(options);
   }
 
   /**
-   * Changes settings by their names; all of them, or none. Those of the node count at once, until it is started again. Those of the
-   * group (`group.` before their names) are changed at the leader, through the log, and this resolves when that is committed.
-   * Returns all settings as they are then. Settings of node and group are changed by calls of their own.
-   * @throws {InvalidArgumentError} on a setting that there is not, is fixed, or cannot have that value.
-   * @throws {RaftError} for settings of the group as `changeMembership`.
+   * Changes settings by name, all or none, and returns all current settings. Node settings apply at once and last
+   * until a restart. Group settings (prefix `group.`) are changed at the leader through the log, and the call resolves
+   * on commit. One call cannot mix both kinds.
+   * @throws {InvalidArgumentError} if a setting is unknown or read-only, or its value is invalid.
+   * @throws {RaftError} for group settings, as `changeMembership`.
    */
   async tune(wanted: ReadonlyMap<string, SettingValue>, options: TuneOptions = {}): Promise<Setting[]> {
     if (wanted.size === 0) return this.getConfig();
@@ -225,7 +226,7 @@ export class RaftGroup {
     return this.getConfig();
   }
 
-  /** All is checked by now. */
+  /** The changes are already validated. */
   #tuneNode({ consensus, compaction, limits }: NodeChanges): void {
     if (limits !== undefined) this.#driver.host.tuneLimits(limits);
     if (compaction !== undefined) this.tuneCompaction(compaction);
@@ -233,7 +234,7 @@ export class RaftGroup {
     this.#driver.host.wake(this.#driver);
   }
 
-  /** All settings of this node and of the group, as they are. */
+  /** The current settings of this node and of the group. */
   getConfig(): Setting[] {
     return listSettings(this.#settings);
   }
@@ -245,9 +246,9 @@ export class RaftGroup {
   }
 
   /**
-   * Raises the version of the cluster, at the leader, and waits until that is committed. Every member has to be connected, and to run
-   * a build that supports it. From then on older builds can take no part any more.
-   * @throws {ClusterVersionError} where a member does not support it, or nobody knows.
+   * Raises the cluster version at the leader, and waits for the commit. Every member must be connected and support the
+   * version. Older builds cannot participate afterwards.
+   * @throws {ClusterVersionError} if a member does not support it, or its support is unknown.
    * @throws {RaftError} as `changeMembership`.
    */
   raiseClusterVersion(version: number, options: TuneOptions = {}): Promise<ChangedMembership> {
@@ -287,17 +288,17 @@ export class RaftGroup {
     return this.#driver.replica;
   }
 
-  /** The core's state as it stands, for tests and tools: to be looked at, never kept or changed. */
+  /** The live consensus state, for tests and tools. Do not retain or modify it. */
   get consensusState(): Readonly<ConsensusState> {
     return this.#driver.consensus.state;
   }
 
-  /** What callers wait for by now; bounded by the host's limits. */
+  /** The pending calls, bounded by the host's limits. */
   get pending(): PendingCalls {
     return this.#driver.pending;
   }
 
-  /** The sessions as of what is applied here: likewise. */
+  /** The sessions as of the applied index, for tests and tools. Do not retain or modify them. */
   get sessionTable(): SessionTable {
     return this.#driver.applier.sessions;
   }
@@ -307,12 +308,12 @@ export class RaftGroup {
     return this.#driver.failure;
   }
 
-  /** When the group wants to be woken without any other input, in milliseconds of the host's clock: likewise. */
+  /** The group's next timer deadline, in milliseconds of the host's clock. For tests and tools. */
   get deadline(): number {
     return this.#driver.deadline;
   }
 
-  /** As `RaftHost.stopGroup`; does nothing where this one has ended. */
+  /** Like `RaftHost.stopGroup`. Does nothing if this instance was already stopped. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#stop(this.#driver);
   }

@@ -47,7 +47,9 @@ export interface HostedGroup {
 }
 
 export interface GroupCallOptions {
-  /** Ends the call before its next step. What is done by then stays, and `RaftHost.listGroups` tells how far it is. */
+  /**
+   * Aborts the call before its next step. Completed steps remain, and `RaftHost.listGroups` shows the state reached.
+   */
   readonly signal?: AbortSignal;
   /** @internal `createGroup` resolves while a sole voter still listens for an older cluster. */
   readonly whileListening?: boolean;
@@ -66,7 +68,7 @@ function buildOf({ clusterVersionMin, clusterVersionMax, rests = false }: PeerId
   return { min: clusterVersionMin, max: clusterVersionMax, rests };
 }
 
-/** See `Identity.precedence`. In the group that every host has had from the beginning the first voter goes first. */
+/** See `Identity.precedence`. It is 0 for the default group, whose first voter therefore campaigns first. */
 function precedenceOf(group: GroupId): number {
   return (checksumOf(group) - checksumOf(DEFAULT_GROUP)) >>> 0;
 }
@@ -77,47 +79,47 @@ function checksumOf(group: GroupId): number {
 }
 
 /**
- * The groups of one host, and their lives:
+ * The groups of one host, and their life cycle:
  *
  * ```text
  *   create ---> running <--- start, stop ---> stopped
  *                  \                           /
  *                   `------ remove -----------´
  *                              |
- *                  its notes say that it goes          after a crash, the next start goes on from here
+ *                  mark the removal in its notes       after a crash, the next start resumes here
  *                              |
- *                  its snapshots go
+ *                  delete its snapshots
  *                              |
- *                  the storage forgets it, but for its name
+ *                  delete all its stored data except the name
  * ```
  *
- * A name is for one group for ever, as the id of a node is. A copy that was removed has forgotten its votes, and entries that it had
- * acknowledged: if the name came back, members that were away, late messages, and clients with old sessions would take the new group
+ * A group name is never reused, like a node id. A removed replica has lost its votes and acknowledged entries. If the
+ * name came back, absent members, delayed messages and clients with old sessions would mistake the new group
  * for the former one (rule 19). So the same group returns only as a new member: a replica with a higher number.
  */
 export class HostGroups {
-  /** Those that run, and those that have failed. */
+  /** The running and the failed groups. */
   readonly running = new Map<GroupId, RaftGroup>();
   readonly drivers = new Map<GroupId, GroupDriver>();
   readonly #site: GroupsSite;
   readonly #identity: { readonly node: NodeId; readonly store: StoredState['store'] };
-  /** In the storage, and idle; undefined where it has run since the storage was loaded, and has to be looked up again. */
+  /** Stored groups that are not running. The value is undefined if the group has run, and must be reloaded. */
   readonly #stopped = new Map<GroupId, StoredGroup | undefined>();
   readonly #removing = new Map<GroupId, StoredGroup | undefined>();
   readonly #removed: Set<GroupId>;
   readonly #missing: MissingGroups;
   readonly #peers = new Map<NodeId, ConnectedPeer>();
-  /** The last change of each group that is under way: one at a time. */
+  /** The tail of each group's queue of life-cycle operations, which run one at a time. */
   readonly #changes = new Map<GroupId, Promise<void>>();
-  /** Apps that were still at work when their groups were stopped. */
+  /** Apps that were still busy when their groups were stopped. */
   readonly #abandoned = new WeakSet<object>();
   readonly #foundings: Foundings;
-  /** Of the groups in the host's options, if they bootstrap automatically. */
+  /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
   #listenUntil = 0;
   #isClosed = false;
   #tellClosed: (error: ClosedError) => void = () => undefined;
-  /** Rejects when the host closes: an app may take its time. */
+  /** Rejects when the host closes, to end the wait for a slow app. */
   readonly #closed = new Promise<never>((_, reject) => {
     this.#tellClosed = reject;
   });
@@ -133,9 +135,9 @@ export class HostGroups {
     this.#missing = new MissingGroups(site.services.events, (group) => this.#stateOf(group));
   }
 
-  // ---- with the host ----
+  // ---- host life cycle ----
 
-  /** Founds and loads what the host is to run from its start. @throws {RaftError} */
+  /** Bootstraps and loads the groups that start with the host. @throws {RaftError} */
   async load({ groups: known }: StoredState): Promise<void> {
     const { options } = this.#site;
     const stored = new Map(known.map((group) => [group.group, group]));
@@ -152,7 +154,7 @@ export class HostGroups {
     for (const [id, group] of wanted) {
       this.#refuseRemoved(id);
       if (stored.has(id)) continue;
-      // A store that has some groups and lacks another has lost it, votes and all: only a fresh one joins.
+      // A store that has other groups but not this one has lost it, including its votes. Only a fresh store may join.
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
       const configuration =
         options.initial === 'existing' ? BLANK_CONFIGURATION : foundingConfiguration(options.members, group.settings);
@@ -167,7 +169,7 @@ export class HostGroups {
     }
   }
 
-  /** The host listens: everything begins, and removals that were interrupted go on. */
+  /** Starts all groups and resumes interrupted removals. Called once the host is listening. */
   begin(): void {
     const { clock, transport } = this.#site.options;
     this.#listenUntil = clock.now() + (transport.capabilities.redialTime ?? 0);
@@ -234,19 +236,19 @@ export class HostGroups {
     });
   }
 
-  /** Ends all groups and whatever is under way with them. */
+  /** Stops all groups and aborts their pending operations. */
   close(): void {
     this.#isClosed = true;
     this.#tellClosed(new ClosedError('the node'));
     for (const driver of this.drivers.values()) driver.stop(new ClosedError('the node'));
   }
 
-  /** Resolves when nothing is under way any more. Only after `close`. */
+  /** Resolves when all pending operations have ended. Call only after `close`. */
   async ended(): Promise<void> {
     await Promise.all(this.#changes.values());
   }
 
-  // ---- one by one ----
+  // ---- operations on one group ----
 
   create(name: string, given: NewGroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
     const id = groupId(name);
@@ -332,13 +334,13 @@ export class HostGroups {
     });
   }
 
-  // ---- how ----
+  // ---- internals ----
 
   async #run(id: GroupId, options: GroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
     if (!this.#stopped.has(id)) throw new GroupNotFoundError(id);
     if (this.#abandoned.has(options.app))
       throw new InvalidArgumentError(
-        `the app of group ${id} had not come to rest when it was stopped: give it a new one`,
+        `the app of group ${id} was still busy when it was stopped: give it a new one`,
       );
     const stored = this.#stopped.get(id) ?? (await this.#look(id));
     const driver = await this.#load(id, options, stored, call);
@@ -374,7 +376,7 @@ export class HostGroups {
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);
     } else if (snapshots === undefined)
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
-    // One by one: each object that is made of another one's parts would have a shape of its own.
+    // List the fields instead of spreading, which would give each object its own hidden class.
     const { store } = this.#identity;
     const { build, storage } = this.#site;
     const replica = storage.numberOf(id);
@@ -421,7 +423,7 @@ export class HostGroups {
     this.#site.services.turns.add(driver);
   }
 
-  /** What has ended, by itself or with its host, may be ended again. */
+  /** Idempotent, and safe to call after the group has failed or the host has closed. */
   readonly #end = async (driver: GroupDriver): Promise<void> => {
     const { id } = driver;
     if (!this.#isClosed)
@@ -430,7 +432,7 @@ export class HostGroups {
       });
   };
 
-  /** Others lead first, where there are any, so that they go on at once. */
+  /** Transfers leadership first, so that the other members need not wait for an election timeout. */
   async #leave(driver: GroupDriver): Promise<void> {
     if (driver.failure === undefined) {
       await driver.handOver();
@@ -439,11 +441,11 @@ export class HostGroups {
     await this.#retire(driver);
   }
 
-  /** Resolves when nothing of it is under way any more, on the disk least of all. */
+  /** Stops the group, and resolves when all its work, including disk I/O, has ended. */
   async #retire(driver: GroupDriver): Promise<void> {
     const { id } = driver;
     driver.stop(new ClosedError(`group ${id}`));
-    // Also of one that had failed before.
+    // Repeated here, because `stop` does nothing for a group that has already failed.
     this.#site.services.dropWrites(id);
     this.#site.services.contactsChanged(id, []);
     if (driver.applier.busy) this.#abandoned.add(driver.applier.app);

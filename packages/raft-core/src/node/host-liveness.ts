@@ -5,18 +5,18 @@ import { MAX_NAMED_GROUPS, type GroupMessage, type HostBeat, type ReceivedGroupM
 import type { PeerIdentity } from '../ports/transport.js';
 import type { Turns, Wakeable } from './turns.js';
 
-/** A group that may rest as long as the hosts of some of its members are heard. */
+/** A group that may rest (be quiescent) as long as its companion hosts are alive. */
 export interface Vouched {
   readonly id: GroupId;
   /** The host of `peer` does not vouch for it any more: see `Input`. */
   notVouched(peer: NodeId, silentSince: number | undefined): void;
 }
 
-/** How a host was heard: for people. */
+/** A peer host's liveness, for the status. */
 export interface Beats {
-  /** By the clock of this one. */
+  /** The time of the last message, on this host's clock. */
   readonly heardAt: number;
-  /** The suspicion that it is dead; undefined while there are too few beats. */
+  /** The phi accrual suspicion level. Undefined while there are too few beats. */
   readonly phi: number | undefined;
 }
 
@@ -26,46 +26,49 @@ export interface LivenessSite {
   send(to: NodeId, beat: HostBeat): void;
 }
 
-/** A host that is connected and knows groups at rest. */
+/** A connected host that supports resting groups. */
 interface Companion {
   readonly identity: PeerIdentity;
-  /** The groups that count on it, and on which it may count. */
+  /** The groups for which the two hosts vouch to each other. */
   readonly groups: Map<GroupId, Vouched>;
-  /** Those that it has to be told of. */
+  /** The groups to announce as awake in the next beat. */
   awake: GroupId[];
-  /** Groups were named to it over this connection, and it may have missed that. */
+  /** Whether any group was announced on this connection. The peer may have missed that. */
   hasNamed: boolean;
-  /** The count has to reach it with the next beat, also if no group counts on it here. */
+  /** Whether the next beat must be sent to deliver the count, even if `groups` is empty. */
   isOwed: boolean;
-  /** What it has said last of the groups that it has named; undefined: nothing yet, so that no group rests because of it. */
+  /** The peer's latest count of announced groups. While it is undefined, no group rests because of this peer. */
   known: number | undefined;
   heardAt: number;
   readonly phi: PhiDetector;
   isSilent: boolean;
-  /** This host was away itself, and gives the other one an interval more. */
+  /** After a stall of this host, the peer gets one more interval. */
   excusedUntil: number;
 }
 
 /**
- * Liveness as a matter between hosts. One message for each pair of hosts and heartbeat interval says that a host lives. It vouches for all groups that two
- * copies on these hosts have agreed to let rest, however many they are (see `consensus/rest.ts`).
+ * Tracks liveness between hosts. Each host sends one beat per peer and heartbeat interval. The beat vouches for all
+ * groups whose replicas on the two hosts have agreed to rest, however many they are (see the `rest` module of
+ * consensus).
  *
- * It does not list them. A host counts the groups that it has ever named to the other one as awake, and each beat carries this count, with the names that are
- * new. So a change travels once, and a host that has missed some sees it by the count with the next beat: then it takes all for awake.
+ * A beat does not list these groups. It carries the count of all groups ever announced to the peer as awake, and the
+ * newly announced names. So each change is sent once. A host that has missed one notices the gap in the count at the
+ * next beat, and treats all groups as awake.
  *
  * Why no group rests because of a host that does not vouch for it:
- * - Before a leader lets a follower rest, its group is in `groups` here. When it does not lead that term any more, or stops, it is taken out, and named.
- * - What lets a group rest carries the count. It is good only if the receiver knows the same one: what was said before a change, and comes late or twice,
- *   has no effect.
- * - Both begin anew with each connection, and what is left of a former life of a host counts for nothing: its incarnation tells.
- * - If nothing comes, the host is silent. Any message shows that it lives, and the beat with its last name may be lost. So a host that has named a
- *   group sends a beat after its other messages too.
+ * - Before a leader lets a follower rest, its group is in `groups`. When it loses leadership or stops, the group is
+ *   removed and announced.
+ * - A message that lets a group rest carries the count, and is valid only if the receiver has the same count. So a
+ *   delayed or duplicated message from before a change has no effect.
+ * - Both sides start afresh with each connection, and ignore messages from an earlier incarnation of the peer.
+ * - A peer that sends nothing times out. But any message counts as liveness, and the beat with the last announcement
+ *   may be lost. So a host that has announced a group also sends a beat after its other messages.
  */
 export class HostLiveness implements Wakeable {
   readonly #site: LivenessSite;
   readonly #options: ConsensusOptions;
   readonly #companions = new Map<NodeId, Companion>();
-  /** Groups that each host was ever told of; also over connections. */
+  /** The count of groups announced to each host, kept across connections. */
   readonly #named = new Map<NodeId, number>();
   #beatAt = 0;
 
@@ -90,7 +93,7 @@ export class HostLiveness implements Wakeable {
     });
   }
 
-  /** The groups hear of it themselves. */
+  /** The groups are notified of the disconnect separately. */
   peerDown(peer: NodeId): void {
     this.#companions.delete(peer);
     this.#count(peer);
@@ -104,7 +107,7 @@ export class HostLiveness implements Wakeable {
     return this.#named.get(peer) ?? 0;
   }
 
-  /** The hosts that the group counts on from now on; none if it does not run here any more. */
+  /** Sets the group's companions. Pass none if the group has stopped. */
   set(group: Vouched, peers: readonly NodeId[]): void {
     for (const [peer, companion] of this.#companions) {
       const { groups, awake } = companion;
@@ -129,7 +132,7 @@ export class HostLiveness implements Wakeable {
 
   // ---- messages of groups ----
 
-  /** Every message as it leaves: what lets a group rest gets the count. */
+  /** Called for every outgoing message. Adds the count to messages that let a group rest. */
   stamp(to: NodeId, message: GroupMessage): GroupMessage {
     this.#oweBeat(to);
     if (message.type === 'heartbeat' && message.rest !== undefined) return { ...message, rest: this.#namedTo(to) };
@@ -145,7 +148,7 @@ export class HostLiveness implements Wakeable {
     this.#site.turns.retime(this);
   }
 
-  /** As it is received: without what is not good any more. */
+  /** Strips `rest` or `rests` from an incoming message if its count is not current. */
   admit(from: PeerIdentity, message: ReceivedGroupMessage): ReceivedGroupMessage {
     if (message.type === 'heartbeat' && message.rest !== undefined && !this.#isCurrent(from, message.rest)) {
       const { rest: _, ...others } = message;
@@ -165,7 +168,7 @@ export class HostLiveness implements Wakeable {
     return companion.known === named;
   }
 
-  /** In the life in which it is connected now. */
+  /** Undefined unless the incarnation is the currently connected one. */
   #companionOf({ node, incarnation }: PeerIdentity): Companion | undefined {
     const companion = this.#companions.get(node);
     return companion?.identity.incarnation === incarnation ? companion : undefined;
@@ -173,7 +176,7 @@ export class HostLiveness implements Wakeable {
 
   // ---- beats ----
 
-  /** Something of this host has come, whatever it is. */
+  /** Records that a message of any kind has arrived from the host. */
   heard(from: PeerIdentity): void {
     const companion = this.#companionOf(from);
     if (companion === undefined) return;
@@ -188,7 +191,7 @@ export class HostLiveness implements Wakeable {
     if (companion === undefined) return;
     const { known, groups } = companion;
     companion.phi.heard(this.#site.now());
-    // Also of one that comes late or twice.
+    // No change, or a delayed or duplicated beat.
     if (known !== undefined && named <= known) return;
     companion.known = named;
     if (known === undefined) return;
@@ -206,7 +209,7 @@ export class HostLiveness implements Wakeable {
     return Infinity;
   }
 
-  /** Beats lie on the same grid as the heartbeats of groups, so that they leave together. */
+  /** Beats are aligned with the heartbeats of groups, so that both are sent together. */
   tick(): void {
     const now = this.#site.now();
     const { heartbeatInterval } = this.#options;
@@ -229,7 +232,7 @@ export class HostLiveness implements Wakeable {
     const suspicion = phi.timeout(phiThreshold) ?? electionTimeoutMin;
     const patience = Math.min(Math.max(suspicion, electionTimeoutMin), electionTimeoutMax);
     if (companion.isSilent || now < heardAt + patience) return;
-    // Once for each silence: what was sent meanwhile may be about to be read.
+    // After a local stall, the peer's messages may still be unread. Extend the timeout, once per silent period.
     if (wasAway && companion.excusedUntil < heardAt) companion.excusedUntil = now + heartbeatInterval;
     if (now < companion.excusedUntil) return;
     companion.isSilent = true;
@@ -237,10 +240,10 @@ export class HostLiveness implements Wakeable {
   }
 
   takeQueued(): void {
-    // Beats leave by their time only.
+    // Beats are sent only by `tick`.
   }
 
   runApp(): void {
-    // There is none.
+    // There is no app.
   }
 }
