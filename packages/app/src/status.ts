@@ -1,6 +1,6 @@
 import { decode } from './state/codec.js';
 
-/** The replicated facts about a declared app. */
+/** The replicated status of a declared app. */
 export interface AppStatus {
   readonly name: string;
   /** The version in force; 0 while the class app before it runs. */
@@ -11,24 +11,24 @@ export interface AppStatus {
   readonly timers: number;
   /** The number of effects that are not done. */
   readonly effects: number;
-  /** The number of timers, effects and cron runs that have failed for good. */
+  /** The number of timers, effects and cron runs that have failed permanently. */
   readonly failures: number;
 }
 
-/** A timer, effect or cron run that has failed for good. It is kept until `retry` or `dismiss`. */
+/** A timer, effect or cron run that has failed permanently. It is kept until `retry` or `dismiss`. */
 export interface Failure {
   readonly key: string;
   readonly kind: 'timer' | 'effect' | 'cron';
-  /** Of the command, effect or cron job. */
+  /** The name of the command, effect or cron job. */
   readonly name: string;
   readonly input: unknown;
   readonly attempts: number;
-  /** The message of the last error. If the command of a timer has thrown, its code: the leader's log has the message. */
+  /** The last error's message. If a timer's command threw, only the error code: the leader has logged the message. */
   readonly error: string;
   readonly failedAt: Date;
 }
 
-/** A failure as a node sends it. Its input is still encoded, so that each input has the limits of a value for itself. */
+/** A failure as a node sends it. Its input stays encoded, so that the value limits apply to each input separately. */
 export type EncodedFailure = Failure & { readonly input: string };
 
 export function decodeFailure(failure: EncodedFailure): Failure {

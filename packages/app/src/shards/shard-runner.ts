@@ -12,7 +12,7 @@ import { cloneState, type StoredState, storeState } from '../state/transaction.j
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
 
-/** The size of a shard key is remembered from this many bytes on. Smaller keys are quick to measure. */
+/** The size of a shard key is cached if it is at least this large. Smaller keys are quick to measure. */
 const REMEMBERED_BYTES = 4 * 1024;
 
 /** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
@@ -68,7 +68,7 @@ export class ShardRunner extends Runner {
     );
   }
 
-  /** Takes the time of the rows that have changed: `diffTrees` skips the nodes that two trees share. */
+  /** The cost is proportional to the changed rows, because `diffTrees` skips shared nodes. */
   #countRows(before: StoredState, after: StoredState, key: string): AppError | undefined {
     if (this.#sizesOf !== before) this.#sizes.clear();
     let growth = 0;

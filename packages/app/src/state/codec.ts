@@ -3,7 +3,10 @@ import { parse, stringify } from 'devalue';
 import { invalidValue } from '../errors.js';
 import { type Owners, ValueCheck } from './check-value.js';
 
-/** Characters of one encoded value. A snapshot handles a value in one step, so this bounds the length of a step. */
+/**
+ * The maximum length of an encoded value, in characters. A snapshot handles a value in one step, so this bounds the
+ * duration of a step.
+ */
 export const MAX_VALUE_LENGTH = 4 * 1024 * 1024;
 
 /** Precedes the output of devalue. No JSON text begins with it. */

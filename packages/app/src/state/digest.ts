@@ -80,7 +80,7 @@ function hashGraph(root: unknown): number {
       for (const [key, value] of object.entries()) hash = mix(mix(hash, hashPart(key)), hashPart(value));
       continue;
     }
-    // A sparse array takes only the time of its items.
+    // A sparse array costs time only for the items that it has.
     const keys = Array.isArray(object) ? Object.keys(object) : Object.keys(object).sort();
     hash = mix(mix(hash, Array.isArray(object) ? object.length : -1), keys.length);
     for (const key of keys) hash = mix(hashText(key, hash), hashPart(Reflect.get(object, key)));

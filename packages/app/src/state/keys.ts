@@ -3,7 +3,7 @@ import { AppError } from '@lolraft/raft-core';
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */
 export type Key = string | number | readonly (string | number)[];
 
-/** Characters of an encoded key. */
+/** The maximum length of an encoded key, in characters. */
 const MAX_KEY_LENGTH = 4_096;
 
 // An encoded key is a string that sorts as the key does. Most string keys are their own encoding.

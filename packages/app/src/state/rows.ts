@@ -25,7 +25,7 @@ export class Rows {
   /** Undefined for a table that the app has created, which is not part of a stored state. */
   readonly #access: Access | undefined;
   readonly #decoded = new Map<string, unknown>();
-  /** Keys that were set and may not be in the tree yet. Most commands never scan, and save that search. */
+  /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #unplaced: string[] = [];
 
   constructor(tree: RowTree = newRowTree(), access?: Access) {

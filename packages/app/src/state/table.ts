@@ -8,16 +8,16 @@ export type KeyPrefix<K extends Key> = K extends string ? string : K extends num
 
 /** Selects rows of a table. All bounds that are given apply. */
 export interface Range<K extends Key> {
-  /** The least key, included. */
+  /** The lower bound, inclusive. */
   readonly from?: K | KeyPrefix<K> | undefined;
-  /** The upper bound, excluded. */
+  /** The upper bound, exclusive. */
   readonly to?: K | KeyPrefix<K> | undefined;
   /** Only keys that come after this one in the direction of the scan: the last key of the previous page. */
   readonly after?: K | undefined;
   readonly prefix?: KeyPrefix<K> | undefined;
   /** Begins at the largest key. */
   readonly reverse?: boolean | undefined;
-  /** The largest number of rows. */
+  /** The maximum number of rows. */
   readonly limit?: number | undefined;
 }
 
@@ -36,7 +36,10 @@ function isProbe(name: string | symbol): boolean {
   return typeof name === 'symbol' || name === 'then' || name === 'toJSON' || name === 'href';
 }
 
-/** `table[key]`, `delete table[key]`, `Object.keys(table)` and the like would miss the rows in silence. */
+/**
+ * Without this guard, `table[key]`, `delete table[key]`, `Object.keys(table)` and the like would silently miss the
+ * rows.
+ */
 const OBJECT_GUARD: ProxyHandler<object> = {
   get: (target, name, table): unknown =>
     name in target || isProbe(name) ? Reflect.get(target, name, table) : refuseObjectUse(),

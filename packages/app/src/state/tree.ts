@@ -35,9 +35,9 @@ export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
 
 /** Encoded rows by encoded key. */
 export interface RowTree extends Tree<string, string> {
-  /** Equal for equal rows, however they came about. */
+  /** Depends only on the current rows, not on their history. */
   readonly digest: number;
-  /** The same, but the order of the properties in a row counts. */
+  /** Like `digest`, but sensitive to the order of properties in a row. */
   readonly keyOrder: number;
   clone(): RowTree;
   /** Replaces the rows by those of `other`, in constant time. `other` must not be used afterwards. */
@@ -63,7 +63,7 @@ class DigestedTree extends btree.default<string, string> {
     return old !== undefined && this.#change(key, old, undefined);
   }
 
-  /** The sums change last, so a stack overflow in a command that catches it leaves them right. */
+  /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
   #change(key: string, old: string | undefined, text: string | undefined): boolean {
     const seed = hashText(key);
     let { digest, keyOrder } = this;

@@ -35,7 +35,7 @@ export interface Barrier extends AsyncDisposable {
    *   {LockLostError} if it is not inside any more.
    */
   leave(options?: BarrierWait): Promise<void>;
-  /** Does not wait for the others any more. */
+  /** Releases this party's hold without waiting for the others. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
@@ -43,9 +43,9 @@ export class ClientBarrier implements Barrier {
   readonly name: string;
   readonly #parties: number;
   readonly #session: () => Promise<ClientSession>;
-  /** Ends a session that is the barrier's own. */
+  /** Closes the barrier's own session, if it opened one. */
   readonly #dispose: () => Promise<void>;
-  /** If it is inside, or was until it was lost. */
+  /** Set while this party is inside, and still set if its hold is lost. */
   #place: { readonly hold: Hold; readonly session: ClientSession } | undefined;
   #isBusy = false;
 

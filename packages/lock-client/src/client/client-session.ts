@@ -20,8 +20,8 @@ export interface Session extends AsyncDisposable {
   /** Fires when the session is over: with a `ClosedError` if you closed it, else with a `SessionExpiredError`. */
   readonly signal: AbortSignal;
   /**
-   * Ends the session. It releases all that it holds, and withdraws its requests.
-   * @throws {RaftError} if the cluster could not be told. The session then ends after its `ttl`.
+   * Ends the session, releasing its holds and withdrawing its requests.
+   * @throws {RaftError} if the cluster could not be notified. The session then ends after its `ttl`.
    */
   close(): Promise<void>;
   /** As `close`, but never rejects. */
@@ -41,7 +41,7 @@ export interface SessionParts {
   readonly keepAlive: KeepAlive<ClientSession>;
   /** Milliseconds that a call may take. */
   readonly timeout: number;
-  /** Keeps what goes on in the background, so that the end of the client can wait for it. It must not reject. */
+  /** Tracks a background task, which must not reject. */
   readonly background: (task: Promise<void>) => void;
   readonly onEnd: (session: ClientSession) => void;
 }
@@ -57,11 +57,11 @@ export class ClientSession implements Session, KeptLease {
   readonly #lease: LeaseTime;
   #timer: Timer | undefined;
   readonly #ended = new EndSignal();
-  /** Why the last sign of life has failed. */
+  /** The error of the last keep-alive, if it failed. */
   #trouble: unknown;
   #closing: Promise<void> | undefined;
 
-  /** `sentAt`: when its opening was sent, to which `ttl` milliseconds were granted. */
+  /** @param sentAt When the request that opened the session was sent. The TTL counts from then. */
   constructor(terms: SessionTerms, parts: SessionParts, sentAt: number) {
     this.idBytes = terms.idBytes;
     this.id = sessionHex(terms.idBytes);
@@ -93,7 +93,7 @@ export class ClientSession implements Session, KeptLease {
     return this.#ended.signal;
   }
 
-  /** Why it is over. */
+  /** Why the session has ended. */
   get reason(): unknown {
     return this.#ended.reason;
   }
@@ -101,22 +101,22 @@ export class ClientSession implements Session, KeptLease {
   #arm(): void {
     const { clock } = this.#parts;
     this.#timer = clock.setTimer(Math.max(0, this.#lease.until - clock.now()), () => {
-      // It may have been prolonged since.
+      // The session may have been renewed since the timer was set.
       if (this.check()) this.#arm();
     });
   }
 
-  /** Whether it is a session of the client that these parts are of. */
+  /** Whether the session belongs to the client with these dependencies. */
   isOf(parts: SessionParts): boolean {
     return this.#parts === parts;
   }
 
-  /** Looks at the clock; whether it may be taken for alive. Once it may not, it is over for good. */
+  /** Whether the session is still alive by the local clock. If not, ends it permanently. */
   check(): boolean {
     if (this.#ended.isOver) return false;
     if (!this.#lease.isOver(this.#parts.clock.now())) return true;
-    this.#end(new SessionExpiredError('nothing was heard for as long as the session lives', this.#trouble), 'expired');
-    // It may be alive over there, and in others' way.
+    this.#end(new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#trouble), 'expired');
+    // The session may still exist in the cluster and block other clients.
     this.#parts.background(this.#tellEnd().catch(() => undefined));
     return false;
   }
@@ -136,7 +136,7 @@ export class ClientSession implements Session, KeptLease {
     this.check();
   }
 
-  /** Whoever holds something is told before anybody else. */
+  /** Notifies lock holders first, then the session's listeners. */
   #end(reason: Error, why: 'expired' | 'closed'): void {
     if (this.#ended.isOver) return;
     this.#timer?.cancel();
@@ -157,14 +157,14 @@ export class ClientSession implements Session, KeptLease {
     await this.#tellEnd();
   }
 
-  /** The client ends. @returns whether the cluster is still to be told, by `tellClosed`. */
+  /** Ends the session locally when the client closes. @returns whether `tellClosed` must still notify the cluster. */
   end(): boolean {
     if (this.#closing !== undefined || this.#ended.isOver) return false;
     this.#end(new ClosedError('the client'), 'closed');
     return true;
   }
 
-  /** @returns whether the cluster has answered within the time, in milliseconds. */
+  /** @returns whether the cluster acknowledged the close within `timeout` milliseconds. */
   async tellClosed(timeout: number): Promise<boolean> {
     try {
       await this.#tellEnd(timeout);

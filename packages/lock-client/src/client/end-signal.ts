@@ -1,4 +1,4 @@
-/** The end of something that many wait for: an `AbortSignal` warns if more than a few listen to it. */
+/** An abort signal for many listeners. A plain `AbortSignal` warns if it has more than a few. */
 export class EndSignal {
   readonly #controller = new AbortController();
   readonly #listeners = new Set<() => void>();
@@ -11,12 +11,12 @@ export class EndSignal {
     return this.#controller.signal.aborted;
   }
 
-  /** Why it is over. */
+  /** The reason passed to `end`. */
   get reason(): unknown {
     return this.#controller.signal.reason as unknown;
   }
 
-  /** Those who listen to the signal hear of it first. */
+  /** Notifies the listeners of `signal` first, then those registered with `add`. */
   end(reason: unknown): void {
     this.#controller.abort(reason);
     for (const listener of [...this.#listeners]) listener();

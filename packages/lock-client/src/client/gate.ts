@@ -6,15 +6,15 @@ interface Waiting {
   readonly let: () => void;
 }
 
-/** How long to wait: until this time of the clock, or until the signal fires. */
+/** A wait ends at the clock time `until`, or when the signal fires. */
 export interface Patience {
   readonly until: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * Within one session, a name is taken by one caller at a time, or by several who share it; in the order in which they come. To the
- * cluster a session is one holder, which would be granted again what it holds already.
+ * A local FIFO read-write lock for one name within one session. It is needed because the cluster treats a session as
+ * one holder, and would grant it a lock that it already holds.
  */
 export class Gate {
   readonly #name: string;
@@ -24,7 +24,7 @@ export class Gate {
   #inside = 0;
   #isShared = false;
 
-  /** `onFree` is called whenever nobody is inside or waits. */
+  /** `onFree` is called whenever the gate has no holders and no waiters. */
   constructor(name: string, clock: Clock, onFree: () => void) {
     this.#name = name;
     this.#clock = clock;
@@ -32,8 +32,8 @@ export class Gate {
   }
 
   /**
-   * Resolves inside, with what leaves again.
-   * @throws {NotAcquiredError} if the time is over; the reason of the signal if that fires.
+   * Acquires the gate, and resolves with a function that releases it.
+   * @throws {NotAcquiredError} at the deadline, or the signal's reason if it fires.
    */
   async enter(isShared: boolean, { until, signal }: Patience): Promise<() => void> {
     signal.throwIfAborted();

@@ -1,6 +1,6 @@
 import { LockLostError, type LossCause } from './lock-error.js';
 
-/** How long to wait for the cluster's word that something was given back. */
+/** How long to wait for the cluster to acknowledge a release. */
 export interface ReleaseOptions {
   readonly signal?: AbortSignal;
   /** Milliseconds; by default the client's `timeout`. */
@@ -8,12 +8,11 @@ export interface ReleaseOptions {
 }
 
 /**
- * Something that you hold: a lock, or permits of a semaphore. You hold it until you release it, or until its session
- * ends.
+ * A lock, or permits of a semaphore. You hold it until you release it or its session ends.
  *
- * A paused process learns only afterwards that it was paused. `isHeld`, `token` and `signal` look at the clock, so they
- * are right when you ask. But time can pass between the question and what you do next. Only the token protects you
- * then: send it along with each write, and let the receiver refuse tokens below the newest that it has seen.
+ * A paused process learns of the pause only afterwards. `isHeld`, `token` and `signal` check the clock, so they are
+ * correct when you read them. But time can pass before your next action. Only the token protects you then: send it
+ * with each write, and have the receiver reject tokens below the newest that it has seen.
  */
 export interface Lock extends AsyncDisposable {
   readonly name: string;
@@ -27,23 +26,23 @@ export interface Lock extends AsyncDisposable {
   /** Fires with a `LockLostError` when you do not hold it any more, also if you released it. */
   readonly signal: AbortSignal;
   /**
-   * Releases it. You do not hold it from the call on. Resolves when the cluster has released it, or when its session is
-   * over.
+   * Releases the lock. You stop holding it as soon as you call this. Resolves when the cluster has released it, or
+   * when its session has ended.
    *
-   * If this rejects because of its signal or timeout, the client goes on trying until the session ends. To call it
-   * again waits for the same release.
-   * @throws {RaftError} if the time is over.
+   * If this rejects because of its signal or timeout, the client keeps retrying until the session ends. Another call
+   * waits for the same release.
+   * @throws {RaftError} on timeout or abort.
    */
   release(options?: ReleaseOptions): Promise<void>;
   /** Releases it like `release`, but never rejects. If it cannot be released, it ends with its session. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** What a hold needs of its session. */
+/** The session operations that a hold uses. */
 export interface Holder {
-  /** Looks at the clock; whether the session may be taken for alive. */
+  /** Whether the session is still alive by the local clock. */
   check(): boolean;
-  /** Gives back what a request holds; resolves when that is done. */
+  /** Releases the hold, and resolves when that is done. */
   giveBack(hold: Hold, options: ReleaseOptions): Promise<void>;
 }
 
@@ -68,7 +67,7 @@ export class Hold implements Lock {
     return this.#token;
   }
 
-  /** Whether or not it is held any more. */
+  /** The token, even if the hold was lost or released. */
   get grantedToken(): number {
     return this.#token;
   }
@@ -83,7 +82,7 @@ export class Hold implements Lock {
     return this.#lost.signal;
   }
 
-  /** It is not held any more. Only the first cause counts. */
+  /** Marks the hold as lost. Only the first cause is kept. */
   lose(why: LossCause, cause?: unknown): void {
     if (!this.#lost.signal.aborted) this.#lost.abort(new LockLostError(this.name, this.#token, why, cause));
   }

@@ -50,7 +50,7 @@ export class HeldLeadership implements Leadership {
   }
 
   proclaim(value: Uint8Array | string, options: CallerOptions = {}): Promise<void> {
-    // One that is tried again must not come after a later one.
+    // Calls are serialized, so that a retry cannot overwrite a later value.
     const done = this.#last.then(async () => {
       const { name, token } = this.#hold;
       const message = { session: this.#session.idBytes, name, token, value: valueBytes(value) };

@@ -1,6 +1,6 @@
 import type { EndSignal } from './end-signal.js';
 
-/** A signal that fires with another one, or with the end of something, and lets go of both when it is not needed any more. */
+/** A signal that aborts with either an `AbortSignal` or an `EndSignal`. It detaches from both on abort or disposal. */
 export class LinkedSignal implements Disposable {
   readonly #controller = new AbortController();
   readonly #source: AbortSignal | undefined;

@@ -10,7 +10,7 @@ import { asLockError } from './lock-error.js';
 
 export type LockEvent = proto.WatchEvent & proto.WatchEvent.$Shape;
 
-/** Calls the lock service in its own messages. */
+/** Calls the lock service with typed protobuf messages. */
 export class LockCalls {
   readonly #raft: RaftClient;
   /** Fires when the client closes. */
@@ -22,12 +22,14 @@ export class LockCalls {
   }
 
   /**
-   * Most methods change nothing when they are repeated: they are tried again until the timeout, unless `idempotent` says no.
-   * @throws {LockError} if the service refuses, {RaftError} otherwise; {InvalidArgumentError} on what is longer than any request may be.
+   * Calls a unary method. Most are idempotent, so calls are retried until the timeout unless `idempotent` is false.
+   * @throws {LockError} if the service rejects the request.
+   * @throws {InvalidArgumentError} if the request exceeds `MAX_REQUEST_BYTES`.
+   * @throws {RaftError} on any other failure.
    */
   async ask<Q, A>({ name, request, response }: Method<Q, A>, message: Q, options: ServiceCallOptions = {}): Promise<A> {
     const payload = encodeMessage(request, message);
-    // Sent all the same, it would keep signs of life waiting behind it.
+    // Reject locally: sending an oversized request would delay the keep-alives behind it.
     if (payload.length > MAX_REQUEST_BYTES) throw new InvalidArgumentError(requestTooLong(payload.length));
     let answer: Uint8Array;
     try {
@@ -38,7 +40,7 @@ export class LockCalls {
     return decodeMessage(`an answer to ${name}`, response, answer);
   }
 
-  /** Events from one node, the first one a state; ends with an error when that node, or its leadership, goes. */
+  /** Streams events from one node, starting with the current state. Throws if the stream from that node breaks. */
   async *watch(
     what: proto.WatchRequest.$Properties,
     signal: AbortSignal | undefined,
