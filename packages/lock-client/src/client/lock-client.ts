@@ -45,14 +45,14 @@ export interface NamespaceOptions extends CallerOptions {
 }
 
 /**
- * A client of the lock service. Whatever you acquire belongs to a session, which the client keeps alive. If you name no
- * session, the client opens one for itself, and closes it at its end.
+ * A client of the lock service. Everything you acquire belongs to a session, which the client keeps alive. If you pass
+ * no session, the client opens its own, and closes it when the client closes.
  *
- * Each handle holds for itself: two handles of one client, or of one session, wait for each other too. Every call
- * settles. It fails with a `LockError` if the service refuses, and otherwise with a `RaftError`.
+ * Locks are not reentrant: two handles of one client, or of one session, also wait for each other. Every call settles.
+ * It fails with a `LockError` if the service rejects it, and otherwise with a `RaftError`.
  */
 export class LockClient implements AsyncDisposable {
-  /** The Raft client below, for status and addresses. */
+  /** The underlying Raft client, for status and addresses. */
   readonly raft: RaftClient;
   readonly #calls: LockCalls;
   readonly #pool: SessionPool;
@@ -69,7 +69,7 @@ export class LockClient implements AsyncDisposable {
     const { ttl, owner, namespace, clock = systemClock(), timeout = 10_000, ...rest } = options;
     this.#defaults = checkedSession(defined({ ttl, owner, namespace }), DEFAULT_SESSION);
     this.#clock = clock;
-    // What it writes, it writes under numbers of its own.
+    // No Raft client session is needed: the lock service deduplicates by its own request ids.
     this.raft = new RaftClient({ ...rest, clock, timeout, session: false });
     this.#calls = new LockCalls(this.raft, this.#closed);
     this.#pool = new SessionPool(clock, this.#calls, timeout);
@@ -77,7 +77,7 @@ export class LockClient implements AsyncDisposable {
 
   /**
    * Opens a session. The client keeps it alive until you close it.
-   * @throws {QuotaExceededError} if the namespace has no room for another session.
+   * @throws {QuotaExceededError} if the namespace has reached its session quota.
    */
   async session(options: SessionOptions & { readonly signal?: AbortSignal } = {}): Promise<Session> {
     return this.#pool.open(checkedSession(options, this.#defaults), options.signal);
@@ -115,7 +115,7 @@ export class LockClient implements AsyncDisposable {
   }
 
   /**
-   * Acquires a read-write lock for reading, together with other readers. Readers do not overtake a writer who waits.
+   * Acquires a read-write lock for reading, shared with other readers. Readers do not overtake a waiting writer.
    * @throws as `acquire`.
    */
   async readLock(name: string, options: AcquireOptions = {}): Promise<Lock> {
@@ -136,7 +136,7 @@ export class LockClient implements AsyncDisposable {
     return (await this.#acquire(name, permitsWant(permits, weight), options)).hold;
   }
 
-  /** Stands for election, and resolves when it is won. @throws as `acquire`. */
+  /** Campaigns in an election, and resolves once it is won. @throws as `acquire`. */
   async campaign(name: string, options: CampaignOptions = {}): Promise<Leadership> {
     const want = electionWant(valueBytes(options.value ?? ''));
     const { hold, session } = await this.#acquire(name, want, options);
@@ -192,7 +192,7 @@ export class LockClient implements AsyncDisposable {
     return { isCurrent: current, newest };
   }
 
-  /** Who holds it and who waits for it, the first `limit` (100) of each. Undefined if it is free. */
+  /** An object with its first `limit` holders and waiters, by default 100 of each. Undefined if it is free. */
   async describe(
     name: string,
     options: NamespaceOptions & { readonly limit?: number } = {},
@@ -229,7 +229,7 @@ export class LockClient implements AsyncDisposable {
     }
   }
 
-  /** The quotas of a namespace, and what is used of them. */
+  /** The quotas of a namespace, and its current usage. */
   async quotas(options: NamespaceOptions = {}): Promise<NamespaceView> {
     return namespaceView(await this.#calls.ask(NAMESPACE, this.#namespace(options), caller(options)));
   }
@@ -241,8 +241,8 @@ export class LockClient implements AsyncDisposable {
   }
 
   /**
-   * Takes a lock or permits away from the holder of this token, and returns how many holds that were. For
-   * administrators. The holder goes on until it learns of it, so whatever it writes to has to check tokens.
+   * Forcibly releases the holds with this token, and returns their number. For administrators. The holder keeps
+   * running until it notices, so the systems that it writes to must check tokens.
    * @throws {NotHeldError} if this token holds nothing.
    */
   async break(name: string, token: number, options: NamespaceOptions = {}): Promise<number> {
@@ -252,8 +252,8 @@ export class LockClient implements AsyncDisposable {
   }
 
   /**
-   * Closes the client. You lose at once all that you hold through it. Resolves when the cluster has ended the sessions,
-   * or has not answered for two seconds. Sessions that the cluster did not hear of end after their `ttl`. Idempotent.
+   * Closes the client. All its holds are lost immediately. Resolves when the cluster has ended the sessions, or has
+   * not responded for two seconds. Sessions that could not be closed end after their `ttl`. Idempotent.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -275,7 +275,7 @@ function caller({ signal, timeout, traceparent, tracestate }: CallerOptions): Ca
   return defined({ signal, timeout, traceparent, tracestate });
 }
 
-/** Without the fields that are undefined. */
+/** Returns a copy without undefined fields. */
 function defined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], undefined> };

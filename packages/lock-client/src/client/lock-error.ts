@@ -5,7 +5,7 @@ import { kindOf } from '../model/kinds.js';
 import type { LockErrorCode as ServiceCode } from '../protocol/errors.js';
 import type { KindName } from '../protocol/kinds.js';
 
-/** What the service says, and what the client finds out by itself. */
+/** The error codes of the service, plus those that the client raises itself. */
 export type LockFailureCode = ServiceCode | 'NOT_ACQUIRED' | 'LOCK_LOST';
 
 export interface LockErrorTerms {
@@ -17,7 +17,7 @@ export interface LockErrorTerms {
 /** The lock service has refused a request, or you have lost what you held. Other failures are `RaftError`s. */
 export class LockError extends Error {
   readonly code: LockFailureCode;
-  /** As `RaftError` has them. */
+  /** `outcome` and `retryable` mean the same as in `RaftError`. */
   readonly outcome: Outcome;
   readonly retryable: boolean;
 
@@ -44,7 +44,7 @@ export class SessionExpiredError extends LockError {
   }
 }
 
-/** It was not free, or not in time. You hold nothing, and the request is withdrawn. */
+/** The lock was not granted within the wait time. You hold nothing, and the request is withdrawn. */
 export class NotAcquiredError extends LockError {
   constructor(name: string, message = `${name} is held by others`) {
     super('NOT_ACQUIRED', message, { retryable: true });
@@ -104,7 +104,7 @@ export class QuotaExceededError extends LockError {
   }
 }
 
-/** The request is over: what it held was broken by an administrator, or given back, before its caller was told of it. */
+/** The request ended before its caller received the grant: its hold was released, or broken by an administrator. */
 export class RequestEndedError extends LockError {
   /** Such as `broken`. */
   readonly ending: string;
@@ -146,7 +146,7 @@ const EXPLANATIONS: Readonly<Record<LossCause, string>> = {
   closed: 'its session was closed',
 };
 
-/** What a service says on purpose, as one of the classes here; everything else as it is. */
+/** Converts an error of the lock service to its `LockError` class. Returns other errors unchanged. */
 export function asLockError(error: unknown): unknown {
   if (!(error instanceof AppError)) return error;
   const { appCode, message, details: bytes } = error;

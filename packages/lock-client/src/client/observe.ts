@@ -5,7 +5,7 @@ import type { LockCalls, LockEvent } from './lock-calls.js';
 import { LockError } from './lock-error.js';
 import { pause } from './pause.js';
 
-/** Watches an election, at one node after the other. */
+/** Watches an election, reconnecting if the stream breaks. */
 export async function* observeElection(
   { calls, clock }: { readonly calls: LockCalls; readonly clock: Clock },
   election: { readonly namespace: string; readonly name: string },
@@ -18,7 +18,7 @@ export async function* observeElection(
     try {
       for await (const event of calls.watch(election, linked.signal)) {
         failures = 0;
-        // Another node may not have come so far yet.
+        // After a reconnect, the new node may lag behind the previous one.
         if (event.index < index || !(event.state ?? event.elected)) continue;
         index = event.index;
         const leader = leaderIn(event);

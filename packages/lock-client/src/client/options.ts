@@ -6,11 +6,11 @@ import type { Session } from './client-session.js';
 /** Options of a session. */
 export interface SessionOptions {
   /**
-   * Milliseconds until the session ends if its client gives no sign of life. Then others get what it held. Choose more
-   * than the cluster needs to elect a leader: else each change of leaders ends the session.
+   * Milliseconds after which the session ends without a keep-alive, releasing its holds. Choose more than the cluster
+   * needs to elect a leader; otherwise every leader change ends the session.
    */
   readonly ttl?: number;
-  /** A text for people that says who this is. */
+  /** A human-readable label for the client. */
   readonly owner?: string;
   readonly namespace?: string;
 }
@@ -18,7 +18,7 @@ export interface SessionOptions {
 /** Options of `RaftClient`, and defaults for sessions: `ttl` 10,000, no `owner`, namespace `default`. */
 export type LockClientOptions = Omit<RaftClientOptions, 'session'> & SessionOptions;
 
-/** The session that acquires, or the `ttl` and namespace of one that the client keeps for itself. */
+/** The session to acquire in, or the `ttl` and namespace of one that the client manages. */
 export interface InSession {
   readonly session?: Session;
   readonly ttl?: number;
@@ -29,7 +29,8 @@ export interface AcquireOptions extends InSession {
   /** Ends the wait. The client then withdraws the request, also if it was granted meanwhile. */
   readonly signal?: AbortSignal;
   /**
-   * Milliseconds to wait in the queue. 0: do not wait. Default: no limit. To reach the cluster may take `timeout` more.
+   * Milliseconds to wait in the queue; 0 means no wait. Default: no limit. Reaching the cluster may add up to
+   * `timeout`.
    */
   readonly wait?: number;
   /**
@@ -43,7 +44,7 @@ export interface AcquireOptions extends InSession {
 export interface SemaphoreOptions extends AcquireOptions {
   /** How many permits the semaphore has. All its users have to name the same number. */
   readonly permits: number;
-  /** How many permits to take: 1. */
+  /** How many permits to take. Default: 1. */
   readonly weight?: number;
 }
 

@@ -3,14 +3,14 @@ import { AbortedError, type Clock, waitFor } from '@lolraft/raft-core';
 const MIN_PAUSE = 20;
 const MAX_PAUSE = 1_000;
 
-/** Waits before what has failed `failures` times is tried again: longer each time, up to a second. Ends at once if `signal` fires. */
+/** Waits before a retry, with exponential backoff up to a second and jitter. Resolves early if `signal` fires. */
 export function pause(clock: Clock, failures: number, signal: AbortSignal | undefined): Promise<void> {
   const most = Math.min(MAX_PAUSE, MIN_PAUSE * 2 ** Math.min(failures, 10));
   return waitFor(clock, most * (0.5 + clock.random() / 2), signal);
 }
 
 /**
- * Waits for a task that goes on in any case.
+ * Waits for a task. An abort ends the wait but not the task.
  * @throws {AbortedError} if the signal fires first.
  */
 export async function unlessAborted<T>(task: Promise<T>, signal: AbortSignal | undefined): Promise<T> {

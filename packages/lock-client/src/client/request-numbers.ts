@@ -1,7 +1,7 @@
-/** Numbers the requests of a session, and knows which of them may be sent again. */
+/** Assigns a session's request ids, and tracks which requests may still be retried. */
 export class RequestNumbers {
   #last = 0;
-  /** In rising order. */
+  /** In ascending order. */
   readonly #open = new Set<number>();
 
   next(): number {
@@ -9,7 +9,7 @@ export class RequestNumbers {
     return this.#last;
   }
 
-  /** It will not be sent again: what has become of it is known, or does not matter any more. */
+  /** Marks a request as never to be retried, because its outcome is known or no longer matters. */
   settle(request: number): void {
     this.#open.delete(request);
   }

@@ -11,17 +11,17 @@ import { RequestNumbers } from './request-numbers.js';
 import { SessionWatch } from './session-watch.js';
 import type { Want } from './wants.js';
 
-/** The session that the requests are of. */
+/** The session that owns the requests. */
 export interface RequestsSession {
   readonly idBytes: Uint8Array;
   readonly namespace: string;
   /** Fires with the session's end. */
   readonly ended: EndSignal;
-  /** Looks at the clock; whether it may be taken for alive. */
+  /** Whether the session is still alive by the local clock. */
   check(): boolean;
-  /** The service says that there is no such session any more. */
+  /** Called when the service reports that the session has ended. */
   gone(error?: unknown): void;
-  /** Somebody does not know the session: it is to be asked who does. */
+  /** Called when a node does not know the session. Sends an early keep-alive to check with the leader. */
   isInDoubt(): void;
 }
 
@@ -34,7 +34,7 @@ export interface RequestsParts {
 }
 
 export interface WaitTerms {
-  /** Milliseconds in the queue; undefined: as long as it takes. */
+  /** Milliseconds to wait in the queue; undefined for no limit. */
   readonly wait?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -44,25 +44,28 @@ export interface AcquireTerms extends WaitTerms {
   readonly atLeastFor?: number | undefined;
 }
 
-/** A request, from its first sending until nothing is held by it any more. */
+/** A request, tracked from its first attempt until it neither holds nor waits. */
 interface Entry {
   readonly request: number;
   readonly name: string;
   readonly want: Want;
-  /** Lets others of the session in. */
+  /** Releases the session's local gate. */
   readonly leave: () => void;
-  /** An administrator has taken away what it holds. */
+  /** Whether an administrator has broken the hold. */
   isBroken: boolean;
   hold: Hold | undefined;
   givingBack: Promise<void> | undefined;
-  /** Before this time it is not given back. */
+  /** The hold is not released before this time. */
   keptUntil: number;
 }
 
-/** What a call without an end waits before it is made again, under the same number (milliseconds). */
+/** How long one call of a long wait lasts, before it is repeated with the same request id. */
 const LONG = 600_000;
 
-/** What a session asks for: each request is sent under one number until its answer is known, and is given back or withdrawn for sure. */
+/**
+ * The lock requests of one session. Each is retried under the same id until its outcome is known, and is reliably
+ * released or withdrawn.
+ */
 export class Requests implements Holder {
   readonly #session: RequestsSession;
   readonly #parts: RequestsParts;
@@ -86,14 +89,14 @@ export class Requests implements Holder {
     return this.#session.check();
   }
 
-  /** The session is over, and all that it held. */
+  /** Marks all holds as lost, when the session has ended. */
   loseAll(why: LossCause, cause: unknown): void {
     for (const { hold } of this.#entries.values()) hold?.lose(why, cause);
   }
 
   /**
-   * @throws {LockError} such as `NotAcquiredError` if the wait is over; {RaftError} otherwise. Then nothing is held, and what may wait or be granted
-   * is withdrawn in the background.
+   * If this throws, nothing is held: a request that may be queued or granted is withdrawn in the background.
+   * @throws {LockError} such as `NotAcquiredError` if the wait times out; {RaftError} otherwise.
    */
   async acquire(name: string, want: Want, { wait, signal, atLeastFor = 0 }: AcquireTerms): Promise<Hold> {
     const { ended } = this.#session;
@@ -105,7 +108,7 @@ export class Requests implements Holder {
       const leave = await this.#enter(name, want, until, linked.signal);
       const entry = this.#begin(name, want, leave);
       const hold = await this.#acquire(entry, until, linked.signal);
-      // The grant was a moment ago.
+      // The grant came just before now, so this keeps the hold for at least `atLeastFor`.
       entry.keptUntil = this.#parts.clock.now() + atLeastFor;
       return hold;
     } catch (error) {
@@ -142,7 +145,7 @@ export class Requests implements Holder {
     const { request, name } = entry;
     try {
       const token = await this.#ask(entry, until, signal);
-      // Time has passed: it may be over already, or nobody may want it any more.
+      // During the call, the session may have expired or the caller may have aborted.
       if (!this.check()) throw this.#session.ended.reason;
       signal.throwIfAborted();
       const hold = new Hold(this, name, request, token);
@@ -159,7 +162,7 @@ export class Requests implements Holder {
     }
   }
 
-  /** Sends it until it is answered, always under the same number. @returns the token. */
+  /** Sends the request under the same id until there is a response. @returns the token. */
   async #ask({ request, name, want }: Entry, until: number, signal: AbortSignal): Promise<number> {
     const { clock, calls, timeout } = this.#parts;
     for (;;) {
@@ -185,12 +188,12 @@ export class Requests implements Holder {
     }
   }
 
-  /** A session that is said to be gone is so for all. */
+  /** If one request finds the session gone, ends it for all requests. */
   #note(error: unknown): void {
     if (error instanceof SessionExpiredError) this.#session.gone(error);
   }
 
-  /** Nothing is held or waits by this request. */
+  /** Stops tracking a request that neither holds nor waits. */
   #forget(entry: Entry): void {
     this.#numbers.settle(entry.request);
     this.#entries.delete(entry.request);
@@ -205,7 +208,7 @@ export class Requests implements Holder {
     return this.#inTime(task, timeout + this.#keptFor(entry), signal);
   }
 
-  /** Waits for a task that goes on in any case. */
+  /** Waits for a task. A timeout or abort ends the wait but not the task. */
   async #inTime(task: Promise<void>, timeout: number, signal: AbortSignal | undefined): Promise<void> {
     const over = new EndSignal();
     using linked = new LinkedSignal(signal, over);
@@ -219,13 +222,13 @@ export class Requests implements Holder {
     throw signal?.aborted === true ? new AbortedError('unknown', signal.reason) : new DeadlineExceededError('unknown');
   }
 
-  /** Gives back or withdraws a request, whatever has become of it, and tries for as long as the session lives. */
+  /** Releases or withdraws a request in any state, retrying for as long as the session lives. */
   #withdraw(entry: Entry): Promise<void> {
     entry.givingBack ??= this.#releaseInTime(entry).then(() => this.#forget(entry));
     return entry.givingBack;
   }
 
-  /** Milliseconds for which nobody else may have it. */
+  /** The remaining milliseconds of `atLeastFor`. */
   #keptFor({ keptUntil }: Entry): number {
     return Math.max(0, keptUntil - this.#parts.clock.now());
   }
@@ -245,7 +248,7 @@ export class Requests implements Holder {
     const { ended, idBytes: session } = this.#session;
     using linked = new LinkedSignal(undefined, ended);
     const { signal } = linked;
-    // It is not asked for again; and an attempt that is still on its way will find it released, or below the floor.
+    // The request will not be retried. An attempt still in flight will find it released or below the floor.
     this.#numbers.settle(request);
     for (let failures = 1; !signal.aborted; failures++) {
       try {
@@ -253,7 +256,7 @@ export class Requests implements Holder {
         return;
       } catch (error) {
         this.#note(error);
-        // Not held, or over already. A quota that is used up is room that others make.
+        // The request is not held or has already ended. Only a quota error is retried, because capacity may be freed.
         if (error instanceof LockError && error.code !== 'QUOTA_EXCEEDED') return;
       }
       await pause(clock, failures, signal);
@@ -261,8 +264,8 @@ export class Requests implements Holder {
   }
 
   /**
-   * Waits until all parties of a barrier leave that this hold is of; then nothing is held.
-   * @throws as `acquire`; it then still holds its place.
+   * Waits until all parties have left the barrier, which ends the hold.
+   * @throws as `acquire`. The party is then still inside.
    */
   async leave(hold: Hold, { wait, signal }: WaitTerms): Promise<void> {
     const { ended, idBytes: session } = this.#session;
@@ -300,7 +303,7 @@ export class Requests implements Holder {
         await calls.ask(LEAVE, message, { signal, waits: true, timeout: Math.min(LONG, left) });
         return;
       } catch (error) {
-        // The answer to an earlier attempt was lost.
+        // The response to an earlier attempt was lost.
         if (error instanceof RequestEndedError && error.ending === 'left') return;
         if (left <= LONG || !isLate(error)) throw error;
       }
@@ -316,27 +319,27 @@ export class Requests implements Holder {
     }
   }
 
-  /** Somebody else has taken it away. */
+  /** Handles a hold that an administrator has broken. */
   #lost(entry: Entry): void {
     entry.hold?.lose('broken');
     if (entry.givingBack === undefined) this.#forget(entry);
   }
 
-  /** What was granted before the watch began may have been broken before. */
+  /** A hold granted before the watch started may have been broken without an event reaching this client. */
   #verifyIfOld(entry: Entry): void {
     const { hold } = entry;
     if (hold !== undefined && hold.grantedToken <= this.#watch.beganAt)
       this.#parts.background(this.#verify(entry, hold));
   }
 
-  /** Whether it still holds what it was granted: the same request is then answered with the same token. */
+  /** Checks that the hold still exists, by repeating its request: the response then has the same token. */
   async #verify(entry: Entry, hold: Hold): Promise<void> {
     const { request, name, want } = entry;
     const { clock, calls, timeout } = this.#parts;
     const { ended, idBytes: session } = this.#session;
     using linked = new LinkedSignal(undefined, ended);
     const { signal } = linked;
-    // With no floor: one above the request would make it invalid.
+    // Send no floor, because a floor above the request id would make the request invalid.
     const message = { session, request, floor: 0, name, want: want.message, waitFor: 0 };
     for (let failures = 1; hold.isHeld; failures++) {
       try {

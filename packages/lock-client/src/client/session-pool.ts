@@ -9,16 +9,18 @@ import { SessionExpiredError } from './lock-error.js';
 import type { CheckedSession } from './options.js';
 import { unlessAborted } from './pause.js';
 
-/** How long the end of a client waits for an answer of the cluster (milliseconds): sessions that it cannot close expire by themselves. */
+/** How long a closing client waits for each response, in milliseconds. Sessions that it cannot close will expire. */
 const CLOSE_TIMEOUT = 2_000;
-/** Sessions that are closed at once: they share the writes to the disks, and each is answered well within its time. */
+/**
+ * How many sessions are closed concurrently: enough to share disk writes, and few enough to stay within the timeout.
+ */
 const CLOSED_AT_ONCE = 128;
 
-/** The sessions of a client, and what goes on in the background for them. */
+/** The sessions of a client, and their background tasks. */
 export class SessionPool {
   readonly #parts: SessionParts;
   readonly #sessions = new Set<ClientSession>();
-  /** Those that the client opened for itself, by namespace and time to live. */
+  /** The sessions that the client opened for itself, by namespace and TTL. */
   readonly #shared = new Map<string, Promise<ClientSession>>();
   readonly #background = new Set<Promise<void>>();
   #opening = 0;
@@ -51,8 +53,9 @@ export class SessionPool {
   }
 
   /**
-   * @throws {OverloadedError} if the client has as many as it can have; {RaftError} if the cluster is not reached in time.
-   * Then what may have been opened all the same is closed in the background.
+   * @throws {OverloadedError} if the client has reached its session limit.
+   * @throws {RaftError} if the cluster is not reached in time. The session may have been opened anyway, so it is
+   * closed in the background.
    */
   async open(options: CheckedSession, signal?: AbortSignal): Promise<ClientSession> {
     if (!this.#isOpen()) throw new ClosedError('the client');
@@ -81,7 +84,7 @@ export class SessionPool {
       const answer = await calls.ask(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, terms);
       if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
       if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');
-      // If the answer took as long as it lives, another opening is a sign of life.
+      // If the response took longer than the TTL, open the session again, which renews it.
       if (new LeaseTime(sentAt, answer.ttl).isOver(clock.now())) continue;
       const session = new ClientSession({ idBytes, namespace, owner, ttl: answer.ttl }, this.#parts, sentAt);
       this.#sessions.add(session);
@@ -103,14 +106,14 @@ export class SessionPool {
       session = this.open(options);
       this.#shared.set(key, session);
       const drop = (): void => this.#drop(key, session);
-      // One that has ended makes room for the next at once.
+      // Drop the session as soon as it ends, so that the next call opens a new one.
       session.then((opened) => {
         if (opened.check()) opened.signal.addEventListener('abort', drop, { once: true });
         else drop();
       }, drop);
     }
     const opened = await unlessAborted(session, signal);
-    // Its end is noticed by looking at the clock, after a pause of the process.
+    // After a process pause, only this clock check reveals that the session has expired.
     return opened.check() ? opened : this.shared(options, signal);
   }
 
@@ -123,7 +126,10 @@ export class SessionPool {
     this.#background.add(done);
   }
 
-  /** Ends all sessions: who holds something is told at once. Resolves when the cluster knows of all, or does not answer any more. */
+  /**
+   * Ends all sessions and notifies lock holders immediately. Resolves when the cluster has closed all sessions or
+   * stops responding.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     const untold = [...this.#sessions].filter((session) => session.end());

@@ -20,13 +20,16 @@ interface WatchParts {
 }
 
 interface Observer {
-  /** The watch begins anew, from an index that `beganAt` has now. */
+  /** The watch has started or restarted, at the index `beganAt`. */
   onState(): void;
-  /** An administrator has taken away what these requests held. */
+  /** An administrator has broken the holds of these requests. */
   onBroken(requests: readonly number[]): void;
 }
 
-/** Hears what others do to a session and to what it holds: in time mostly, but what is held does not depend on it. */
+/**
+ * Watches for the expiry of a session and for broken holds. Events are usually prompt, but safety does not depend on
+ * that.
+ */
 export class SessionWatch {
   readonly #session: Watched;
   readonly #parts: WatchParts;
@@ -40,12 +43,12 @@ export class SessionWatch {
     this.#observer = observer;
   }
 
-  /** Log index of the newest state that it began from: of what came before, nothing was heard. */
+  /** The log index of the latest state received. Events up to that index may have been missed. */
   get beganAt(): number {
     return this.#beganAt;
   }
 
-  /** Once; it goes on until the session ends. */
+  /** Starts the watch, which runs until the session ends. Idempotent. */
   begin(): void {
     if (this.#hasBegun) return;
     this.#hasBegun = true;
@@ -62,7 +65,8 @@ export class SessionWatch {
           this.#observe(event);
         }
       } catch (error) {
-        // Whatever it is: that the session lives is for its signs of life to say, and what was missed is looked up afterwards.
+        // Retry after any error. Keep-alives decide whether the session lives, and holds are verified after the
+        // restart.
         if (error instanceof SessionExpiredError) this.#session.isInDoubt();
       }
       await pause(clock, ++failures, ended.signal);
@@ -71,7 +75,7 @@ export class SessionWatch {
 
   #observe({ index, state, released, sessionEnded }: LockEvent): void {
     if (state) {
-      // A node that has just begun to lead may not have come so far.
+      // A new leader may not have applied the session's opening yet.
       if (!state.session) this.#session.isInDoubt();
       this.#beganAt = Math.max(this.#beganAt, index);
       this.#observer.onState();

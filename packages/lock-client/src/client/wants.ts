@@ -1,9 +1,9 @@
 import { proto } from '../codec/generated.js';
 
-/** What is asked of an object, and how it gets along with other requests of the same session: not at all, or with its like. */
+/** The type of access requested, and how it combines with the session's other requests for the same object. */
 export interface Want {
   readonly message: proto.Want.$Properties;
-  /** `free`: to the cluster, too, each request of a session is one of its own. */
+  /** The mode of the local gate. `free` needs no gate, because the cluster treats each request separately. */
   readonly within: 'alone' | 'shared' | 'free';
 }
 

@@ -2,7 +2,7 @@ import type { MessageType } from '@lolraft/proto-kit';
 import { proto } from './generated.js';
 import type { LockMethod } from '../protocol/service.js';
 
-/** A method of the service that answers once. */
+/** A unary method of the service. */
 export interface Method<Q, A> {
   readonly name: LockMethod;
   readonly request: MessageType<Q, unknown>;

@@ -3,28 +3,28 @@ import type { KindName } from '../protocol/kinds.js';
 import { sessionHex } from '../protocol/session-id.js';
 import { kindOf } from './kinds.js';
 
-/** How much the clients of one namespace may make the cluster remember. Sizes are bytes of UTF-8. */
+/** Limits on the state that the clients of one namespace may create. Sizes are in UTF-8 bytes. */
 export interface Quotas {
   /** Open sessions. */
   readonly sessions: number;
   /** Objects that have holders or waiters. */
   readonly objects: number;
-  /** Places in queues. */
+  /** Waiters, across all objects. */
   readonly waiters: number;
-  /** Requests that are remembered, over all sessions. */
+  /** Request records, across all sessions. */
   readonly requests: number;
-  /** The same, of one session. */
+  /** Request records of one session. */
   readonly sessionRequests: number;
   readonly nameBytes: number;
-  /** Of what a candidate proclaims. */
+  /** The size of a candidate's value. */
   readonly valueBytes: number;
   readonly ownerBytes: number;
 }
 
-/** A namespace's quotas, and what is used of them. */
+/** A namespace's quotas and current usage. */
 export interface NamespaceView {
   readonly quotas: Quotas;
-  /** Whether these are its own, and not the default ones. */
+  /** Whether the namespace has custom quotas. */
   readonly isOwn: boolean;
   readonly sessions: number;
   readonly objects: number;
@@ -35,24 +35,24 @@ export interface NamespaceView {
 export interface ObjectView {
   readonly name: string;
   readonly kind: KindName;
-  /** Permits or parties; 1 of others. */
+  /** The number of permits or parties; 1 for other kinds. */
   readonly size: number;
   readonly holds: number;
   readonly waiters: number;
 }
 
-/** Who holds an object or waits for it. */
+/** A holder or waiter of an object. */
 export interface StakeView {
   readonly session: string;
   readonly owner: string;
   /** 0 while it waits. */
   readonly token: number;
-  /** Of a read-write lock. */
+  /** Defined only for a read-write lock. */
   readonly mode: 'read' | 'write' | undefined;
   readonly weight: number;
-  /** Of an election. */
+  /** The candidate's value, in an election. */
   readonly value: Uint8Array;
-  /** At a barrier: waits for the others to leave. */
+  /** Whether this barrier party is waiting for the others to leave. */
   readonly isLeaving: boolean;
 }
 
@@ -69,7 +69,7 @@ export interface SessionView {
   readonly ttl: number;
 }
 
-/** Who leads an election. */
+/** The leader of an election. */
 export interface Leader {
   readonly session: string;
   readonly owner: string;
@@ -79,7 +79,9 @@ export interface Leader {
 
 type Scalar = number | string | boolean | Uint8Array;
 
-/** The scalar fields of a decoded message, which are always there, if the generated types allow plain objects too. */
+/**
+ * The scalar fields of a decoded message. They are always present, although the generated types make them optional.
+ */
 type Scalars<T> = {
   readonly [K in keyof T as NonNullable<T[K]> extends Scalar ? K : never]-?: NonNullable<T[K]>;
 };

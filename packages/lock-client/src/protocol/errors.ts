@@ -2,23 +2,23 @@ import { decodeMessage } from '@lolraft/proto-kit';
 import { AppError } from '@lolraft/raft-core';
 import { proto } from '../codec/generated.js';
 
-/** What the lock service itself says, as the code of an `AppError`. Only ever add to it. */
+/** The `AppError` codes of the lock service. Only add to this list. */
 export const LOCK_ERROR_CODES = [
-  /** There is no such session, or not any more. */
+  /** The session does not exist or has ended. */
   'SESSION_GONE',
   /** The session does not hold this; or nothing is held under this token. */
   'NOT_HELD',
   /** The object is of another kind (`kind` of the details) while it has holders or waiters. */
   'KIND_MISMATCH',
-  /** The semaphore has so many permits, the barrier so many parties (`size`), while it has holders or waiters. */
+  /** The object is in use with a different number of permits or parties (`size` of the details). */
   'SIZE_MISMATCH',
-  /** The session reads, or waits to: to wait for a write besides would be to wait for itself. */
+  /** The session holds or awaits a read lock, so waiting for the write lock would deadlock. */
   'UPGRADE_REFUSED',
-  /** The request's number, or the session's id, stands for something else already. */
+  /** The request id or session id was already used with different arguments. */
   'REUSED',
-  /** `quota` and `limit` say which. */
+  /** `quota` and `limit` of the details identify the quota. */
   'QUOTA_EXCEEDED',
-  /** The request is over, for good: `ending` says how, and `token` what it held under. */
+  /** The request has ended permanently. `ending` says how, and `token` is the token of its former hold. */
   'ENDED',
 ] as const;
 
@@ -32,7 +32,7 @@ export function lockErrorCode(error: unknown): LockErrorCode | undefined {
   return error instanceof AppError ? LOCK_ERROR_CODES.find((code) => code === error.appCode) : undefined;
 }
 
-/** The details of an error of the lock service; undefined if they are not in their form. */
+/** The details of a lock service error; undefined if they are malformed. */
 export function lockErrorDetails(error: AppError): proto.ErrorDetails | undefined {
   try {
     return decodeMessage('the details of an error', proto.ErrorDetails, error.details);

@@ -1,6 +1,6 @@
 import { proto } from '../codec/generated.js';
 
-/** As people, JSON and command lines write it. */
+/** The name of an object kind, as used in JSON and on the command line. */
 export type KindName = 'mutex' | 'rwlock' | 'semaphore' | 'election' | 'barrier';
 
 const NUMBERS: Readonly<Record<KindName, proto.Kind>> = {

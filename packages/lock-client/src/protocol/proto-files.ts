@@ -1,4 +1,4 @@
-/** Where the service's .proto is, in the form that readers of .proto files want: `file` relative to `folder`. */
+/** The location of the service's .proto file, in the form that loaders expect: `file` relative to `folder`. */
 export const LOCK_PROTO = {
   file: 'lol/lock/v1/lock.proto',
   folder: new URL('../../../proto/', import.meta.url),

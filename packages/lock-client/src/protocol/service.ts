@@ -1,13 +1,13 @@
 import type { MethodDescription } from '@lolraft/raft-core';
 
-/** As gRPC names it, and `invoke`. */
+/** The service name for gRPC and `invoke`. */
 export const LOCK_SERVICE = 'lol.lock.v1.Lock';
 
 const read = { kind: 'unary', role: 'read' } as const;
 const write = { kind: 'unary', role: 'write' } as const;
 const admin = { kind: 'unary', role: 'admin' } as const;
 
-/** The methods of the lock service, and what a caller must be allowed to do. */
+/** The methods of the lock service, and the role that each requires. */
 export const LOCK_METHODS = {
   OpenSession: write,
   KeepAlive: write,

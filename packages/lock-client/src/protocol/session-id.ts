@@ -7,8 +7,8 @@ const HEX = /^[0-9a-f]{32}$/;
 const DIGITS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /**
- * A session's id as 32 lower-case hexadecimal digits: as people, logs and HTTP have it.
- * @throws {InvalidArgumentError} if it has not 16 bytes.
+ * Formats a session id as 32 lower-case hexadecimal digits, as used in logs and HTTP.
+ * @throws {InvalidArgumentError} unless it is 16 bytes long.
  */
 export function sessionHex(id: Uint8Array): string {
   if (id.length !== SESSION_BYTES)
@@ -19,7 +19,7 @@ export function sessionHex(id: Uint8Array): string {
 }
 
 /**
- * A session's id as bytes: as protobuf has it.
+ * Parses a session id into the bytes used in protobuf messages.
  * @throws {InvalidArgumentError} if it is not 32 lower-case hexadecimal digits.
  */
 export function sessionBytes(id: string): Uint8Array {

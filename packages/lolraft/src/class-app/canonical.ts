@@ -1,10 +1,10 @@
-/** Change it with the output of `canonicalState`. */
+/** Change this whenever the output of `canonicalState` changes. */
 export const CANONICAL_FORMAT = 'class-1';
 
 /** The state cannot be read in slices while commands change it, so only one within these limits is compared. */
 const MAX_VALUES = 100_000;
 const MAX_CHARACTERS = 8_000_000;
-/** It also ends a cycle. */
+/** Also stops the recursion on a cycle. */
 const MAX_DEPTH = 200;
 
 /**
@@ -15,7 +15,7 @@ const MAX_DEPTH = 200;
 export function canonicalState(state: unknown): Uint8Array {
   const writer = new CanonicalWriter();
   if (writer.write(state, 0)) return new TextEncoder().encode(writer.text);
-  // Finding that out may block the node. A node digests a long state seldom, so the constant is long.
+  // Detecting an oversized state may block the node. Nodes digest large states less often, so return a large constant.
   return new Uint8Array(MAX_CHARACTERS);
 }
 

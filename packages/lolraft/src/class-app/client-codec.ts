@@ -30,7 +30,7 @@ export function encodeRequest(what: 'command' | 'query', value: unknown, warn: W
   return bytes;
 }
 
-/** @throws {AppError} if the response is one. */
+/** @throws {AppError} if the response encodes an error. */
 export function decodeResponse(bytes: Uint8Array): unknown {
   try {
     return json.response.decode(bytes);

@@ -6,9 +6,9 @@ import { rateLimited, type Warn } from './warnings.js';
 
 type ReadArguments<Q> = undefined extends Q ? [query?: Q, options?: ReadOptions] : [query: Q, options?: ReadOptions];
 
-/** A typed client of an app. It finds the leader, follows it, and repeats what is safe to repeat. */
+/** A typed client of an app. It finds and follows the leader, and retries calls if that is safe. */
 export class AppClient<A extends App> implements AsyncDisposable {
-  /** The Raft client below, for everything else, such as the status and the members. */
+  /** The underlying Raft client, for other operations such as status and membership. */
   readonly client: RaftClient;
   readonly #warn: Warn;
 
@@ -19,7 +19,7 @@ export class AppClient<A extends App> implements AsyncDisposable {
   }
 
   /**
-   * Sends a command, and resolves with the answer of `apply`. The command is applied once, however often it has to be
+   * Sends a command, and resolves with the result of `apply`. The command is applied once, however often it has to be
    * sent.
    * @throws {InvalidArgumentError} if JSON would lose a part of the command, such as a Map or NaN.
    * @throws {AppError} if `apply` has thrown. The outcome is `unknown` unless it has thrown an `AppError`.
@@ -31,8 +31,8 @@ export class AppClient<A extends App> implements AsyncDisposable {
   }
 
   /**
-   * Resolves with the answer of `query`, or with the state if the app has no `query`. The answer includes every write
-   * that was answered before, unless the options ask for less.
+   * Resolves with the result of `query`, or with the state if the app has no `query`. The result includes every
+   * previously acknowledged write, unless the options select a weaker level.
    * @throws {RaftError}
    */
   async read(...[query, options]: ReadArguments<QueryOf<A>>): Promise<ReadingOf<A>> {

@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 
-/** The declaration of a private field, in the source text of a class. Methods and uses such as `this.#a` do not match. */
+/** Matches a private field declaration in a class's source text, but not methods or uses such as `this.#a`. */
 const PRIVATE_FIELD = /(?<=[{};\n]\s*(?:static\s+)?)#[\w$]+(?=\s*[=;}\n])/g;
 
-/** Something that an app uses, such as a server or a node, as opposed to data. */
+/** Whether the value is a resource, such as a server or a node, rather than data. */
 function isResource(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value === 'function';
   if (value instanceof EventEmitter || value instanceof EventTarget || value instanceof Promise) return true;
@@ -16,7 +16,7 @@ function dataOf(object: object): [string, unknown][] {
   return Object.entries(Object.getOwnPropertyDescriptors(object)).map(([name, { value }]) => [name, value as unknown]);
 }
 
-/** The fields beside `state` that may hold data. */
+/** The fields other than `state` that may hold data. */
 function dataFields(app: object): [string, unknown][] {
   return dataOf(app).filter(([name, value]) => name !== 'state' && value !== undefined && !isResource(value));
 }
@@ -31,7 +31,7 @@ export function privateFields(app: object): string[] {
   return [...new Set(names)];
 }
 
-/** Notices fields beside `state` that change. No snapshot holds them. */
+/** Detects changes to fields other than `state`, which snapshots do not include. */
 export class FieldWatch {
   readonly #app: object;
   readonly #initial: ReadonlyMap<string, string>;
