@@ -71,7 +71,7 @@ export interface PeerCluster {
   readonly clusterName: string | undefined;
 }
 
-/** A transport that connects only to nodes that have no cluster yet, and to those without a problem. */
+/** A transport that connects only to nodes that have no cluster yet, or for which `problemOf` returns undefined. */
 export function onlyWaitingOr(
   transport: ClientTransport,
   credential: string | undefined,

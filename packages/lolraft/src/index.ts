@@ -27,7 +27,7 @@ export { classApp } from './declared-app/class-version.js';
 export { AppClient } from './class-app/client.js';
 export type { AppNode, StartOptions } from './class-app/node.js';
 export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './class-app/types.js';
-// What it is made of, for the day on which the defaults no longer fit.
+// The building blocks, for programs that need more than the defaults.
 export {
   AppError,
   jsonCodec,

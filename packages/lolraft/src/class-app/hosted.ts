@@ -23,10 +23,10 @@ export type HostedApp = CodedApp<unknown, unknown> & AppLifecycle;
 
 /** Errors of the engine. Their messages differ between versions of Node, and responses must not. */
 const ENGINE_ERRORS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError, EvalError];
-/** This node is out of memory, and others may not be. */
+/** Matches out-of-memory errors, which may not occur on other nodes. */
 const OUT_OF_MEMORY = /call stack|allocation/i;
 
-/** An app of any types. */
+/** An app with its command and query types erased. */
 interface Untyped {
   apply(command: unknown, context: CommandContext): unknown;
   query?(query: unknown): unknown;
@@ -34,9 +34,9 @@ interface Untyped {
 }
 
 /**
- * A class app as a node runs it.
- * @param log gets warnings of mistakes in the app, at a limited rate.
- * @throws {InvalidArgumentError} on an app that could not work.
+ * Adapts a class app so that a node can run it.
+ * @param log Receives rate-limited warnings about mistakes in the app.
+ * @throws {InvalidArgumentError} if the app is invalid.
  */
 export function hosted(app: App, log: (line: string) => void): HostedApp {
   checkAppMethods(app, makesSnapshots(app) ? ['apply', 'query', 'install'] : ['apply']);
@@ -91,7 +91,7 @@ function ownSnapshots(app: SnapshotApp): Pick<TypedApp<unknown, unknown>, 'insta
   };
 }
 
-/** Applies commands. A throw becomes a response, because every node with the same code comes to the same one. */
+/** Applies commands. A thrown error becomes a response, because every node with the same code throws the same one. */
 class Commands {
   readonly #app: Untyped;
   readonly #warn: Warn;
@@ -148,7 +148,7 @@ function checkingCodec(warn: Warn): AppCodec<unknown, unknown> {
     command: {
       encode: (value) => json.command.encode(value),
       decode: (bytes) => {
-        // No AppError: the node would skip the entry, and it has to stop.
+        // Not an `AppError`, which would make the node skip the entry instead of stopping.
         if (isDeclared(bytes))
           throw new UnknownEntryError('this cluster runs a declared app now: deploy that here too');
         return json.command.decode(bytes);

@@ -41,7 +41,7 @@ export class InitialState {
   }
 
   /**
-   * A class has no name in its data, so another app shows only in the form of its state.
+   * The data of a class app has no app name, so only the shape of the state can reveal a different app.
    * @throws {InvalidArgumentError}
    */
   checkSameApp({ state, initialKeys }: DecodedState): void {

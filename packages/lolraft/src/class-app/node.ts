@@ -12,7 +12,7 @@ export interface StartOptions<A extends App> extends NodeOptions {
 
 /** A running node of a class app, and a client of its cluster. You can call any node. */
 export class AppNode<A extends App> extends AppClient<A> {
-  /** The Raft node below, for its status, events and members. */
+  /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<unknown, unknown>;
 
   readonly #node: RunningNode<unknown, unknown>;
@@ -32,7 +32,7 @@ export class AppNode<A extends App> extends AppClient<A> {
     return this.#node.httpUrl;
   }
 
-  /** What `/livez` and `/readyz` say now. */
+  /** The current results of `/livez` and `/readyz`. */
   health(): NodeHealth {
     return this.#node.health();
   }

@@ -1,6 +1,6 @@
 import { isContainer, nonJsonKind, type Path } from './values.js';
 
-/** Values between two pauses of a scan. */
+/** The number of values that a scan visits between yields. */
 const STEP = 1_024;
 
 export interface Finding {
@@ -12,7 +12,7 @@ export interface Finding {
 /** The fields of one object whose value is undefined, each with its position among the keys. */
 export type UnsetFields = readonly [object: Path, fields: readonly (readonly [position: number, key: string])[]];
 
-/** What a snapshot has to know of a state. */
+/** The facts about a state that a snapshot needs. */
 export interface Scan {
   values: number;
   /** Characters in its strings and keys. */
@@ -20,9 +20,9 @@ export interface Scan {
   /** For each further reference to an object: its path, and the path of the first reference. */
   readonly shared: (readonly [Path, Path])[];
   readonly unset: UnsetFields[];
-  /** The first value that JSON does not bring back, and the structured clone algorithm does. */
+  /** The first value that the structured clone algorithm preserves but JSON does not. */
   nonJson?: Finding;
-  /** The first value that no snapshot brings back, such as a function or an instance of the app's own class. */
+  /** The first value that no snapshot can restore, such as a function or an instance of the app's own class. */
   unsupported?: Finding;
 }
 
@@ -78,7 +78,7 @@ export function* scanInSteps(state: unknown): Generator<undefined, Scan, undefin
   return scan;
 }
 
-/** Notes what is special about one value, and returns its parts unless they have been walked. */
+/** Records any findings about one value, and returns its children unless they were already visited. */
 function partsOf(visit: Visit, scan: Scan, seen: Map<unknown, Visit>): Record<string | number, unknown> | undefined {
   const { value } = visit;
   const kind = nonJsonKind(value, typeof visit.key === 'number');

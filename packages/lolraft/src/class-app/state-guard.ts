@@ -8,9 +8,9 @@ import type { StateApp } from './types.js';
 import { pathText, valueAt } from './values.js';
 import type { Warn } from './warnings.js';
 
-/** Bytes up to which a state is compared before and after single commands. */
+/** States up to this size are compared before and after individual commands. */
 const SMALL_BYTES = 100_000;
-/** Bytes from which a snapshot blocks the event loop for about a tenth of a second. */
+/** At this size, a snapshot blocks the event loop for about a tenth of a second. */
 export const LARGE_BYTES = 8_000_000;
 /** Milliseconds of a scan in one turn of the event loop. */
 const SLICE_MS = 2;
@@ -20,8 +20,8 @@ export const WRITTEN_PAST_STATE =
   'No snapshot is taken, and the log keeps the data. Always go through this.state';
 
 /**
- * Looks for the mistakes with which the nodes of a class app would differ or lose data, and warns of them. It changes
- * no result, and it takes at most 2% of the time: under load it checks only some commands.
+ * Warns of mistakes that would make the replicas of a class app diverge or lose data. It changes no result, and takes
+ * at most 2% of the time: under load it checks only some commands.
  */
 export class StateGuard {
   readonly #app: StateApp;

@@ -28,7 +28,7 @@ export class StateSnapshots {
 
   snapshot(): SnapshotSource {
     if (this.#initial.wasWrittenTo()) throw new InvalidArgumentError(WRITTEN_PAST_STATE);
-    // Now, because the state will have changed by the time at which it is read.
+    // Encode now, because the state may change before the snapshot is read.
     const bytes = encodeState(this.#app.state, this.#initial.keys);
     if (bytes.length > LARGE_BYTES) this.guard.warnOfSize(bytes.length);
     return { read: () => inSlices(bytes) };

@@ -19,7 +19,7 @@ export interface Keys {
 
 export interface DecodedState {
   readonly state: unknown;
-  /** Of the initial state of the code that wrote the snapshot; undefined if an older build wrote it. */
+  /** The initial state's keys in the code that wrote the snapshot; undefined if an older build wrote it. */
   readonly initialKeys: Keys | undefined;
 }
 
@@ -43,8 +43,8 @@ export function cannotBeKept({ path, kind }: Finding): InvalidArgumentError {
 }
 
 /**
- * A state as bytes, from which it comes back as it is, with its shared references and its undefined fields.
- * @throws {InvalidArgumentError} that names a value which no snapshot can hold.
+ * Encodes a state losslessly, including shared references and undefined fields.
+ * @throws {InvalidArgumentError} naming a value that no snapshot can hold.
  */
 export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
   const { shared, unset, nonJson, unsupported } = scanState(state);
@@ -68,7 +68,9 @@ export async function decodeState(pieces: AsyncIterable<Uint8Array> | Iterable<U
   return withShared(stored);
 }
 
-/** Puts undefined fields back at their places: a later value would otherwise give another order of keys. */
+/**
+ * Restores undefined fields at their original positions. Otherwise, assigning them later would change the key order.
+ */
 function restoreUnset(state: unknown, [path, fields]: UnsetFields): void {
   const object = valueAt(state, path);
   if (!isPlainObject(object)) return;

@@ -7,15 +7,15 @@ import type {
   TypedCommand,
 } from '@lolraft/raft-core';
 
-/** Commands, answers and queries can be anything that JSON can hold. The methods define their types. */
+/** Commands, queries and their results can be any JSON value. The methods define their types. */
 interface Behaviour {
   /**
-   * Changes the state and returns the answer. It must not be async, and may use only the state, the command and the
+   * Changes the state and returns the result. It must not be async, and may use only the state, the command and the
    * context: it runs on every node, and again after a restart. If it throws, the client that sent the command gets the
    * error as an `AppError`. Changes that were made before the throw stay.
    */
   apply(command: never, context: CommandContext): unknown;
-  /** Answers from the state without changing it. */
+  /** Reads the state without changing it. */
   query?(query: never): unknown;
   /** Throw here to refuse a command before it is written to the log. */
   validate?(command: never, terms: CommandTerms): void;
@@ -42,11 +42,11 @@ export type App = StateApp | SnapshotApp;
 
 /** The type of the commands of an app. */
 export type CommandOf<A extends App> = Parameters<A['apply']>[0];
-/** The type of the answers of `apply`. */
+/** The result type of `apply`. */
 export type AnswerOf<A extends App> = ReturnType<A['apply']>;
 /** The type of the argument of `query`; undefined if it has none, or if there is no `query`. */
 export type QueryOf<A extends App> = A extends { query(...query: infer Q): unknown } ? Q[0] : undefined;
-/** The type of the answers of `query`, or of the state if there is no `query`. */
+/** The result type of `query`, or the type of the state if there is no `query`. */
 export type ReadingOf<A extends App> = A extends { query(...query: never): infer R }
   ? Awaited<R>
   : A extends { readonly state: infer S }

@@ -37,7 +37,7 @@ export function pathText(root: string, path: Path): string {
   return root + path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key.slice(0, 64)}`)).join('');
 }
 
-/** Names a value that JSON does not bring back, such as `a Map`; undefined for all others. Its parts are not checked. */
+/** Names a value that JSON does not preserve, such as `a Map`; otherwise undefined. Nested values are not checked. */
 export function nonJsonKind(value: unknown, isInArray: boolean): string | undefined {
   switch (typeof value) {
     case 'string':
@@ -62,11 +62,11 @@ function className(value: object): string {
 export interface JsonChange {
   readonly path: Path;
   readonly kind: string;
-  /** Whether its content is gone or garbled, as that of a Map. Otherwise it has a JSON form, as a Date or NaN. */
+  /** True if its content is lost or garbled, like a Map's. False if it has a JSON form, like a Date or NaN. */
   readonly isLost: boolean;
 }
 
-/** A part that JSON changes: one whose content is lost, if there is any. */
+/** Finds a part that JSON changes, preferring one whose content is lost. */
 export function findJsonChange(value: unknown, isInArray = false, ancestors: unknown[] = []): JsonChange | undefined {
   const kind = nonJsonKind(value, isInArray);
   if (kind !== undefined) return { path: [], kind, isLost: isLostInJson(value) };

@@ -15,7 +15,7 @@ export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOp
 
 /** A running node of a declared app, and a client of its cluster. You can call any node. */
 export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> implements Background<A> {
-  /** The Raft node below, for its status, events and members. */
+  /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<Uint8Array, Uint8Array>;
   readonly handle: Background<A>['handle'];
   readonly cron: Background<A>['cron'];
@@ -43,7 +43,7 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
     return this.#node.httpUrl;
   }
 
-  /** What `/livez` and `/readyz` say now. */
+  /** The current results of `/livez` and `/readyz`. */
   health(): NodeHealth {
     return this.#node.health();
   }
@@ -77,7 +77,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   return new DeclaredNode(node, app, options);
 }
 
-/** Milliseconds between two looks at a node that loads its data. */
+/** Milliseconds between status polls while a node loads its data. */
 const LOAD_POLL_INTERVAL = 5;
 
 /**

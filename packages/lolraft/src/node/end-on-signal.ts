@@ -70,7 +70,7 @@ export async function abortOnSignal<T>(
   });
 }
 
-/** Notifies `target` of the first SIGINT or SIGTERM. Returns the function that ends this. */
+/** Notifies `target` of the first SIGINT or SIGTERM. Returns a function that unregisters it. */
 export function endOnSignal(target: SignalTarget): () => void {
   targets.add(target);
   listen(true);

@@ -13,7 +13,7 @@ import { askClusterName, askStatus, type PeerCluster } from '../cluster-check.js
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 
-/** Milliseconds that a peer has to say which cluster it is in. */
+/** How long a peer has to report its cluster. */
 const ASK_TIMEOUT = 1_000;
 
 /** The cluster that a node starts in. */
@@ -27,7 +27,7 @@ interface Peer extends PeerCluster {
   readonly hasBootstrapped: boolean;
 }
 
-/** Whether no leader has written to this storage. It may have the state of a backup, which binds no member to a store. */
+/** Whether no leader has written to this storage. It may hold a restored backup, which binds no member to a store. */
 function isEmpty({ groups }: StoredState): boolean {
   return groups.every(
     ({ lastIndex, snapshot }) =>
@@ -48,7 +48,7 @@ export class ClusterIdentity {
   readonly #options: NodeOptions;
   readonly #network: Network;
   readonly #storageName: string;
-  /** The id that the options give. */
+  /** The cluster id derived from the options. */
   readonly #ownId: string;
 
   constructor(options: NodeOptions, network: Network, storageName: string) {
@@ -163,7 +163,7 @@ export class ClusterIdentity {
     const others = peers.filter((peer) => peer.clusterId !== id);
     const [other] = others;
     if (other === undefined) return undefined;
-    // Only a backup gives a first member another id than its options do.
+    // An initial member's cluster id differs from the derived one only after a restore.
     if (id !== this.#ownId)
       return (
         `${other.address} runs another cluster, which did not begin with the backup of this node. This node does not ` +

@@ -4,7 +4,7 @@ import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import { errorMessage } from '../error-message.js';
 
-/** What `/livez` and `/readyz` say of a node. */
+/** The results of a node's `/livez` and `/readyz`. */
 export interface NodeHealth {
   /** False if a restart of the process would help. */
   readonly live: boolean;
@@ -14,7 +14,9 @@ export interface NodeHealth {
   readonly problems: readonly string[];
 }
 
-/** The query of the readiness check. It is no JSON, so no client sends it. An app should respond with anything. */
+/**
+ * The query of the readiness check. It is not valid JSON, so no client sends it. Any response from the app will do.
+ */
 export const PROBE_QUERY = Uint8Array.of(0xff);
 
 /** Errors that come from the app, so the read has reached it. */
@@ -82,7 +84,7 @@ export class Monitoring {
     return this.#metrics === undefined ? '' : [this.#metrics, ...this.#sources].map(prometheusText).join('');
   }
 
-  /** From now on the node is not ready. */
+  /** Marks the node as not ready. */
   drain(): void {
     this.#health.drain();
   }

@@ -14,10 +14,10 @@ export interface Network {
   readonly id: string;
   readonly address: string;
   readonly members: readonly MemberOption[];
-  /** Addresses of the first members other than this node. */
+  /** Addresses of the initial members other than this node. */
   readonly peers: readonly string[];
   readonly transport: Transport;
-  /** Makes the transport of the wait for `raftctl init`: a transport starts only once. */
+  /** Creates a separate transport for waiting for `raftctl init`, because a transport can start only once. */
   readonly newTransport: () => Transport;
   readonly clientTransport: ClientTransport;
 }
