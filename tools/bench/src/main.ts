@@ -17,7 +17,7 @@ import { state } from './modes/state.js';
 import { watchers } from './modes/watchers.js';
 import { parseOptions, USAGE, type BenchOptions, type TargetName } from './options.js';
 
-/** The targets that this machine has. @throws {UsageError} where it has none of them. */
+/** The requested targets that are installed. @throws {UsageError} if there are none. */
 function available(options: BenchOptions): TargetName[] {
   const hasEtcd = etcdVersion() !== undefined;
   if (!hasEtcd && options.targets.includes('etcd')) {

@@ -8,7 +8,7 @@ import type { Workload } from './load/workload.js';
 import type { TargetName } from './options.js';
 import type { Job, WorkerMessage } from './worker/job.js';
 
-/** What one process used within a window; undefined where the system does not tell. */
+/** One process's resource use in a window. A field is undefined if the system does not report it. */
 export interface Used {
   /** Seconds of CPU. */
   readonly cpu: number | undefined;
@@ -30,7 +30,7 @@ export interface Measurement {
   readonly leader: Used;
   readonly followers: readonly Used[];
   readonly client: Used;
-  /** CPUs that others on this machine kept busy meanwhile: what makes a result doubtful. */
+  /** CPUs that unrelated processes kept busy during the window. A high value makes the result unreliable. */
   readonly others: number | undefined;
 }
 
@@ -38,10 +38,15 @@ const WORKER = fileURLToPath(new URL('worker/main.js', import.meta.url));
 
 const WORKER_END_MS = 5_000;
 
-/** What suits each: kvs sends one frame a turn on a connection; etcd works on its connections in parallel. */
+/**
+ * Default connection counts. kvs sends one frame per event loop iteration and connection; etcd serves connections in
+ * parallel.
+ */
 const CONNECTIONS: Readonly<Record<TargetName, number>> = { kvs: 1, app: 1, 'kvs-api': 8, etcd: 8 };
 
-/** Puts the load on the leader, from a process of its own, which leaves a CPU profile as `profile` where that is given. */
+/**
+ * Puts load on the leader from a worker process. If `profile` is set, the worker writes a CPU profile to that file.
+ */
 export async function measure(
   cluster: Cluster,
   workload: Workload,
@@ -124,7 +129,7 @@ async function runWorker(
       worker.send(job);
     });
   } finally {
-    // It ends by itself once it has told its result.
+    // The worker normally exits after sending its result.
     const timer = setTimeout(() => worker.kill('SIGKILL'), WORKER_END_MS);
     await exited;
     clearTimeout(timer);

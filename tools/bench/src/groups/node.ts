@@ -1,4 +1,4 @@
-// One node of the cluster with many groups: a process of its own, which also writes to what it leads.
+// The process of one node in the cluster with many groups. It also generates the load on the groups that it leads.
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { RaftError, RaftHost, type RaftGroup } from '@lolraft/raft-core';
@@ -52,7 +52,7 @@ async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Wr
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         errors[error.code] = (errors[error.code] ?? 0) + 1;
-        // Somebody else leads it now.
+        // Another node leads the group now.
         if (error.code === 'NOT_LEADER') return;
       }
     }
@@ -79,7 +79,7 @@ async function answer(question: Question): Promise<Answer> {
   }
 }
 
-// Also if the one that asked has died.
+// Also fires if the parent process dies.
 process.once('disconnect', () => process.exit());
 process.on('message', (question: Question) => {
   void answer(question)

@@ -8,24 +8,24 @@ import type { KvsCluster } from '../kvs/kvs-cluster.js';
 
 export type Way = 'transfer' | 'SIGTERM';
 
-/** What one change of leader cost, in milliseconds since it was asked for. */
+/** The cost of one leadership transfer, in milliseconds since it was requested. */
 export interface HandOver {
   readonly way: Way;
   /** Until another node had acknowledged a write. */
   readonly served: number;
-  /** The longest time in which a client that tries again got no answer to its writes, one after the other. */
+  /** The longest gap between responses to a client that writes sequentially and retries. */
   readonly pause: number;
 }
 
 const KEY = new TextEncoder().encode('handover');
 const COMMAND = encodeCommand({ type: 'put', key: KEY, value: KEY, prevKv: false });
-/** Between two questions to a node that does not lead yet. */
+/** Delay between attempts on a node that is not yet the leader. */
 const ASK_MS = 1;
 /** Writes of the client before the change, and after it. */
 const AROUND = 50;
 const PATIENCE_MS = 30_000;
 
-/** When a node that does not lead has acknowledged a write: it is asked until then. */
+/** Retries a write on a follower until that node acknowledges it. Returns the time of the acknowledgement. */
 export async function servedBy(connection: ClientConnection, signal: AbortSignal): Promise<number> {
   const end = performance.now() + PATIENCE_MS;
   for (;;) {
@@ -46,7 +46,7 @@ export async function servedBy(connection: ClientConnection, signal: AbortSignal
   }
 }
 
-/** Writes one after the other, and knows the longest time between two answers. */
+/** Writes sequentially, and tracks the longest gap between two responses. */
 class Stream {
   readonly #client: RaftClient;
   #answers = 0;
@@ -86,7 +86,7 @@ class Stream {
   }
 }
 
-/** Has the leader go in one way, and waits until all is as before. */
+/** Makes the leader hand over, measures the gap, and restarts the node if it was stopped. */
 export async function handOver(cluster: KvsCluster, way: Way): Promise<HandOver> {
   const leader = await agreedLeader(cluster);
   const others = cluster.nodes.filter((node) => node !== leader);
@@ -97,7 +97,7 @@ export async function handOver(cluster: KvsCluster, way: Way): Promise<HandOver>
   const stream = new Stream(client);
   const found = new AbortController();
   try {
-    // Both are connected to the leader, and know it.
+    // Connect both clients to the leader before measuring.
     await administrator.write(COMMAND);
     await stream.more(AROUND);
     stream.forget();

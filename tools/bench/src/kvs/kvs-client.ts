@@ -3,14 +3,14 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import type { BenchClient } from '../load/client.js';
 import type { ReadLevel } from '../options.js';
 
-/** One or more clients of the key-value server, each with a connection of its own, in turn. */
+/** One or more kvs clients, each with its own connection, used round-robin. */
 export class KvsBenchClient implements BenchClient {
   readonly #clients: readonly KvsClient[];
   #next = 0;
 
   /**
-   * @param addresses of the nodes, the leader first: it is where calls go from the start.
-   * @param retry milliseconds between two tries, instead of pauses that grow.
+   * @param addresses The node addresses, leader first, so that the first calls go there.
+   * @param retry A fixed retry delay in milliseconds, instead of exponential backoff.
    */
   constructor(addresses: readonly string[], connections: number, retry?: number) {
     const backoff = retry === undefined ? {} : { min: retry, max: retry };

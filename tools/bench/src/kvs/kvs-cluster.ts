@@ -16,12 +16,12 @@ export const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolv
 const LONG_TURNS = new URL('../outage/long-turns.js', import.meta.url).href;
 
 export interface KvsClusterOptions {
-  /** Where the data goes; undefined: where temporary files do. */
+  /** The data folder. Undefined means a temporary folder. */
   readonly data: string | undefined;
-  /** Where each node leaves a CPU profile when it ends; undefined: nowhere. */
+  /** The folder in which each node writes a CPU profile on exit. Undefined disables profiling. */
   readonly profile: string | undefined;
   readonly storage: StorageName;
-  /** Each node blocks its event loop again and again, for up to so many milliseconds. */
+  /** Each node repeatedly blocks its event loop for up to this many milliseconds. */
   readonly longTurns?: number | undefined;
 }
 
@@ -34,12 +34,12 @@ export async function startKvs(options: KvsClusterOptions): Promise<KvsCluster> 
   return new KvsCluster(await startServers(options));
 }
 
-/** The same, asked over etcd's API. */
+/** Like `startKvs`, but clients use etcd's API. */
 export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdCluster> {
   return new EtcdCluster(await startServers(options, await freePorts(IDS.length)), 'kvs-api');
 }
 
-/** @param etcdPorts of each node; then clients are to use these. */
+/** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
   { data, profile, storage, longTurns }: KvsClusterOptions,
   etcdPorts?: readonly number[],

@@ -1,10 +1,10 @@
 import type { ReadLevel } from '../options.js';
 
-/** A key-value store as the load sees it. Calls may be outstanding in any number. */
+/** The key-value interface that the load generator uses. Allows any number of concurrent calls. */
 export interface BenchClient {
-  /** Resolves once the write is acknowledged as replicated and durable. May look at the bytes until then. */
+  /** Resolves once the write is acknowledged as replicated and durable. The bytes must not change until then. */
   put(key: Uint8Array, value: Uint8Array): Promise<void>;
-  /** Resolves with the bytes of the value, undefined where the key is not there. */
+  /** Resolves with the value, or undefined if the key does not exist. */
   get(key: Uint8Array, level: ReadLevel): Promise<Uint8Array | undefined>;
   close(): Promise<void>;
 }

@@ -5,7 +5,7 @@ import { Latencies, type LatencySummary } from './latencies.js';
 import { Operations, type Workload } from './workload.js';
 
 export interface LoadResult {
-  /** Milliseconds that were counted. */
+  /** Length of the measured window, in milliseconds. */
   readonly elapsed: number;
   readonly operations: number;
   readonly latency: LatencySummary;
@@ -13,7 +13,7 @@ export interface LoadResult {
   readonly errors: Readonly<Record<string, number>>;
 }
 
-/** Told when counting begins and ends: the moments at which the CPU of every process is looked at. */
+/** Notified at the start and end of the measured window, so that each process's CPU time can be sampled. */
 export interface WindowListener {
   onBegin(): void;
   onEnd(): void;
@@ -36,9 +36,9 @@ export async function preload(client: BenchClient, operations: Operations): Prom
 }
 
 /**
- * A closed loop: so many calls are always outstanding, and each answer brings the next call. First comes a warm-up at
- * `WARMUP_CONCURRENCY` or more, so that what is measured is a server that has been at work for a while, compiled and
- * connected; then a moment at the asked concurrency; then the window that counts.
+ * Runs a closed loop: a fixed number of calls is outstanding, and each response triggers the next call. Warms up at
+ * `WARMUP_CONCURRENCY` or more, so that the server is JIT-compiled and connected. Then runs briefly at the requested
+ * concurrency, and then measures.
  */
 export async function closedLoop(client: BenchClient, workload: Workload, window: WindowListener): Promise<LoadResult> {
   const operations = new Operations(workload);
@@ -62,10 +62,10 @@ export async function closedLoop(client: BenchClient, workload: Workload, window
   return { elapsed, operations: latencies.count, latency: latencies.summary(), errors };
 }
 
-/** Calls that follow each other, `count` of them at any time, until `end`. */
+/** Runs `count` concurrent loops of sequential calls, until `end`. */
 export class Lanes {
   readonly errors: Record<string, number> = {};
-  /** Where latencies go; undefined while nothing counts. */
+  /** Receives the latencies. Undefined outside the measured window. */
   latencies: Latencies | undefined;
   readonly #client: BenchClient;
   readonly #operations: Operations;

@@ -7,14 +7,14 @@ export interface LatencySummary {
   readonly max: number;
 }
 
-/** Longer ones count as this long: no call of a benchmark waits ten minutes. */
+/** Longer latencies are clamped to this. No benchmark call takes ten minutes. */
 const LONGEST_MS = 600_000;
-/** Of the 23 bits of a float's fraction, those that are left out: ten remain, which are three digits. */
+/** Bits dropped from a float's 23-bit fraction. The remaining ten give three decimal digits. */
 const DROPPED_BITS = 13;
 
 /**
- * A histogram with three significant digits, whatever the range: its memory does not grow with what is recorded. The bucket of a latency is
- * the number that the first bits of its float make.
+ * A fixed-size histogram with three significant digits at any magnitude. A latency's bucket number is the leading bits
+ * of its float representation.
  */
 export class Latencies {
   readonly #float = new Float32Array(1);
@@ -42,7 +42,7 @@ export class Latencies {
     return this.#count;
   }
 
-  /** The latency that so much of all are not above, from 0 to 1. */
+  /** The latency at a quantile from 0 to 1. */
   #quantile(part: number): number {
     let left = Math.ceil(part * this.#count);
     const bucket = this.#buckets.findIndex((count) => (left -= count) <= 0);
@@ -50,7 +50,7 @@ export class Latencies {
     return this.#float[0] as number;
   }
 
-  /** Zeros where nothing was recorded. */
+  /** All zeros if nothing was recorded. */
   summary(): LatencySummary {
     if (this.#count === 0) return { mean: 0, p50: 0, p99: 0, p999: 0, max: 0 };
     const [p50, p99, p999] = [this.#quantile(0.5), this.#quantile(0.99), this.#quantile(0.999)];

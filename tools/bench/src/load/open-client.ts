@@ -5,8 +5,8 @@ import type { TargetName } from '../options.js';
 import type { BenchClient } from './client.js';
 
 /**
- * @param addresses Of the nodes, the leader first: a client of etcd knows that one only.
- * @param retry Milliseconds between two tries of a client of kvs. That of etcd leaves them to its caller.
+ * @param addresses The node addresses, leader first. The etcd client uses only the first.
+ * @param retry The kvs client's retry delay in milliseconds. The etcd client does not retry.
  */
 export async function openClient(
   target: TargetName,

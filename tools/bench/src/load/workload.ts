@@ -1,6 +1,6 @@
 import type { ReadLevel } from '../options.js';
 
-/** What is asked of a cluster. Plain data: it travels to the process that makes the load. */
+/** The load to put on a cluster. Plain data, because it is sent to the load generator's process. */
 export interface Workload {
   readonly concurrency: number;
   readonly valueBytes: number;
@@ -19,7 +19,9 @@ const KEY_BYTES = keyName(0).length;
 
 /** The same keys, in the same order, in every run; values are random bytes, so that nothing can compress them. */
 export class Operations {
-  /** One behind the other: an array for each would cost the client more time for memory than some servers take. */
+  /**
+   * All keys in one array. With an array per key, the client's memory management would cost more than some servers do.
+   */
   readonly #keys: Uint8Array;
   readonly #values: Uint8Array;
   readonly #workload: Workload;

@@ -67,8 +67,8 @@ export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows
 }
 
 /**
- * The milliseconds of CPU between two turns of the event loop, at most. Other threads collect garbage meanwhile, so a
- * turn counts for no more than its wall time.
+ * The CPU milliseconds of the longest event loop iteration. Capped at wall time, because other threads collect garbage
+ * concurrently.
  */
 async function longestTurnDuring(work: () => Promise<unknown>): Promise<number> {
   let last = { cpu: cpuTime(), wall: performance.now() };

@@ -14,7 +14,7 @@ interface CoreResult extends LoadResult {
   readonly throughput: number;
   /** Microseconds of CPU of this process for one operation: three nodes, a network that copies, and the load. */
   readonly cpuPerOperation: number;
-  /** Where the CPU profile of the window lies. */
+  /** Path of the window's CPU profile. */
   readonly profile: string | undefined;
 }
 
@@ -59,7 +59,7 @@ async function writeProfile(session: Session, folder: string, name: string): Pro
   return file;
 }
 
-/** raft-core alone, within this process; with its profiles where they are asked for. */
+/** Benchmarks raft-core alone, in this process, and profiles it if requested. */
 export async function core(options: BenchOptions): Promise<void> {
   const results: CoreResult[] = [];
   for (const concurrency of options.concurrency) {

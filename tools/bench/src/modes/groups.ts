@@ -6,7 +6,7 @@ import { print, say } from './say.js';
 
 /** Groups that are busy at once, at most. */
 const BUSY = 1_000;
-/** Open calls: of all together, and then for each group. */
+/** Concurrent calls: in total for the first load, and per group for the second. */
 const OPEN = 1_000;
 const OPEN_EACH = 32;
 const SETTLE_MS = 5_000;
@@ -21,21 +21,21 @@ interface Figures {
   readonly leaders: readonly number[];
   /** Bytes of memory of each node, without garbage. */
   readonly rss: readonly number[];
-  /** Bytes of that which hold data. */
+  /** Bytes of live data on each node. */
   readonly live: readonly number[];
-  /** Share of a core that each node takes while nobody asks anything. */
+  /** Share of a core that each node uses while idle. */
   readonly idle: readonly number[];
-  /** With as many open calls as one group gets, and with many for each group. */
+  /** Throughput with `OPEN` calls in total, and with `OPEN_EACH` calls per group. */
   readonly writes: Writes;
   readonly manyWrites: Writes;
-  /** Of the node that led most, killed: the groups that it led, and the seconds until the last of them takes writes. */
+  /** After killing the node that led the most groups: their number, and the seconds until all accept writes again. */
   readonly death: { readonly led: number; readonly seconds: number; readonly cpu: readonly number[] } | undefined;
 }
 
 interface Writes {
   readonly groups: number;
   readonly perSecond: number;
-  /** Microseconds of all nodes for each write. */
+  /** CPU microseconds per write, summed over all nodes. */
   readonly cpu: number;
   readonly errors: Readonly<Record<string, number>>;
 }
@@ -82,7 +82,7 @@ async function measure(groups: number, options: BenchOptions): Promise<Figures> 
   }
 }
 
-/** @param open calls for each group. */
+/** @param open Concurrent calls per group. */
 async function write(cluster: GroupsCluster, options: BenchOptions, groups: number, open: number): Promise<Writes> {
   const duration = options.duration * 1000;
   const load = { groups, open, valueBytes: options.valueBytes };
@@ -114,7 +114,7 @@ function writeRows(what: string, one: Writes, many: Writes): string[][] {
   ];
 }
 
-/** Many groups on three nodes, beside a single one: what they cost at rest, what they write, and how soon others take over. */
+/** Compares many groups on three nodes with a single group: idle cost, write throughput and failover time. */
 export async function groups(options: BenchOptions, count: number): Promise<void> {
   const one = await measure(1, options);
   const many = await measure(count, options);

@@ -19,7 +19,7 @@ function row(way: Way, results: readonly HandOver[]): string[] {
   return [way, ...[served.p50, served.max, pause.p50, pause.max].map(significant)];
 }
 
-/** How long no write is taken when leadership is handed over, so many times in each way. */
+/** Measures how long a leadership transfer blocks writes, `times` times for each method. */
 export async function handover(options: BenchOptions, times: number): Promise<void> {
   const cluster = await startKvs({ ...options, profile: undefined });
   const results: HandOver[] = [];

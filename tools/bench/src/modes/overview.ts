@@ -12,11 +12,11 @@ import { measureCore } from './core.js';
 import { print, say } from './say.js';
 import { startTimes } from './start.js';
 
-/** One line of the table. What is missing was not measured. */
+/** One row of the table. Undefined means not measured. */
 interface Row {
   readonly what: string;
   readonly kvs: number | undefined;
-  /** Of etcd, or of what the line names. */
+  /** The value for etcd, or for the baseline that the row names. */
   readonly peer: number | undefined;
 }
 
@@ -28,11 +28,11 @@ const LOADS = [
   { name: 'linearizable reads/s', reads: 1, readLevel: 'linearizable', concurrency: [1, 64, 256] },
   { name: 'local reads/s', reads: 1, readLevel: 'local', concurrency: [64, 256] },
 ] as const;
-/** Whose cost of the processor is shown, too. */
+/** The concurrency at which CPU cost is also reported. */
 const FULL = 256;
 const FEW_KEYS = 20_000;
 const MANY_KEYS = 1_000_000;
-/** Of the many: so that it is the keys that cost. */
+/** Value size for `MANY_KEYS`. Small, so that the keys dominate the cost. */
 const SMALL_VALUE = 20;
 const KILLS = 5;
 const STARTS = 10;
@@ -65,7 +65,7 @@ async function loads(targets: readonly TargetName[], options: BenchOptions): Pro
   return rows;
 }
 
-/** Puts so many keys, and looks at the leader's memory. */
+/** Puts `keys` keys, and measures the leader's memory. */
 function fill(cluster: Cluster, options: BenchOptions, keys: number, valueBytes: number): Promise<Measurement> {
   const workload = {
     concurrency: 64,
@@ -79,7 +79,7 @@ function fill(cluster: Cluster, options: BenchOptions, keys: number, valueBytes:
   return measure(cluster, workload, options.clients);
 }
 
-/** Looks at a cluster of each target, in turn. */
+/** Runs a measurement on a fresh cluster of each target, one after another. */
 async function onEach<T>(
   targets: readonly TargetName[],
   options: BenchOptions,
@@ -131,7 +131,7 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
   ];
 }
 
-/** Beside a Node that does nothing. */
+/** Compares the time of a CLI command with that of an empty Node process. */
 async function commands(options: BenchOptions): Promise<Row[]> {
   const cluster = await startKvs({ ...options, profile: undefined });
   try {

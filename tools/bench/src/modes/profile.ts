@@ -19,7 +19,7 @@ export async function profile(folder: string, options: BenchOptions): Promise<vo
   }
 }
 
-/** Resolves with the leader's profile; those of the followers and of the client lie beside it. */
+/** Resolves with the path of the leader's profile. The followers' and the client's are in the same folder. */
 async function profileOne(folder: string, options: BenchOptions, concurrency: number): Promise<string> {
   const cluster = await (options.targets.includes('app') ? startApp : startKvs)({ ...options, profile: folder });
   let leader: string;

@@ -1,4 +1,4 @@
-/** Progress and remarks: the result alone goes to standard output. */
+/** Writes progress to standard error. Only results go to standard output. */
 export function say(line: string): void {
   process.stderr.write(`${line}\n`);
 }

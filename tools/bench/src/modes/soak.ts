@@ -36,7 +36,7 @@ async function soakOne(target: TargetName, options: BenchOptions, minutes: numbe
   }
 }
 
-/** Full load for `minutes`: nobody is harmed, so nobody may call an election. Fails where somebody did. */
+/** Runs full load for `minutes` without faults, and fails if an election happens. */
 export async function soak(targets: readonly TargetName[], options: BenchOptions, minutes: number): Promise<void> {
   const results: SoakResult[] = [];
   for (const target of targets) {
@@ -46,10 +46,10 @@ export async function soak(targets: readonly TargetName[], options: BenchOptions
     say(windowLine(result.measurement));
     say(
       `${target}, ${minutes} min: ${terms} new terms, ${leaderChanges} changes of leader; ` +
-        `${silent} times a node did not answer, in ${looks} looks`,
+        `${silent} times a node did not respond, in ${looks} polls`,
     );
   }
   if (options.json) print(JSON.stringify(results, undefined, 2));
   const harmed = results.filter(({ elections }) => elections.terms > 0 || elections.leaderChanges > 0);
-  if (harmed.length > 0) throw new Error(`elections that nobody needed: ${harmed.map((r) => r.target).join(', ')}`);
+  if (harmed.length > 0) throw new Error(`spurious elections: ${harmed.map((r) => r.target).join(', ')}`);
 }

@@ -11,7 +11,7 @@ import { print, say } from './say.js';
 
 const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 
-/** Seconds of CPU of all processes that this one has started and that have ended; undefined where the system has no /proc. */
+/** CPU seconds of all exited child processes. Undefined if the system has no /proc. */
 function cpuOfEnded(): number | undefined {
   try {
     const text = readFileSync('/proc/self/stat', 'utf8');
@@ -30,14 +30,14 @@ interface Program {
   cpu: number;
 }
 
-/** @throws where the program fails. */
+/** @throws if the program fails. */
 function runOnce({ name, args }: Program): void {
   const { status, stderr, error } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   if (error !== undefined) throw error;
   if (status !== 0) throw new Error(`${name} ended with code ${String(status)}: ${stderr}`);
 }
 
-/** The least that a client of WebSockets has Node do: a random key, and one request. */
+/** The minimum work of a WebSocket client: a random key and one request. */
 const ONE_REQUEST = `const key = require('node:crypto').randomBytes(16).toString('base64');
 require('node:http').get(process.argv[1].replace('ws', 'http'), { headers: { key }, agent: false }, (answer) => answer.resume());`;
 
@@ -59,20 +59,20 @@ function programs({ nodes }: Cluster): Program[] {
   ];
 }
 
-/** What a program took from start to end, in milliseconds. */
+/** A program's time from start to exit, in milliseconds. */
 export interface StartTime {
   readonly name: string;
-  /** Of the processor, on average. */
+  /** Mean CPU time. */
   readonly cpu: number;
-  /** The median. */
+  /** Median wall time. */
   readonly wall: number;
 }
 
-/** Starts each command so many times, in turn with a Node that does nothing, which is the first of the results. */
+/** Runs each command `times` times, interleaved with an empty Node process, which is the first result. */
 export async function startTimes(cluster: Cluster, times: number): Promise<StartTime[]> {
   await agreedLeader(cluster);
   const all = programs(cluster);
-  // The first time, Node keeps what it has compiled.
+  // The first run fills Node's compile cache.
   for (const program of all) runOnce(program);
   for (let n = 1; n <= times; n++) {
     for (const program of all) {
@@ -86,7 +86,7 @@ export async function startTimes(cluster: Cluster, times: number): Promise<Start
   return all.map(({ name, cpu, wall }) => ({ name, cpu: (1_000 * cpu) / times, wall: wall.summary().p50 }));
 }
 
-/** What short commands take from start to end, in turn with a Node that does nothing. */
+/** Measures short commands from start to exit, compared with an empty Node process. */
 export async function start(options: BenchOptions, times: number): Promise<void> {
   const cluster = await startKvs({ ...options, profile: undefined });
   try {

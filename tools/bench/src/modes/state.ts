@@ -17,9 +17,9 @@ const collect = runInNewContext('gc') as () => void;
 
 interface Phase {
   readonly name: string;
-  /** Microseconds of CPU for each, without what it takes to make the command. */
+  /** CPU microseconds per operation, excluding the encoding of the command. */
   readonly cpu: number;
-  /** Milliseconds of CPU of the longest step: between two, a server does other work. */
+  /** CPU milliseconds of the longest step. A server can do other work only between steps. */
   readonly longest: number;
   /** In megabytes, when all garbage is collected. */
   readonly heap: number;
@@ -27,13 +27,13 @@ interface Phase {
   readonly rss: number;
 }
 
-/** The state of kvs alone, in this process: what so many keys take of memory and processor time. */
+/** Measures the memory and CPU time of the kvs state machine alone, in this process. */
 export function state({ json }: BenchOptions, keys: number): void {
   // Its only warning would be that no heap is as large as this quota.
   const app = new KvsApp({ quotaBytes: Number.MAX_SAFE_INTEGER, onWarning: () => undefined });
   let index = 0;
   const key = (i: number): Buffer => Buffer.from(`key/${String(i % keys).padStart(9, '0')}`);
-  // A step that has no factor in common with the number of keys comes to each of them once.
+  // A step that is coprime with the number of keys visits each key once.
   const step = coprimeNear(keys * 0.618, keys);
   const scattered = (i: number): Buffer => key((i % keys) * step);
   const put = (name: Buffer, value: Uint8Array): Command => ({ type: 'put', key: name, value, prevKv: false });

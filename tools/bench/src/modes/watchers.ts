@@ -9,7 +9,7 @@ import { print, say } from './say.js';
 const CLIENTS = 100;
 const MIB = 1024 * 1024;
 
-/** What so many watchers cost, beside none. */
+/** Measures the cost of `count` watchers, compared with none. */
 export async function watchers(options: BenchOptions, count: number): Promise<void> {
   const results: WatchMeasurement[] = [];
   for (const scene of watchScenes(count)) {
