@@ -42,15 +42,15 @@ export interface NodeSettings {
   readonly limits: HostLimits;
   readonly process: ProcessSettings;
   readonly clock: ClockSettings;
-  /** Milliseconds that the app takes for a batch; 0: it answers at once. */
+  /** The maximum milliseconds that the app takes to apply a batch. 0: synchronous. */
   readonly applyMax: number;
   /** Undefined: no group takes snapshots. */
   readonly compaction: Partial<CompactionOptions> | undefined;
-  /** Bytes that each snapshot is larger than its state. */
+  /** Extra bytes in each snapshot. */
   readonly snapshotPadding: number;
-  /** Where given, makes the app of each life of a node, in place of the registers. */
+  /** If set, creates the app for each incarnation of a node, instead of the registers. */
   readonly app: ((node: SimNode, group: number) => RaftApp) | undefined;
-  /** Where given, the services that each life of a node offers its clients. */
+  /** If set, creates the services that each incarnation of a node offers to clients. */
   readonly services: ((node: SimNode, host: RaftHost) => readonly MountedService[]) | undefined;
 }
 
@@ -60,7 +60,7 @@ export interface NodeSurroundings {
   readonly network: SimNetwork;
   readonly calls: SimCalls;
   readonly ledgers: readonly Ledger[];
-  /** Those that found the cluster. */
+  /** The initial members. */
   readonly members: readonly MemberOption[];
   /** The number of groups that hosts start with. Later ones are created at run time. */
   readonly initialGroups?: number;
@@ -69,7 +69,7 @@ export interface NodeSurroundings {
   readonly onConfiguration: (node: SimNode) => void;
 }
 
-/** One life of a node: from the start of its process to its end. */
+/** One incarnation of a node, from the start of its process to its end. */
 interface Life {
   readonly process: SimProcess;
   readonly clock: SimClock;
@@ -84,32 +84,32 @@ interface Life {
   excused: boolean;
 }
 
-/** A build that does not know the version of the cluster takes no part in it, and nothing else is wrong with it (rule 20). */
+/** Whether the error is the expected stop of a build that does not support the cluster version (rule 20). */
 function isTooOld(error: unknown, { max }: VersionRange): boolean {
   return max === BUILD_VERSIONS.max && error instanceof RaftError && error.code === 'UNKNOWN_ENTRY';
 }
 
-/** A node of the simulated cluster: a disk that lasts, and processes that come and go. */
+/** A node of the simulated cluster: a persistent disk and a sequence of processes. */
 export class SimNode {
   readonly index: number;
   readonly id: NodeId;
   begins: 'founds' | 'joins';
-  /** Its disk was lost, and the cluster has not taken the new one yet: it is right that its groups stop. */
+  /** The disk was lost and the cluster has not accepted the new one yet, so the node's groups may stop. */
   lost = false;
-  /** Its disk was put back from a copy. */
+  /** The disk was restored from an old copy. */
   hasOldCopy = false;
   /** @internal Whether it was the only voter of a group at its last start. */
   hasStartedAlone = false;
   readonly disk: SimDisk;
   readonly snapshots: SimSnapshotPlace;
   settings: NodeSettings;
-  /** The cluster versions that its build knows, from its next start on. */
+  /** The cluster versions that the node's build supports, from the next start on. */
   build: VersionRange = BUILD_VERSIONS;
-  /** Whether that build knows groups at rest. */
+  /** Whether that build supports rest. */
   knowsRest = true;
-  /** @internal So many of its next starts fail before it listens. Each is followed by another start. */
+  /** @internal The number of coming starts that fail before the node listens. Each is retried. */
   failingStarts = 0;
-  /** @internal While true, an `OutsideHost` runs in its place, and it does not start. */
+  /** @internal While true, an `OutsideHost` has the node's address, and the node does not start. */
   isAddressTaken = false;
   /** @internal If defined, it starts with this bootstrap record in place of the plain list of members. */
   bootstrapRecord: readonly MemberOption[] | undefined;
@@ -135,7 +135,7 @@ export class SimNode {
     this.#around = around;
   }
 
-  /** Whether it takes part, and none of its groups has stopped but for those that it was removed from. */
+  /** Whether the host has started and none of its groups has stopped, except by removal. */
   get healthy(): boolean {
     return (
       this.#life?.host !== undefined &&
@@ -154,7 +154,7 @@ export class SimNode {
     return state !== undefined && numberOfReplica(state.identity.node) === replica ? state : undefined;
   }
 
-  /** Undefined where the app is one of the caller's. */
+  /** Undefined if the node is down or runs a custom app. */
   app(index: number): SimApp | undefined {
     const app = this.#life?.apps[index];
     return app instanceof SimApp ? app : undefined;
@@ -168,7 +168,7 @@ export class SimNode {
     return this.#life?.clock;
   }
 
-  /** What clients reach it by. */
+  /** The transport that clients connect to. */
   get serving(): ServingTransport | undefined {
     return this.#life?.transport;
   }
@@ -177,7 +177,7 @@ export class SimNode {
     return this.#life?.host;
   }
 
-  // ---- life and death ----
+  // ---- lifecycle ----
 
   /** Starts a process on the disk. */
   start(): void {
@@ -226,14 +226,14 @@ export class SimNode {
       },
       (error: unknown) => {
         if (!process.alive) return;
-        // The process exits with the error. That its disk was full may be told when there is room again.
+        // The process exits with the error. A full disk may be reported only after space has been freed.
         const excused = isTooOld(error, build) || error instanceof StorageFullError || transport.isAddressInUse;
         if (!excused) this.#ended(life, `does not start: ${String(error)}`);
         life.process.kill();
         this.disk.powerLoss();
         this.snapshots.powerLoss();
         this.#life = undefined;
-        // The faults may have ended while the process was paused, and nobody else would start it then.
+        // The faults may have ended while the process was paused. Nothing else would restart it then.
         if (error instanceof StorageFullError && !this.disk.full) this.start();
         else if (transport.isAddressInUse) {
           this.failingStarts = Math.max(0, this.failingStarts - 1);
@@ -330,7 +330,7 @@ export class SimNode {
       if (repairing && state !== undefined) this.#outvoted.outvoted(ledger, state);
     });
     host.events.on('stopped', ({ group, error }) => {
-      // Whether it was removed indeed is for the watch to say, once it has seen this step.
+      // The group's checker verifies the removal after this step.
       if (error.code === 'REMOVED') this.#note(Happening.Stopped, `was removed from ${group}`);
       else if (isTooOld(error, build)) this.#note(Happening.Stopped, `is too old for ${group}`);
       else this.#ended(life, `stops ${group}: ${error.message}`);
@@ -375,14 +375,14 @@ export class SimNode {
           this.#note(Happening.Start, `runs ${group} again`);
         },
         (error: unknown) => {
-          // It was asked twice at a time, or its disk has failed: then somebody restarts the process.
+          // Expected if two restarts overlap, or if the disk has failed, in which case the process is restarted later.
           if (!(error instanceof RaftError) || !['GROUP_EXISTS', 'CLOSED', 'STORAGE_FAILED'].includes(error.code))
             this.#around.kernel.violate('group stopped', `${this.id} does not start ${group} again: ${String(error)}`);
         },
       );
   }
 
-  /** The story of snapshots; what fails here, fails by an injected fault, and is tried again. */
+  /** Traces snapshot events. Failures come from injected faults, and the host retries. */
   #tellSnapshots({ events }: RaftHost): void {
     const { kernel } = this.#around;
     const note = (index: number, line: string): void => {
@@ -400,14 +400,14 @@ export class SimNode {
     });
   }
 
-  /** Something that may only happen where a fault was injected. */
+  /** Records a failure, which is a violation unless an injected fault explains it. */
   #ended(life: Life, what: string): void {
     this.#note(Happening.Stopped, what);
     if (!life.excused && !this.lost && !this.disk.poisoned && !this.disk.full)
       this.#around.kernel.violate('group stopped', `${this.id} ${what}`);
   }
 
-  /** Before anything is judged that follows from what one of its groups has committed in the same step. */
+  /** Records the group's new commits. Call before any check that depends on a commit of the same step. */
   lookAtCommit(group: number): void {
     this.#life?.watches[group]?.lookAtCommit();
   }
@@ -457,7 +457,7 @@ export class SimNode {
     return app;
   }
 
-  /** The process ends between two events, without a word: its disk keeps what is synced. */
+  /** Kills the process between two events. The disk keeps its synced state. */
   crash(): void {
     const life = this.#life;
     if (life === undefined) return;
@@ -472,7 +472,7 @@ export class SimNode {
     this.#around.calls.abandon(life.process);
   }
 
-  /** The process ends, and its disk is another one, which is empty. */
+  /** Kills the process and replaces its disk with an empty one. */
   loseDisk(): void {
     this.crash();
     this.disk.replace();
@@ -483,7 +483,7 @@ export class SimNode {
     this.#note(Happening.Fault, 'has lost its disk');
   }
 
-  /** The process ends, and its disk is put back as it was before the process had started. */
+  /** Kills the process and restores the disk to its state before the process started. */
   putBackDisk(): void {
     this.crash();
     this.disk.putBack();
@@ -512,7 +512,7 @@ export class SimNode {
     return index > (this.group(group)?.consensusState.divergence?.mark ?? Infinity);
   }
 
-  /** Faults were injected that may stop groups of this life. */
+  /** Declares that injected faults may stop groups of this incarnation. */
   excuse(): void {
     if (this.#life !== undefined) this.#life.excused = true;
   }

@@ -4,18 +4,18 @@ import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
 
-/** How a place of snapshots behaves. Times are simulated milliseconds. */
+/** How a simulated snapshot store behaves. Times are simulated milliseconds. */
 export interface SnapshotSettings {
-  /** All nodes use one place and read each other's tags; otherwise each has its own. */
+  /** If true, all nodes share one store and can read each other's snapshots. Otherwise each has its own. */
   readonly shared: boolean;
   readonly stepMax: number;
-  /** How often a step fails, having taken effect or not. */
+  /** The probability that a step fails, before or after taking effect. */
   readonly failures: number;
 }
 
 export const QUICK_SNAPSHOTS: SnapshotSettings = { shared: false, stepMax: 1, failures: 0 };
 
-/** Where one node's snapshots are. It outlives the processes that use it. */
+/** The storage behind one node's snapshot store. It outlives the processes that use it. */
 export class SimSnapshotPlace {
   settings: SnapshotSettings;
   readonly #kernel: Kernel;
@@ -31,12 +31,12 @@ export class SimSnapshotPlace {
     this.settings = settings;
   }
 
-  /** Drawn when it is first used, so that clusters without snapshots are what they were. */
+  /** Forked on first use, so that runs without snapshots draw the same numbers. */
   get #random(): SimRandom {
     return (this.#forked ??= this.#kernel.random.fork());
   }
 
-  /** Opens it for a process. */
+  /** Opens a store for a process. */
   open(process: SimProcess): MemorySnapshots {
     this.#store = new MemorySnapshots({
       place: this.#place,
@@ -63,7 +63,7 @@ export class SimSnapshotPlace {
     });
   }
 
-  /** The process is gone: what it was writing is there in part. */
+  /** The process has died. Only a part of its unfinished writes survives. */
   powerLoss(): void {
     this.#store?.crash((_path, written) => this.#random.int(written + 1));
     this.#store = undefined;
@@ -74,7 +74,7 @@ export class SimSnapshotPlace {
     this.settings = { ...this.settings, failures: 0 };
   }
 
-  /** Loses a resource, as an operator's mistake would. */
+  /** Deletes a snapshot, as an operator might by mistake. */
   lose(tag: SnapshotTag): void {
     this.#place.lose(tag);
   }

@@ -7,7 +7,7 @@ const PIECE_BYTES = 50_000;
 /** A register that no client uses. Only the comparison of replicas can notice what it holds. */
 const DAMAGE_KEY = SIM_KEYS - 1;
 
-/** What the simulated app knows: registers, the last command that took effect, and a digest of all of them. */
+/** The state of the simulated app: registers, the last applied index, and a digest of all applied commands. */
 export class SimState {
   readonly #values: Uint32Array;
   #applied: number;
@@ -55,7 +55,7 @@ export class SimState {
     return new SimState(this.#values.slice(), this.#applied, this.#digest);
   }
 
-  /** With `padding` bytes behind it, so that it takes more than one message. */
+  /** Serializes the state, followed by `padding` bytes so that a transfer can take several messages. */
   source(padding: number): SnapshotSource {
     const bytes = new Uint8Array(STATE_BYTES + padding);
     const view = new DataView(bytes.buffer);

@@ -17,7 +17,7 @@ import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import type { SimDisk } from './sim-disk.js';
 
-/** A simulated disk as one process has it open. Once the process is gone, no call settles any more. */
+/** One process's handle on a simulated disk. No call settles after the process has died. */
 export class SimStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };
   readonly #kernel: Kernel;
@@ -84,7 +84,7 @@ export class SimStorage implements RaftStorage {
     if (this.#process.alive && !this.#closed) this.#disk.noteCommit(group, index);
   }
 
-  /** Looks when the disk gets to it, not when it is asked: what a write removes meanwhile is gone. */
+  /** Reads after the disk's latency, not at the call, so it misses entries that a write removes meanwhile. */
   read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
     const image = this.#disk.group(group);
     if (image === undefined || from > to || image.termAt(from) === undefined || image.termAt(to) === undefined) {

@@ -29,7 +29,7 @@ function hearingNoRest(handlers: TransportHandlers): TransportHandlers {
   };
 }
 
-/** A host's transport on the simulated network, for one life of its process. Clients call the simulated host directly. */
+/** A host's transport on the simulated network, for one incarnation. Clients call the simulated host directly. */
 export class SimTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly address: string;
@@ -40,7 +40,7 @@ export class SimTransport implements Transport {
   readonly #network: SimNetwork;
   readonly #process: SimProcess;
   readonly #index: number;
-  /** False for a build that is older than groups at rest: neither does it say that it knows them, nor does it hear so of others. */
+  /** False for a build without rest, which neither announces support nor sees that of its peers. */
   readonly #knowsRest: boolean;
   #station: Station | undefined;
   #closed = false;
@@ -79,7 +79,7 @@ export class SimTransport implements Transport {
     return station !== undefined && this.#process.alive && this.#network.send(station, to, envelopes);
   }
 
-  /** Also what a crash does: nothing leaves and nothing arrives any more. */
+  /** Stops sending and receiving. Also called on a crash. */
   detach(): void {
     this.#closed = true;
     if (this.#station !== undefined) this.#network.detach(this.#station);

@@ -5,8 +5,8 @@ import { QUICK_DISK } from './sim-disk.js';
 import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
 
 /**
- * What a cluster does on a good day, and nothing drawn: the default options, eight clients that write, compare-and-set and read,
- * and no fault. To measure how fast the simulator is, and the code in it.
+ * A fixed scenario with default options, no faults, and eight clients that write, compare-and-set and read. It
+ * measures the speed of the simulator and the code under test.
  */
 export function steadyScenario(nodes: number): Scenario {
   return {

@@ -1,4 +1,4 @@
-/** What happened, as numbers in the hash and as words in the story. */
+/** The kinds of events. Their numbers go into the trace hash. */
 export const Happening = {
   Send: 1,
   Deliver: 2,
@@ -24,8 +24,8 @@ export const Happening = {
 export type Happening = (typeof Happening)[keyof typeof Happening];
 
 /**
- * The run as a hash over everything that happened, always; and as one readable line per event, where somebody listens. Two
- * runs with the same hash went the same way.
+ * Records a run as a hash of all events and, if there is a listener, as one readable line per event. Runs with the
+ * same hash are identical.
  */
 export class Trace {
   readonly #listener: ((line: string) => void) | undefined;
@@ -39,7 +39,7 @@ export class Trace {
     this.#listener = listener;
   }
 
-  /** Whether lines are wanted; making one costs more than the event that it tells of. */
+  /** Whether there is a listener. Check it first: formatting a line costs more than the event itself. */
   get told(): boolean {
     return this.#listener !== undefined;
   }

@@ -5,10 +5,12 @@ import type { Scenario, UpgradeSettings } from './scenario.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
-/** A build that knows one version more than this one. */
+/** A build that supports one more cluster version than this one. */
 const NEXT: VersionRange = { min: BUILD_VERSIONS.min, max: BUILD_VERSIONS.max + 1 };
 
-/** Smaller and larger ones, while clients are busy: whatever was applied stays applied once, and nobody waits for ever. */
+/**
+ * Draws a session limit to set under load. Commands must still be applied exactly once, and calls must still settle.
+ */
 function sessionLimits(random: SimRandom): Partial<GroupSettings> {
   return random.pick<Partial<GroupSettings>>([
     { sessionWindow: random.pick([1, 2, 5, 4_096]) },
@@ -21,15 +23,15 @@ function sessionLimits(random: SimRandom): Partial<GroupSettings> {
 }
 
 /**
- * Operators who run nodes as other builds, this one and the next, one at a time; who raise the cluster version whether or not every
- * member supports it, and change settings of the group. They do not go back to an older build once a raise may have been made; where a
- * group was raised under one that runs the older build all the same, it stops by itself, and is upgraded.
+ * Switches nodes between this build and the next, one at a time, raises the cluster version whether or not all members
+ * support it, and changes group settings. It never downgrades once a raise may have taken effect. A node that still
+ * runs the older build after a raise stops by itself, and is upgraded.
  */
 export class Upgrader {
   readonly #cluster: SimCluster;
   readonly #settings: UpgradeSettings;
   readonly #random: SimRandom;
-  /** Raises that may have been made, or may be yet. */
+  /** Raises in flight. */
   #raising = 0;
   #raised = false;
   #stopped = false;
@@ -46,7 +48,10 @@ export class Upgrader {
     return upgrades === undefined ? undefined : new Upgrader(cluster, upgrades);
   }
 
-  /** Everybody runs the next build, where that may be needed. Before the faults end, which start who is down. */
+  /**
+   * Upgrades all nodes if a raise may have taken effect. Call before the nemesis stops and restarts the nodes that are
+   * down.
+   */
   stop(): void {
     this.#stopped = true;
     if (!this.#raised && this.#raising === 0) return;
@@ -75,7 +80,7 @@ export class Upgrader {
     }
   }
 
-  /** Ends the node's process, where that is of another build, and starts it as this one. */
+  /** Switches the node to `build`, and restarts it if it is running another one. */
   #run(node: SimNode, build: VersionRange): void {
     if (node.build === build) return;
     const { kernel } = this.#cluster;

@@ -6,13 +6,13 @@ import type { Scenario } from './scenario.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
-/** Enough for a run. */
+/** Clients stop after this many calls in a run. */
 const MAX_CALLS = 1_500;
 
-/** What one client believes about each group's leader: it finds out on its own, so that some ask a deposed one for a while. */
+/** One client's presumed leader of each group. Clients learn independently, so some keep calling a deposed leader. */
 type Beliefs = (SimNode | undefined)[] & { readonly sessions: readonly ClientSession[] };
 
-/** Clients that write, compare-and-set and read, follow the leader's hints, and now and then ask the wrong node. */
+/** Clients that write, compare-and-set and read. They follow leader hints, and sometimes call the wrong node. */
 export class Workload {
   readonly #cluster: SimCluster;
   readonly #scenario: Scenario;
@@ -39,14 +39,14 @@ export class Workload {
     this.#sessions?.stop();
   }
 
-  /** `patience`: milliseconds to wait before looking again, after a call that came to nothing. */
+  /** Schedules a client's next burst. `patience` is the mean extra delay after a rejected call, in milliseconds. */
   #think(beliefs: Beliefs, patience = 0): void {
     const wait = this.#random.between(0, this.#scenario.thinkMax + 2 * patience);
     this.#cluster.kernel.quietly(wait, () => {
       if (this.#stopped || this.#asked > MAX_CALLS) return;
       const group = this.#random.int(this.#cluster.ledgers.length);
       const guess = beliefs[group];
-      // Who knows no leader asks around before it sends much.
+      // A client that knows no leader probes with a single call.
       const count = guess === undefined || this.#random.chance(0.3) ? 1 : 1 + this.#random.int(this.#scenario.burst);
       const node =
         guess === undefined || this.#random.chance(this.#scenario.stray)
@@ -63,7 +63,7 @@ export class Workload {
       const end = (): void => {
         if (--open === 0) goOn();
       };
-      // What is not answered by then may come when it comes.
+      // The client continues after this time, even if responses are outstanding.
       this.#cluster.kernel.quietly(this.#scenario.patience, goOn);
       const done = (result: CallEnd): void => {
         this.#learn(beliefs, group, result);
@@ -87,7 +87,7 @@ export class Workload {
         : this.#random.pick(this.#cluster.nodes);
   }
 
-  /** Returns false where the node is not there to be asked. */
+  /** Sends one random call. Returns false if the node is down or has not started. */
   #ask(node: SimNode, group: number, session: ClientSession | undefined, done: (end: CallEnd) => void): boolean {
     const random = this.#random;
     const key = random.int(this.#scenario.keys);
@@ -133,7 +133,7 @@ export class Workload {
     return this.#cluster.write(node, command, { timeout, padding }, done) !== undefined;
   }
 
-  /** Mostly what the key holds now, so that many a compare-and-set succeeds. */
+  /** The key's latest applied value, so that many compare-and-sets succeed. */
   #latest(group: number, key: number): number {
     const ledger = this.#cluster.ledger(group);
     return ledger.valueAt(key, ledger.committed);
