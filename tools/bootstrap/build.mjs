@@ -1,5 +1,5 @@
-// npm run build: compiles every project, in one process, which reads what they share once; then bundles the command lines of the apps.
-// `--types` also checks the projects whose sources must do with fewer types than their tests (tsconfig.src.json): npm run typecheck.
+// npm run build: compiles all projects in one process, so shared files are read once. Then bundles the apps' CLIs.
+// `--types` (npm run typecheck) also checks sources that may use fewer types than their tests (tsconfig.src.json).
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -8,14 +8,14 @@ import { fileURLToPath } from 'node:url';
 import { appFolders, projectFolders, root } from './projects.mjs';
 
 function tsc(...args) {
-  // Not before it is called: whoever imports this may still have to install it.
+  // Resolved lazily: the importer may not have installed TypeScript yet.
   const compiler = createRequire(import.meta.url).resolve('typescript/bin/tsc');
   return spawnSync(process.execPath, [compiler, ...args], { cwd: root, stdio: 'inherit' }).status ?? 1;
 }
 
 /**
- * Compiles what has changed in these projects and in what they need, or in every project; gives the exit code. Where a project does
- * not compile, the others still do.
+ * Incrementally compiles these projects and their dependencies, or all projects. Returns the exit code. An error in
+ * one project does not stop the others.
  */
 export function build(folders = []) {
   const status = tsc('-b', ...folders);
@@ -25,7 +25,7 @@ export function build(folders = []) {
   return spawnSync(process.execPath, [bundler, ...apps], { cwd: root, stdio: 'inherit' }).status ?? 1;
 }
 
-/** Checks all types; gives the exit code. */
+/** Checks all types, and returns the exit code. */
 export function typecheck() {
   const special = projectFolders().map((folder) => path.join(folder, 'tsconfig.src.json'));
   const results = [build(), ...special.filter((file) => existsSync(file)).map((file) => tsc('-p', file))];

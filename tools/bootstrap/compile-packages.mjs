@@ -1,11 +1,11 @@
-// Compiles what is published, and only that, into dist/src of each package. All in one program, without the tests and without
-// looking for type errors, it takes a quarter of the time of `npm run build`: who installs lol from git waits for it.
+// Compiles only the published sources, into dist/src of each package. As one program, without tests or type checks, it
+// takes a quarter of the time of `npm run build`. That matters to users who install lol from git.
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { publishedFolders, root, sourcesByName } from './projects.mjs';
 import { publishedText } from './published-form.mjs';
 
-/** An `import` would first look through all of its text for what it exports, which takes longer than to run it. */
+/** `import` would first scan the entire module for exports, which takes longer than running it. */
 const ts = createRequire(import.meta.url)('typescript');
 const SOURCES = '/src/';
 
@@ -26,7 +26,7 @@ export function compilePackages() {
   const files = folders.flatMap((folder) =>
     ts.sys.readDirectory(path.join(folder, 'src'), ['.ts', '.cts'], undefined, ['**/*']),
   );
-  // Comments are written as they are: nobody asks what the tags in them say.
+  // Comments are copied verbatim, so JSDoc need not be parsed.
   const host = { ...ts.createCompilerHost(options), jsDocParsingMode: ts.JSDocParsingMode.ParseNone };
   const program = ts.createProgram({ rootNames: files, options, host });
   const { diagnostics, emitSkipped } = program.emit(undefined, (file, text, mark) => {

@@ -1,5 +1,5 @@
-// npm run coverage: builds, runs the tests of all packages and apps under V8's coverage, and holds the sum to .c8rc.json.
-// It works on compiled code with source maps, so that what is reported are lines of the .ts files.
+// npm run coverage: builds, runs the tests of all packages and apps with V8 coverage, and checks the total against
+// .c8rc.json. Source maps translate the compiled code to lines of the .ts files.
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,5 +1,5 @@
-// For lint.mjs --all: the same rules on one program of all projects, in which these import each other's sources. With a program for each
-// project, eslint would read again what they share, and work out its types again. And nothing has to be compiled before.
+// For lint.mjs --all: the same rules on a single program in which the projects import each other's sources. Shared
+// files are then read and type-checked once, and no build is needed.
 import path from 'node:path';
 import ts from 'typescript';
 import config from '../../eslint.config.js';

@@ -1,4 +1,4 @@
-// The repository's own lint rules: who may import whom, no circular imports, and copies of bytes that are copies.
+// The repository's own lint rules: import layering, no circular imports, and no `slice()` on bytes.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
@@ -55,7 +55,7 @@ export const layers = {
 };
 /** Files that may import one package more. The entry point for browsers does not load them. */
 const nodeOnly = { 'kvs-client/src/connect.ts': 'transport-ws', 'lock-client/src/connect.ts': 'transport-ws' };
-/** Libraries whose objects go from package to package: each has one that imports it, so that a program has one copy. */
+/** Libraries whose objects cross packages. Only the owner may import each, so that a program has one copy. */
 const owners = { protobufjs: 'proto-kit' };
 const scope = '@lolraft/';
 
@@ -110,7 +110,7 @@ const layering = {
       layer: "{{name}} may not import '{{specifier}}': imports only go down.",
       deep: "'{{specifier}}' reaches into another package: import what its exports give.",
       undeclared: "'{{specifier}}' is not in the {{kind}} of this project's package.json.",
-      copy: "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, objects of one are strangers to the other.",
+      copy: "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, their objects are incompatible.",
       pure: 'consensus/ may not import the driver.',
     },
   },
@@ -215,8 +215,8 @@ const noCycle = {
 };
 
 /**
- * `slice()` of bytes: a copy of a `Uint8Array`, but a view of a `Buffer`, and a `Buffer` goes wherever a `Uint8Array`
- * does.
+ * Forbids `slice()` on bytes. It copies a `Uint8Array` but returns a view of a `Buffer`, and any `Uint8Array` may be a
+ * `Buffer`.
  */
 const noByteSlice = {
   meta: {

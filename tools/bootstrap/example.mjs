@@ -1,5 +1,5 @@
-// npm run example NAME [ARGUMENTS]: builds an example and starts it. One that is a cluster runs as three processes, unless its arguments
-// name a node or something else to do.
+// npm run example NAME [ARGUMENTS]: builds and starts an example. Without arguments, a cluster example runs as three
+// processes.
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -26,7 +26,7 @@ const program = path.join(folder, 'dist', `${name}.js`);
 const children = runs.map((args) =>
   spawn(process.execPath, ['--enable-source-maps', program, ...args], { stdio: 'inherit' }),
 );
-// A terminal sends Ctrl-C to them as well; what is sent to this process alone is passed on.
+// The terminal sends Ctrl-C to the children too. SIGTERM reaches only this process, so forward it.
 process.on('SIGINT', () => undefined);
 process.on('SIGTERM', () => children.forEach((child) => child.kill('SIGTERM')));
 for (const child of children)

@@ -1,4 +1,4 @@
-// Installs the dependencies when what is in node_modules is not what the lock file says.
+// Installs the dependencies if node_modules does not match the lock file.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';

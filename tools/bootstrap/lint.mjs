@@ -1,5 +1,5 @@
-// Lints the project in the current folder: eslint, and biome for the format. With --all: every project and the files of the
-// root, at once, so that the types of the whole repository are worked out once.
+// Lints the project in the current folder with eslint, and checks its format with biome. --all lints every project and
+// the root files in one run, so that types are computed once.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';

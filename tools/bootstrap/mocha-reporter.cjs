@@ -5,12 +5,13 @@ const Mocha = require('mocha');
 
 const { EVENT_TEST_PASS, EVENT_TEST_FAIL, EVENT_TEST_PENDING } = Mocha.Runner.constants;
 
-/** Seconds of processor time, of this process and of those that it has started and that have ended. */
+/** CPU seconds of this process and its exited children. */
 function processorSeconds() {
   const { user, system } = process.cpuUsage();
   const own = (user + system) / 1e6;
   try {
-    // See proc_pid_stat(5): fields 16 and 17, in ticks, of which Linux shows 100 a second. The name before them may hold spaces.
+    // See proc_pid_stat(5): fields 16 and 17, at 100 ticks per second. The process name before them may contain
+    // spaces.
     const fields = fs.readFileSync('/proc/self/stat', 'utf8').split(') ').pop().split(' ');
     return own + (Number(fields[13]) + Number(fields[14])) / 100;
   } catch {
@@ -18,13 +19,13 @@ function processorSeconds() {
   }
 }
 
-/** What Node has without mocha. */
+/** Node's default stack trace limit. */
 const STACK_LINES = 10;
 
 /** How long a process may need to end after its tests, in milliseconds. */
 const END_TIMEOUT = 30_000;
 
-/** The processes begun by this one, and by those. */
+/** The ids of all descendants of a process. */
 function descendants(pid) {
   let children;
   try {
@@ -38,7 +39,8 @@ function descendants(pid) {
 module.exports = class SpecAndSummary extends Mocha.reporters.Spec {
   constructor(runner, options) {
     super(runner, options);
-    // Mocha asks for stacks without an end. An error costs four times as much then, and simulated clusters make very many.
+    // Mocha sets an unlimited stack depth. That makes errors four times as costly, and simulated clusters create very
+    // many.
     Error.stackTraceLimit = STACK_LINES;
     this.summary = { passed: 0, failed: 0, skipped: 0, failures: [] };
     runner.on(EVENT_TEST_PASS, () => {
@@ -59,7 +61,7 @@ module.exports = class SpecAndSummary extends Mocha.reporters.Spec {
     this.summary.processorSeconds = Math.round(processorSeconds());
     this.write();
     exit(failures);
-    // What a test has left running would keep this process, and all that waits for it, for ever.
+    // A handle or process that a test leaked would keep this process, and so the test run, alive forever.
     setTimeout(() => {
       const message = `left running after the tests: ${process.getActiveResourcesInfo().join(', ')}`;
       console.error(message);

@@ -2,12 +2,12 @@ import { numberIn, parseOptionsOnly, type Range, UsageError } from '@lolraft/too
 
 export type StorageName = 'rocksdb' | 'wal' | 'memory';
 
-/** `kvs-api` is kvs, asked by the same client as etcd: over etcd's API. `app` is a declared app under `start`. */
+/** `kvs-api` is kvs through etcd's API, with the same client as etcd. `app` is a declared app under `start`. */
 export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
 export interface BenchOptions {
-  /** What is measured, in turn. */
+  /** The systems to measure, one after another. */
   readonly targets: readonly TargetName[];
   /** Calls outstanding, one measurement for each. */
   readonly concurrency: readonly number[];
@@ -15,15 +15,15 @@ export interface BenchOptions {
   /** Share of reads, 0 to 1. */
   readonly reads: number;
   readonly readLevel: ReadLevel;
-  /** Seconds that count. */
+  /** Seconds to measure. */
   readonly duration: number;
-  /** Seconds of load before them. */
+  /** Seconds of load before measuring. */
   readonly warmup: number;
-  /** Connections of the client; undefined: what suits the target. */
+  /** Client connections. Undefined means the target's default. */
   readonly clients: number | undefined;
   /** How often each measurement is repeated; targets alternate within each round. */
   readonly rounds: number;
-  /** Different keys. */
+  /** The number of distinct keys. */
   readonly keys: number;
   /** Where the servers keep their data; undefined: a folder for temporary files. */
   readonly data: string | undefined;
@@ -32,33 +32,35 @@ export interface BenchOptions {
   readonly profile: string | undefined;
   /** Bench raft-core alone, within this process. */
   readonly core: boolean;
-  /** Minutes of full load in which no election may happen; undefined: a benchmark instead. */
+  /** If set, runs full load for this many minutes, and fails on any election. */
   readonly idleElections: number | undefined;
-  /** How often leadership is handed over in each way; undefined: a benchmark instead. */
+  /** If set, measures this many leadership transfers per method. */
   readonly handover: number | undefined;
-  /** How often the leader of a busy cluster fails in each way; undefined: a benchmark instead. */
+  /** If set, measures this many leader failures of each kind, under load. */
   readonly failover: number | undefined;
-  /** Milliseconds for which the nodes of kvs block their event loops at most; undefined: they do not. */
+  /** If set, the kvs nodes block their event loops for up to this many milliseconds. */
   readonly longTurns: number | undefined;
-  /** How often each short command is started; undefined: a benchmark instead. */
+  /** If set, measures this many runs of each short command. */
   readonly start: number | undefined;
-  /** Keys of the state of kvs that is measured alone, within this process; undefined: a benchmark instead. */
+  /** If set, measures the kvs state machine alone, in this process, with this many keys. */
   readonly state: number | undefined;
-  /** Rows of a declared app that is measured within this process; undefined: a benchmark instead. */
+  /** If set, measures a declared app in this process, with this many rows. */
   readonly appRows: number | undefined;
-  /** Watchers of kvs whose cost is measured; undefined: a benchmark instead. */
+  /** If set, measures the cost of this many kvs watchers. */
   readonly watchers: number | undefined;
-  /** Groups of a cluster that is measured beside one with a single group; undefined: a benchmark instead. */
+  /** If set, compares a cluster of this many groups with one of a single group. */
   readonly groups: number | undefined;
-  /** Shards of five nodes, of which one dies; undefined: a benchmark instead. */
+  /** If set, measures the repair of this many shards after one of five nodes dies. */
   readonly repair: number | undefined;
-  /** Megabytes of a shard that is split under writes; undefined: a benchmark instead. */
+  /** If set, measures the split of a shard of this many megabytes, under writes. */
   readonly split: number | undefined;
   /** Measure kvs and etcd with etcd's own client for Go. */
   readonly goClient: boolean;
   /** Measure everything once, loads, outages, memory and commands, and show one table. */
   readonly overview: boolean;
-  /** What keeps the log of kvs. In memory it is not comparable with anything, and shows what the disk costs. */
+  /**
+   * The log storage of kvs. `memory` only shows the cost of the disk, and is no fair comparison with other systems.
+   */
   readonly storage: StorageName;
 }
 
@@ -66,12 +68,12 @@ export const USAGE = `npm run bench -- [options]
 
   --target kvs|etcd|both     what to measure (both); api: both over etcd's API, with the same client
   --app                      a declared app under start() instead of kvs, with 64 and 256 calls outstanding
-  --app-rows ROWS            a declared app in this process: a command and a snapshot, with 1,000 rows and with so many
+  --app-rows ROWS            a declared app in this process: a command and a snapshot, with 1,000 rows and with ROWS
   --concurrency LIST         calls outstanding, one measurement each (1,16,64,256)
   --value-size BYTES         size of a value (256)
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
-  --duration SECONDS         what counts (10)
+  --duration SECONDS         length of the measurement (10)
   --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app 15)
   --clients N                connections of the client (kvs 1, etcd 8)
   --rounds N                 repetitions; targets alternate within each (2)
@@ -80,18 +82,18 @@ export const USAGE = `npm run bench -- [options]
   --json                     results as one JSON document
   --profile[=DIR]            kvs, or --app, with --cpu-prof: writes the profiles to DIR and sums up the leader's
   --core                     raft-core alone: three nodes in this process, over memory
-  --storage wal|rocksdb      what keeps the log of kvs (wal)
+  --storage wal|rocksdb      the log storage of kvs (wal)
   --memory                   kvs with its log in memory: what the disk costs
-  --idle-elections MINUTES   full load for so long; fails if an election happens
-  --handover TIMES           how long no write is taken when kvs hands leadership over, and when its leader gets SIGTERM
+  --idle-elections MINUTES   full load for MINUTES; fails if an election happens
+  --handover TIMES           time without writes when kvs transfers leadership, and when its leader gets SIGTERM
   --failover TIMES           split votes and time without writes when the leader of kvs is killed or stopped under load
-  --long-turns MS            with --failover: nodes block their event loops half of the time, up to so long at once
-  --start TIMES              what short commands of kvs take from start to end, beside a Node that does nothing
-  --state KEYS               the state of kvs alone, in this process: memory and processor time of so many keys
-  --watchers N               what so many watchers of kvs cost, beside none: processor time, and how soon they are told
+  --long-turns MS            with --failover: nodes block their event loops half of the time, up to MS at a time
+  --start TIMES              run time of short kvs commands, compared with an empty Node process
+  --state KEYS               the state of kvs alone, in this process: memory and CPU time for KEYS keys
+  --watchers N               N watchers of kvs, compared with none: CPU time and event latency
   --groups N                 raft-core with N groups on three nodes: start, memory, idle load, writes, a killed node
-  --repair SHARDS            five nodes of kvs with so many shards: time from a node's death to full replication
-  --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while so much is split
+  --repair SHARDS            five nodes of kvs with SHARDS shards: time from a node's death to full replication
+  --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --help

@@ -26,8 +26,8 @@ export function workloadOf(options: BenchOptions, concurrency: number): Workload
 }
 
 /**
- * Measures the targets in turn, each time on a fresh cluster, so that neither inherits anything, and what disturbs this
- * machine for longer than a window disturbs them alike.
+ * Alternates between the targets, each time on a fresh cluster. So no state carries over, and noise that outlasts a
+ * window affects all targets alike.
  */
 export async function run(
   targets: readonly TargetName[],

@@ -5,22 +5,22 @@ import { openClient } from '../load/open-client.js';
 import type { TargetName } from '../options.js';
 
 const KEY = new TextEncoder().encode('outage');
-/** Between two tries of a node that does not answer: the same for both targets, so that it is the servers that are measured. */
+/** Retry delay for a node that does not respond. Equal for both targets, so that only the servers are compared. */
 const RETRY_MS = 25;
-/** Between two writes of a client whose leader has gone. */
+/** Delay between writes after the leader was killed. */
 const NEXT_MS = 20;
 const PATIENCE_MS = 60_000;
 
 /**
- * The addresses that each client gets. A client of kvs asks all nodes for the leader by itself. One of etcd knows one
- * node, which passes its calls on.
+ * The addresses for each client. A kvs client finds the leader itself. An etcd client knows one node, which forwards
+ * its calls.
  */
 function addressesOfClients(target: TargetName, nodes: readonly ClusterNode[]): string[][] {
   const addresses = nodes.map(({ address }) => address);
   return target === 'kvs' ? [addresses] : addresses.map((address) => [address]);
 }
 
-/** Resolves once a node has acknowledged a write, its own or one that it passed on. */
+/** Resolves once a node has acknowledged a write, possibly a forwarded one. */
 async function putThrough(target: TargetName, addresses: readonly string[], signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     try {
@@ -32,13 +32,13 @@ async function putThrough(target: TargetName, addresses: readonly string[], sign
         await client.close();
       }
     } catch {
-      // It is not there yet, or knows no leader.
+      // The node is not up yet, or knows no leader.
       await pause(RETRY_MS);
     }
   }
 }
 
-/** Waits until one of the nodes takes a write. @returns `performance.now()` of then. */
+/** Waits until any node acknowledges a write. @returns `performance.now()` at that time. */
 async function served(target: TargetName, nodes: readonly ClusterNode[]): Promise<number> {
   const found = new AbortController();
   const tries = addressesOfClients(target, nodes).map((known) => putThrough(target, known, found.signal));
@@ -49,7 +49,7 @@ async function served(target: TargetName, nodes: readonly ClusterNode[]): Promis
   return at;
 }
 
-/** Kills all nodes at once, and starts them again. Returns the milliseconds from that start until a write was acknowledged. */
+/** Kills and restarts all nodes. Returns the milliseconds from the restart to the first acknowledged write. */
 export async function restartAll(cluster: Cluster): Promise<number> {
   await agreedLeader(cluster);
   await Promise.all(cluster.nodes.map(({ id }) => cluster.end(id, 'SIGKILL')));
@@ -59,8 +59,8 @@ export async function restartAll(cluster: Cluster): Promise<number> {
 }
 
 /**
- * Kills the leader. Returns the milliseconds until clients that were at work before have a write acknowledged by another node; then all is
- * as before.
+ * Kills the leader, and returns the milliseconds until an already connected client gets a write acknowledged. Restarts
+ * the node afterwards.
  */
 export async function killLeader(cluster: Cluster): Promise<number> {
   const { target } = cluster;
@@ -82,7 +82,9 @@ export async function killLeader(cluster: Cluster): Promise<number> {
   }
 }
 
-/** Puts again and again until one is acknowledged, whatever becomes of those before: etcd keeps a call without a leader for 7 s. */
+/**
+ * Sends puts until one is acknowledged, without awaiting earlier ones: etcd holds a call for 7 s if it has no leader.
+ */
 async function putUntilTaken(client: BenchClient): Promise<void> {
   let tell: () => void = () => undefined;
   const taken = new Promise<true>((resolve) => {

@@ -20,12 +20,12 @@ export interface SelfTime {
   readonly name: string;
   /** Milliseconds. */
   readonly self: number;
-  /** Of the time in which the process was not idle. */
+  /** Fraction of the process's non-idle time. */
   readonly share: number;
 }
 
 export interface ProfileSummary {
-  /** Milliseconds in all, and those in which nothing ran. */
+  /** Total and idle milliseconds. */
   readonly total: number;
   readonly idle: number;
   /** By function, most expensive first. */
@@ -36,7 +36,7 @@ export interface ProfileSummary {
 
 const IDLE = '(idle)';
 
-/** @throws {Error} where the text is no profile. */
+/** @throws {Error} if the text is not a CPU profile. */
 export function parseProfile(text: string): CpuProfile {
   const profile = JSON.parse(text) as Partial<CpuProfile>;
   if (!Array.isArray(profile.nodes) || !Array.isArray(profile.samples) || !Array.isArray(profile.timeDeltas)) {
@@ -83,7 +83,7 @@ function functionName({ callFrame: { functionName: name, url, lineNumber } }: Pr
   return url === '' ? shown : `${shown}  ${shortUrl(url)}:${lineNumber + 1}`;
 }
 
-/** The part of a path that says which file it is: from the package on. */
+/** Shortens a path so that it starts with the package. */
 export function shortUrl(url: string): string {
   const path = url.replace(/^file:\/\//, '');
   const installed = path.lastIndexOf('/node_modules/');

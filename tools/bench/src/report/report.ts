@@ -7,14 +7,14 @@ import { significant, table } from './table.js';
 
 const MIB = 1024 * 1024;
 
-/** What a result means nothing without. */
+/** The environment in which a result was measured. */
 export interface Machine {
   readonly cpus: number;
   readonly cpu: string;
   readonly memoryMiB: number;
   readonly node: string;
   readonly platform: string;
-  /** Load average of the last minute when the run began; undefined where the system does not tell. */
+  /** One-minute load average at the start of the run. Undefined outside Linux. */
   readonly load: number | undefined;
   readonly etcd: string | undefined;
 }
@@ -127,7 +127,7 @@ export function machineLine(on: Machine): string {
   return `${on.cpus} x ${on.cpu}, ${on.memoryMiB} MiB, ${on.platform}, Node ${on.node}${etcd}${load}`;
 }
 
-/** The result for people. */
+/** The result as human-readable text. */
 export function asText(options: BenchOptions, on: Machine, measurements: readonly Measurement[]): string {
   const pairs = ratios(measurements);
   const rows: string[][] = [];

@@ -15,17 +15,17 @@ export interface Summary {
   readonly client: Used;
   /** Microseconds of CPU that one operation cost, over all processes. */
   readonly cpuPerOperation: number | undefined;
-  /** CPUs that others on this machine kept busy. */
+  /** CPUs that unrelated processes kept busy. */
   readonly others: number | undefined;
 }
 
-/** How kvs stands to etcd, as the median of the ratios of windows that were measured next to each other. */
+/** kvs relative to etcd: the median ratio of windows that were measured back to back. */
 export interface Ratio {
   readonly target: 'kvs' | 'app';
   readonly concurrency: number;
   /** Above 1: kvs does more. */
   readonly throughput: number;
-  /** Below 1: kvs answers sooner. */
+  /** Below 1: kvs responds sooner. */
   readonly p50: number;
   readonly p99: number;
 }
@@ -103,7 +103,7 @@ export function summarize(measurements: readonly Measurement[]): Summary[] {
   });
 }
 
-/** Pairs the windows of both targets by their order, so that noise that both met cancels. */
+/** Pairs the windows of both targets in order, so that shared noise cancels out. */
 export function ratios(measurements: readonly Measurement[]): Ratio[] {
   const result: Ratio[] = [];
   for (const [concurrency, all] of groupBy(measurements, (m) => m.concurrency)) {

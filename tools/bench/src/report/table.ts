@@ -1,4 +1,4 @@
-/** Columns of text: the first is aligned to the left, numbers to the right. */
+/** Formats a text table. The first `left` columns are left-aligned, and the others right-aligned. */
 export function table(header: readonly string[], rows: readonly (readonly string[])[], left = 2): string {
   const widths = header.map((title, i) => Math.max(title.length, ...rows.map((row) => row[i]?.length ?? 0)));
   const line = (cells: readonly string[]): string =>

@@ -14,7 +14,7 @@ const REPLICAS = 3;
 /** Milliseconds. */
 const POLL_INTERVAL = 250;
 const TIMEOUT = 600_000;
-/** Puts that are open while a store is filled. */
+/** Concurrent puts while a store is filled. */
 const FILL_CONCURRENCY = 32;
 
 /** Five processes of `kvs serve --shards`, with a client and an administrator. */
@@ -30,7 +30,7 @@ export class ShardedStore {
     this.admin = new ShardAdmin(caller);
   }
 
-  /** Resolves when all shards are there, and spread over the nodes. The store splits nothing by itself. */
+  /** Resolves when all shards exist and are spread over the nodes. Automatic splits are disabled. */
   static async start({ data, storage }: BenchOptions, shards: number, quotaBytes?: number): Promise<ShardedStore> {
     const folder = makeDataFolder(data, 'kvs');
     const ports = await freePorts(IDS.length);

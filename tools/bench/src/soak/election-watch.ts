@@ -1,18 +1,18 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Cluster, NodeView } from '../cluster/cluster.js';
 
-/** What happened to leadership while somebody looked. */
+/** The leadership changes that polling observed. */
 export interface ElectionCount {
   /** Terms that came after the first one. */
   readonly terms: number;
-  /** Changes of the leader that a node named. */
+  /** How often the reported leader changed. */
   readonly leaderChanges: number;
-  /** Looks at which a node did not answer. */
+  /** How often a node did not respond to a poll. */
   readonly silent: number;
   readonly looks: number;
 }
 
-/** Counts elections from what all nodes say of themselves, look by look. */
+/** Counts elections from successive polls of all nodes. */
 export class ElectionCounter {
   readonly #first: number;
   #term: number;
@@ -34,7 +34,7 @@ export class ElectionCounter {
         this.#silent++;
         continue;
       }
-      // A node that lags behind says nothing new.
+      // Ignore a node with a stale term.
       if (view.term < this.#term) continue;
       this.#term = view.term;
       if (view.leader !== undefined && view.leader !== this.#leader) {
@@ -54,7 +54,7 @@ export class ElectionCounter {
   }
 }
 
-/** Looks at the cluster every `interval` milliseconds until `signal` fires, and once more. */
+/** Polls the cluster every `interval` milliseconds until `signal` aborts, and once more after that. */
 export async function watchElections(
   cluster: Cluster,
   counter: ElectionCounter,

@@ -4,20 +4,20 @@ import type { Cluster } from '../cluster/cluster.js';
 import { processUsage } from '../cluster/usage.js';
 import { Latencies, type LatencySummary } from '../load/latencies.js';
 
-/** Puts that are open at any time. */
+/** Concurrent puts. */
 const OPEN_PUTS = 16;
 const POLL_MS = 20;
 const DIALS = 4;
-/** The last events come soon after the last put, or never. */
+/** How long to wait for the remaining events after the last put. */
 const PATIENCE_MS = 120_000;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** Who watches, while keys `key/0` to `key/<keys - 1>` are put in turn. */
+/** The watches that are active while keys `key/0` to `key/<keys - 1>` are put round-robin. */
 export interface WatchScene {
   readonly name: string;
   readonly watches: readonly WatchedKeys[];
-  /** Watches of all keys that begin, and are never read on. */
+  /** The number of watches on all keys that stop reading after the first event. */
   readonly stuck: number;
   readonly keys: number;
   /** Events of each put, for all readers together. */
@@ -31,11 +31,11 @@ export interface WatchMeasurement {
   readonly events: number;
   /** Microseconds of CPU of all servers for each put, with its events. */
   readonly serverCpu: number;
-  /** The same of the client, which writes and reads. */
+  /** CPU microseconds per put of the client, which both writes and watches. */
   readonly clientCpu: number;
   /** Milliseconds from the call of a put to its events. */
   readonly delay: LatencySummary;
-  /** Of the node that takes most, at the end, in bytes. */
+  /** The largest resident memory of any node at the end, in bytes. */
   readonly rss: number;
 }
 
@@ -44,7 +44,7 @@ function cpuOf({ nodes }: Cluster): number {
   return nodes.reduce((sum, { pid }) => sum + (processUsage(pid)?.cpu ?? NaN), 0);
 }
 
-/** Puts for so many seconds while others watch, and waits for every event. @throws where one is missing. */
+/** Puts for `duration` seconds while the watches run, and waits for every event. @throws if an event is missing. */
 export async function measureWatches(
   cluster: Cluster,
   scene: WatchScene,
@@ -79,7 +79,7 @@ export async function measureWatches(
   };
   try {
     const fromRevision = (await writer.stats()).revision + 1;
-    // What it takes to connect is not measured, and all at once may take longer than connections wait.
+    // Connect before measuring, a few at a time: connecting all at once could exceed the connect timeout.
     for (let i = 0; i < readers.length; i += DIALS)
       await Promise.all(readers.slice(i, i + DIALS).map((client) => client.stats()));
     for (const [i, keys] of scene.watches.entries()) {
@@ -89,13 +89,13 @@ export async function measureWatches(
     const stuck = Array.from({ length: scene.stuck }, (_, i) =>
       (readers[i % readers.length] as KvsClient).watch('all', { fromRevision }).next(),
     );
-    // Everybody has begun once each has been told of something.
+    // Once every watch has received an event, all are established.
     while (next < scene.keys) await Promise.all(Array.from({ length: Math.min(256, scene.keys - next) }, put));
     await allTold();
     await Promise.all(stuck);
 
     isMeasured = true;
-    const before = { put: next, told, cpu: cpuOf(cluster), own: process.cpuUsage() };
+    const before = { put: next, events: told, cpu: cpuOf(cluster), own: process.cpuUsage() };
     const end = performance.now() + duration * 1_000;
     const loop = async (): Promise<void> => {
       while (performance.now() < end) await put();
@@ -108,7 +108,7 @@ export async function measureWatches(
       name: scene.name,
       watchers: scene.watches.length + scene.stuck,
       puts,
-      events: told - before.told,
+      events: told - before.events,
       serverCpu: (1e6 * (cpuOf(cluster) - before.cpu)) / puts,
       clientCpu: (own.user + own.system) / puts,
       delay: delays.summary(),
@@ -119,7 +119,7 @@ export async function measureWatches(
   }
 }
 
-/** What so many watchers are compared in. */
+/** The scenarios to compare for a number of watchers. */
 export function watchScenes(watchers: number): WatchScene[] {
   const own = Array.from({ length: watchers }, (_, i) => ({ key: `key/${i}` }));
   const same = own.map(() => ({ prefix: 'key/' }));

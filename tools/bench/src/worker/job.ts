@@ -2,7 +2,7 @@ import type { LoadResult } from '../load/closed-loop.js';
 import type { Workload } from '../load/workload.js';
 import type { TargetName } from '../options.js';
 
-/** What the process that makes the load is told. */
+/** The input of the load generator's process. */
 export interface Job {
   readonly target: TargetName;
   /** The leader first. */
@@ -11,7 +11,7 @@ export interface Job {
   readonly workload: Workload;
 }
 
-/** What it says: that the window begins or ends, how it went, or why there is no result. */
+/** A message from the worker: the window's start or end, the result, or an error. */
 export type WorkerMessage =
   | { readonly type: 'begin' }
   | { readonly type: 'end' }

@@ -1,4 +1,4 @@
-// The client: a process of its own, so that its CPU is its own.
+// The load generator. It runs in a separate process, so that its CPU time can be measured.
 import { closedLoop } from '../load/closed-loop.js';
 import { openClient } from '../load/open-client.js';
 import type { Job, WorkerMessage } from './job.js';
@@ -35,7 +35,7 @@ async function run(job: Job): Promise<void> {
   }
 }
 
-// Also where the one that asked has died.
+// Also fires if the parent process dies.
 process.once('disconnect', () => process.exit());
 process.once('message', (job: Job) => {
   run(job)
