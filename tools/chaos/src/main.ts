@@ -11,11 +11,11 @@ function summary(result: RunResult): string {
   const { writes, reads, ranges, localReads, refused, unknown } = result;
   const commands = Object.entries(moved).map(([name, count]) => `${String(count)} ${name}`);
   const shards =
-    commands.length === 0 ? '' : `, raftctl shards: ${commands.join(', ')}; ${String(looks)} looks at who serves`;
+    commands.length === 0 ? '' : `, raftctl shards: ${commands.join(', ')}; ${String(looks)} ownership checks`;
   return [
     `seed ${seed}, ${seconds} s: ${faults} faults`,
     `${writes} writes, ${reads} linearizable and ${localReads} local reads, ${ranges} of ranges, ` +
-      `${refused} refused, ${unknown} with an unknown end`,
+      `${refused} refused, ${unknown} with an unknown outcome`,
     `${checked} calls, ${counted} counts and ${watched} watched changes checked, ${leases} leases${shards}`,
     `${result.comparisons} comparisons of replicas`,
     `${result.ran.join(', ')}: everything held`,

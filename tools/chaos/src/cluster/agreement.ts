@@ -10,10 +10,9 @@ const PAUSE = 50;
 const READ_TIMEOUT = 5_000;
 
 /**
- * Expects of a cluster in which nothing is wrong any more that every place takes a write, and that all nodes that have it have the same state
- * by then.
- * @returns the newest revision of those writes.
- * @throws where it does not within `bound` milliseconds.
+ * Checks a healed cluster: every shard accepts a write, and all its replicas then have the same state.
+ * @returns The highest revision of those writes.
+ * @throws if that does not hold within `bound` milliseconds.
  */
 export async function checkAgreement(cluster: ChaosCluster, bound: number): Promise<number> {
   const end = performance.now() + bound;
@@ -47,7 +46,7 @@ async function checkPlace(place: Place, readers: ReadonlyMap<string, NodeReader>
     throw new Error(`the nodes of ${place.group} have different states: ${JSON.stringify([...states])}`);
 }
 
-/** A node that has just come back may refuse for a while. */
+/** Retries until `end`, because a node that has just restarted may reject calls for a while. */
 async function patiently<T>(end: number, call: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -59,13 +58,13 @@ async function patiently<T>(end: number, call: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Everything that was acknowledged is in the log up to there. */
+/** A log index that covers all acknowledged writes. */
 async function newestIndex(reader: NodeReader, place: Place): Promise<number> {
   const range = getRange(rangeIn(place), 1);
   return (await reader.range(place.group, range, { type: 'linearizable' }, READ_TIMEOUT)).index;
 }
 
-/** A digest of all that a node has of a place. */
+/** A digest of all keys of a shard on one node. */
 async function readAll(reader: NodeReader, place: Place, level: ReadLevel): Promise<string> {
   const hash = createHash('sha256');
   let count = 0;

@@ -12,7 +12,7 @@ import { type StoredReport, storedReports } from './stored-reports.js';
 
 const STATUS_TIMEOUT = 1_000;
 
-/** One node: where it listens, and the proxy through which everybody reaches it. */
+/** One node, with the proxy through which all connections to it go. */
 interface ChaosNode {
   readonly id: string;
   readonly args: readonly string[];
@@ -32,7 +32,7 @@ export interface ChaosClusterOptions {
   readonly runtimes?: Runtimes;
   /** More arguments for one node, by its position from 0. */
   readonly serveAt?: (position: number) => readonly string[];
-  /** Default: `ws`. The proxies know only that, so links of gRPC are never cut. */
+  /** Default: `ws`. The proxies support only WebSocket, so gRPC links are never cut. */
   readonly scheme?: 'ws' | 'grpc';
   /** The size of each node's heap. Default: that of Node.js. */
   readonly heapMib?: number;
@@ -50,9 +50,9 @@ export class ChaosCluster implements AsyncDisposable {
   readonly #ran = new Set<string>();
   #runtimes: Runtimes;
   #isUpgraded = false;
-  /** Where keys are, as far as is known: whoever looks at the shards of a store keeps it up to date. */
+  /** The last known shard layout. The code that reads the shard map keeps it up to date. */
   places: readonly Place[] = [];
-  /** Whose leaders faults are about, those that matter most first. */
+  /** The groups whose leaders faults target, the most important first. */
   groups: readonly string[] = [DEFAULT_GROUP];
 
   private constructor({ runtimes = OWN_RUNTIME, scheme, heapMib }: ChaosClusterOptions) {
@@ -141,7 +141,7 @@ export class ChaosCluster implements AsyncDisposable {
     return node;
   }
 
-  /** Starts a node that does not run; it has its data. */
+  /** Starts a node on its existing data, unless it is running. */
   async launch(id: string): Promise<void> {
     const node = this.#node(id);
     if (node.server?.isRunning === true) return;
@@ -188,7 +188,7 @@ export class ChaosCluster implements AsyncDisposable {
     await this.#stop(id, 'SIGTERM');
   }
 
-  /** A node that has ended by itself must not pass for one that a fault has ended. */
+  /** Checks the node first, so that an injected kill does not hide a crash. */
   async #stop(id: string, signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     const { server } = this.#node(id);
     server?.check();
@@ -207,7 +207,7 @@ export class ChaosCluster implements AsyncDisposable {
     node.server?.resume();
   }
 
-  /** @throws where a node has ended by itself. */
+  /** @throws if a node has exited by itself. */
   check(): void {
     for (const { server } of this.#nodes.values()) server?.check();
   }
@@ -220,14 +220,14 @@ export class ChaosCluster implements AsyncDisposable {
     }
   }
 
-  /** Everything works from here on: links are open, and every node runs. */
+  /** Opens all links, and resumes or starts all nodes. */
   async heal(): Promise<void> {
     this.links.healAll();
     for (const { id, paused } of this.#nodes.values()) if (paused) this.resume(id);
     await Promise.all(this.ids.map((id) => this.launch(id)));
   }
 
-  /** What a node says of itself in a group; undefined where it does not answer, or is no member. */
+  /** A node's status in a group. Undefined if it does not respond or is not a member. */
   async status(id: string, group: string): Promise<NodeStatus | undefined> {
     try {
       const connection = await this.transport.connect(this.addressOf(id), {
@@ -245,7 +245,7 @@ export class ChaosCluster implements AsyncDisposable {
     }
   }
 
-  /** The node that says it leads a group in the highest term; undefined where none does. */
+  /** The node that reports itself as the group's leader in the highest term, if any. */
   async leader(group: string): Promise<string | undefined> {
     const statuses = await Promise.all(this.ids.map((id) => this.status(id, group)));
     const leaders = statuses.filter((status) => status?.role === 'leader');

@@ -81,7 +81,10 @@ async function removeCompared(cluster: ChaosCluster, open: Map<Place, number>, c
   return open.size === 0;
 }
 
-/** Of each node of the group; 0 if it does not respond. @throws if one has a divergence in its status. */
+/**
+ * The applied index of each node of the group, or 0 if it does not respond.
+ * @throws if a node's status reports a divergence.
+ */
 function appliedIndexes(cluster: ChaosCluster, { group, nodes }: Place): Promise<number[]> {
   return Promise.all(
     nodes.map(async (id) => {

@@ -10,7 +10,7 @@ import {
 
 const CONNECT_TIMEOUT = 1_000;
 
-/** Reads of one node, whoever leads. */
+/** Reads from one specific node, leader or not. */
 export class NodeReader {
   readonly #transport: ClientTransport;
   readonly #address: string;
@@ -21,7 +21,10 @@ export class NodeReader {
     this.#address = address;
   }
 
-  /** @param group the one that has the key. @throws {RaftError} */
+  /**
+   * @param group The group that owns the key.
+   * @throws {RaftError}
+   */
   async get(
     group: string,
     key: string,

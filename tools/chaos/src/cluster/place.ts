@@ -1,28 +1,28 @@
 import type { Range } from '@lolraft/kvs-client';
 
-/** Keys, the group that has them, and the nodes that have the group. A store without shards is one place. */
+/** A key range, its group, and the nodes that host the group. An unsharded store counts as one shard. */
 export interface Place {
   readonly group: string;
-  /** The first key, in ASCII; the empty text is before all keys. */
+  /** The first key, in ASCII. The empty string sorts before all keys. */
   readonly from: string;
-  /** The first key behind them; undefined: they go to the end. */
+  /** The exclusive end of the range. Undefined: unbounded. */
   readonly to?: string | undefined;
   readonly nodes: readonly string[];
 }
 
-/** The place of a key. `places` are in order, and together they have all keys. */
+/** The shard of a key. `places` is sorted and covers all keys. */
 export function placeOf(places: readonly Place[], key: string): Place {
   const found = places.findLast(({ from }) => from <= key);
-  if (found === undefined) throw new Error(`no place has ${key}`);
+  if (found === undefined) throw new Error(`no shard has ${key}`);
   return found;
 }
 
-/** A key of this name in the place, before all that others use there. */
+/** A key with this name at the start of the shard, before all keys of the workload. */
 export function keyIn({ from }: Place, name: string): string {
   return `${from}\0${name}`;
 }
 
-/** All keys of a place, or those from a later one on. */
+/** The shard's key range, optionally starting at `next`. */
 export function rangeIn({ from, to }: Place, next: Uint8Array | string = from): Range {
   const first = next.length === 0 ? Uint8Array.of(0) : next;
   return to === undefined ? { from: first } : { from: first, to };

@@ -31,7 +31,7 @@ export const OWN_RUNTIME: Runtimes = {
 
 /** One start of one node. */
 export interface Start {
-  /** Of the node, from 0. */
+  /** The node's position, from 0. */
   readonly position: number;
   readonly nodes: number;
   /** Earlier starts of that node. */

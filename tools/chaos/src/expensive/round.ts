@@ -1,6 +1,6 @@
 import { all, type Api, type Entry, times } from './api.js';
 
-/** How much one round asks for. */
+/** The size of one round. */
 export interface RoundSize {
   readonly keys: number;
   /** Watches, and readers that do not read. */

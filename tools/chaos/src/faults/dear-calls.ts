@@ -14,7 +14,7 @@ import { keyIn, type Place, rangeIn } from '../cluster/place.js';
 const AT_ONCE = 32;
 const TIMEOUT = 3_000;
 
-/** The dearest calls about a place. */
+/** The most expensive calls for one shard. */
 interface Calls {
   readonly writes: readonly Uint8Array[];
   readonly page: Uint8Array;
@@ -22,7 +22,7 @@ interface Calls {
 }
 
 function callsOf(place: Place): Calls {
-  // Keys that are there to be read and deleted; those of the callers have other names.
+  // These keys exist only to be read and deleted. The workload uses other names.
   const prefix = keyIn(place, 'dear/');
   const fill: Command = {
     type: 'txn',
@@ -30,7 +30,7 @@ function callsOf(place: Place): Calls {
     success: Array.from({ length: 128 }, (_, i) => putKey(`${prefix}${String(i)}`, 'x'.repeat(4_096))),
     failure: [],
   };
-  // Reads of the past cost most. No shard has one, and refuses them.
+  // Historical reads cost the most. A sharded store keeps no history and rejects them.
   const past = (revision: number): Query => ({
     type: 'txn',
     compare: [],
@@ -45,7 +45,7 @@ function callsOf(place: Place): Calls {
   };
 }
 
-/** One client that has many of the dearest calls under way that the documented bounds allow, at one node, and asks again at once. */
+/** A client that keeps many of the most expensive legal calls in flight at one node. */
 export class DearCalls {
   readonly #cluster: ChaosCluster;
   readonly #target: string;
@@ -54,7 +54,7 @@ export class DearCalls {
   #isOver = false;
   #working: Promise<unknown> = Promise.resolve();
 
-  /** @param place one that the node has. */
+  /** @param shard A shard that the node hosts. */
   constructor(cluster: ChaosCluster, target: string, place: Place) {
     this.#cluster = cluster;
     this.#target = target;
@@ -93,13 +93,16 @@ export class DearCalls {
           ? ({ type: 'query', group, level: { type: 'linearizable' }, payload } as const)
           : ({ type: 'write', group, session: 0, sequence: 0, window: 0, payload } as const);
       const answer = await unlessRefused(connection.call(request, { timeout: TIMEOUT }));
-      // Gone, or no leader: the next call waits for the next fault.
+      // The node is down or not the leader. Stop until the next fault.
       if (answer === undefined) return;
     }
   }
 }
 
-/** A node that is not the leader, or is about to go, refuses, and so does a shard whose keys have gone: all else is a fault of this tool. */
+/**
+ * Ignores the errors expected from a follower, a stopping node or a shard that has moved. Other errors are bugs in
+ * this tool.
+ */
 async function unlessRefused<T>(call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;

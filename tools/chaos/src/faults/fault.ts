@@ -4,7 +4,7 @@ import type { LinkState } from '../links/links.js';
 import { DearCalls } from './dear-calls.js';
 import type { Random } from '@lolraft/tool-process-kit';
 
-/** Something that goes wrong for a while. */
+/** A temporary fault. */
 export interface Fault {
   readonly what: string;
   begin(): Promise<void> | void;
@@ -37,7 +37,7 @@ function both(a: readonly string[], b: readonly string[]): (readonly [string, st
   return a.flatMap((x) => b.flatMap((y) => [[x, y] as const, [y, x] as const]));
 }
 
-/** A cut of which the ends are told, or not. */
+/** Picks between a silent cut and a connection reset. */
 function cutState(random: Random): LinkState {
   return random.pick(['held', 'broken'] as const);
 }
@@ -55,7 +55,7 @@ const terminate: Kind = (cluster, _random, target) => ({
 });
 
 const pause: Kind = (cluster, _random, target) => ({
-  what: `${target} stands still`,
+  what: `${target} is paused`,
   begin: () => {
     cluster.pause(target);
   },
@@ -75,7 +75,7 @@ const oneWay: Kind = (cluster, random, target) => {
   const some = others.slice(0, random.between(1, others.length));
   const outwards = random.below(2) === 0;
   const pairs = some.map((id) => (outwards ? ([target, id] as const) : ([id, target] as const)));
-  const what = outwards ? `${some.join(', ')} do not hear ${target}` : `${target} does not hear ${some.join(', ')}`;
+  const what = outwards ? `${some.join(', ')} receive nothing from ${target}` : `${target} receives nothing from ${some.join(', ')}`;
   return setLinks(cluster, pairs, what, 'held');
 };
 
@@ -106,7 +106,7 @@ const dearest: Kind = (cluster, random, target) => {
   const places = random.shuffled(cluster.places.filter(({ nodes }) => nodes.includes(target)));
   let calls: DearCalls | undefined;
   return {
-    what: `the dearest calls to ${target}`,
+    what: `the most expensive calls to ${target}`,
     begin: async () => {
       const place = (await placeLedBy(cluster, target, places.slice(0, MOST_ASKED))) ?? places[0];
       if (place === undefined) return;
@@ -117,16 +117,16 @@ const dearest: Kind = (cluster, random, target) => {
   };
 };
 
-/** Places of a node that it is asked about, to find one that it leads. */
+/** The most shards to probe when looking for one that a node leads. */
 const MOST_ASKED = 8;
 
-/** Only who leads a group takes its writes. */
+/** Finds a shard that the node leads, because only a leader accepts writes. */
 async function placeLedBy(cluster: ChaosCluster, node: string, places: readonly Place[]): Promise<Place | undefined> {
   for (const place of places) if ((await cluster.status(node, place.group))?.role === 'leader') return place;
   return undefined;
 }
 
-/** How often each kind comes up. */
+/** The relative frequency of each kind. */
 const KINDS: readonly (readonly [weight: number, kind: Kind])[] = [
   [4, kill],
   [2, terminate],
@@ -138,7 +138,7 @@ const KINDS: readonly (readonly [weight: number, kind: Kind])[] = [
   [4, dearest],
 ];
 
-/** Any fault; `target` is the node that it is about, where it is about one. */
+/** Picks a random fault. Faults that affect a single node use `target`. */
 export function randomFault(cluster: ChaosCluster, random: Random, target: string): Fault {
   let at = random.below(KINDS.reduce((sum, [weight]) => sum + weight, 0));
   for (const [weight, kind] of KINDS) {

@@ -3,21 +3,24 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { type Random, until } from '@lolraft/tool-process-kit';
 import { randomFault } from './fault.js';
 
-/** Of five faults so many are about the leader: what happens to it tells more. */
+/** How many of five faults target the leader, whose failures reveal more. */
 const LEADER_SHARE = 3;
 const FAULT_MS = { min: 200, max: 4_000 };
 const QUIET_MS = { min: 100, max: 2_500 };
 
-/** Of five faults so many wait until everybody is served again. The others come on top of what the last one has left. */
+/**
+ * How many of five faults are followed by a wait for recovery. After the others, the next fault may hit during
+ * recovery.
+ */
 const PATIENT_SHARE = 4;
-/** Milliseconds without any fault after which nobody being served is one of the cluster. */
+/** Milliseconds without faults within which the cluster must serve all clients again. */
 const RECOVERY = 600_000;
 
 /**
- * Makes one thing after the other go wrong until `signal` fires, now and then two at once. Each fault has ended when this
- * returns; what it has broken may take its time to come back.
- * @param counts of clients that go on only when they are served.
- * @throws where one of them is not, though nothing is wrong.
+ * Injects faults one after another, sometimes two at once, until `signal` fires. All faults have ended when this
+ * returns, but the cluster may still be recovering.
+ * @param counts The progress counters of clients that wait for every response.
+ * @throws if one of these clients makes no progress although no fault is active.
  */
 export async function runNemesis(
   cluster: ChaosCluster,
@@ -54,7 +57,7 @@ export async function runNemesis(
   return faults;
 }
 
-/** Resolves once each client was served twice: the first answer may have been under way. */
+/** Resolves once each client has had two responses, because the first may already have been in flight. */
 async function service(counts: () => readonly number[], signal: AbortSignal): Promise<void> {
   const goals = counts().map((count) => count + 2);
   const isThere = (): boolean => signal.aborted || counts().every((count, i) => count >= (goals[i] ?? 0));

@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
 
 /**
- * How bytes go from one node to another: they pass; they wait, as behind a cut cable, of which nobody is told; or the
- * connection breaks, and none can be made.
+ * `open`: bytes pass. `held`: bytes wait and neither end is notified, as with an unplugged cable. `broken`:
+ * connections close, and new ones fail.
  */
 export type LinkState = 'open' | 'held' | 'broken';
 
-/** Every direction between two nodes has a state of its own. Clients are on no link: theirs are always open. */
+/** The state of each directed link between two nodes. Client connections are always open. */
 export class Links {
   readonly #states = new Map<string, LinkState>();
   readonly #changes = new EventEmitter().setMaxListeners(0);

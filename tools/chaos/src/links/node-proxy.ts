@@ -1,7 +1,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Links } from './links.js';
 
-/** What a dialler says before its first WebSocket frame is never longer. */
+/** The maximum size of the HTTP upgrade request. */
 const MAX_HEAD_BYTES = 16 * 1024;
 const END_OF_HEAD = '\r\n\r\n';
 const NODE = /^user-agent: lol \(node ([\w-]+)\)\r?$/im;
@@ -12,8 +12,8 @@ export function diallerOf(head: string): string | undefined {
 }
 
 /**
- * Stands before one node: passes on the bytes of whoever connects, as far as the link between the two lets it. Every
- * direction is held or broken for itself, whoever made the connection.
+ * A TCP proxy in front of one node. It forwards bytes as the link states allow. Each direction follows its own link,
+ * no matter which side dialled.
  */
 export class NodeProxy {
   readonly #node: string;

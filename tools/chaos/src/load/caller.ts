@@ -13,18 +13,21 @@ import { placeOf } from '../cluster/place.js';
 import { checkWriteCount } from './write-count.js';
 
 /**
- * Where a read goes, and what it may rest on: linearizable at the leader or at any member, of a range of keys, a lease of the leader at any
- * member, local ones that ask for what was written (which a store with shards does not have). `stale` ones ask a member for whatever it has and are judged as if they were linearizable: to see that a violation
- * is found.
+ * The kinds of reads:
+ * - `leader`, `member`: linearizable, at the leader or at any member.
+ * - `range`: linearizable, of a key range.
+ * - `lease`: at any member, based on the leader lease.
+ * - `local`: with the index of the caller's last write as `minIndex`. Not available with shards.
+ * - `stale`: local reads that are checked as if they were linearizable, to show that violations are found.
  */
 export const READS = ['leader', 'member', 'range', 'lease', 'local', 'stale'] as const;
 export type ReadKind = (typeof READS)[number];
 
 export interface CallerOptions {
   readonly reads: readonly ReadKind[];
-  /** Milliseconds that a read waits. */
+  /** The timeout of a read, in milliseconds. */
   readonly readTimeout: number;
-  /** Milliseconds that a write waits, with all its attempts. */
+  /** The timeout of a write including all retries, in milliseconds. */
   readonly writeTimeout: number;
 }
 
@@ -40,7 +43,7 @@ function levelOf(kind: ReadKind): ReadLevel {
   return kind === 'stale' ? STALE : LINEARIZABLE;
 }
 
-/** How calls ended, of all callers. */
+/** Counts of call outcomes, over all callers. */
 export interface Tally {
   writes: number;
   reads: number;
@@ -50,7 +53,7 @@ export interface Tally {
   unknown: number;
 }
 
-/** One client: a call after the other, each written down with when it was made and what came of it. */
+/** A client that makes one call at a time, and records each call's times and outcome. */
 export class Caller implements AsyncDisposable {
   readonly name: string;
   readonly #client: KvsClient;
@@ -61,9 +64,9 @@ export class Caller implements AsyncDisposable {
   readonly #told: ToldChanges;
   readonly #options: CallerOptions;
   readonly #tally: Tally;
-  /** What was last seen of a key, so that swaps succeed now and then. */
+  /** The last seen value of each key, so that some compare-and-sets succeed. */
   readonly #lastKnown = new Map<string, string | null>();
-  /** A key that nobody else writes. */
+  /** A key that only this caller writes. */
   readonly #counter: string;
   #count = 0;
   #counterUnknown = 0;
@@ -101,7 +104,7 @@ export class Caller implements AsyncDisposable {
     }
   }
 
-  /** Makes a call that is part of the history; returns whether it was answered. */
+  /** Makes a call and records it in the history. Returns whether it succeeded. */
   async #recorded(input: MapInput, call: () => Promise<MapOutput>): Promise<boolean> {
     const epoch = this.#epochs.current;
     this.#epochs.begin(epoch);
@@ -131,7 +134,7 @@ export class Caller implements AsyncDisposable {
     return this.#random.pick(epochKeys(this.#epochs.current));
   }
 
-  /** Reads one node that has the key, as far as is known. */
+  /** Reads from a random replica of the key's shard, by the last known layout. */
   #readNode(key: string, level: ReadLevel): Promise<{ readonly index: number; readonly found: KeyValue | undefined }> {
     const { group, nodes } = placeOf(this.#cluster.places, key);
     const reader = this.#readers.get(this.#random.pick(nodes));
@@ -183,7 +186,7 @@ export class Caller implements AsyncDisposable {
     return done;
   }
 
-  /** Some keys that follow each other: each of them is read at a moment of this call. */
+  /** Reads a range of adjacent keys, and records it as one read of each key. */
   async #readRange(): Promise<boolean> {
     const keys = epochKeys(this.#epochs.current);
     const first = this.#random.below(keys.length);
@@ -208,7 +211,7 @@ export class Caller implements AsyncDisposable {
     return true;
   }
 
-  /** Writes a key that is its own, and remembers how often that was done. */
+  /** Writes the caller's own key, and counts the writes. */
   async #addOne(): Promise<boolean> {
     const value = String(this.#count);
     try {
@@ -224,7 +227,7 @@ export class Caller implements AsyncDisposable {
     }
   }
 
-  /** Resolves with the index of the write, which local reads ask for. */
+  /** Resolves with the log index of the write, which local reads pass as `minIndex`. */
   async #putAt(text: string): Promise<number> {
     const command = encodeCommand(putKey(this.#counter, text));
     const { index, value } = await this.#client.raft.write(command, { timeout: this.#options.writeTimeout });
@@ -233,7 +236,7 @@ export class Caller implements AsyncDisposable {
     return index;
   }
 
-  /** Whichever node is asked: it has at least what this client has seen acknowledged. */
+  /** Checks that a local read at any node sees this client's acknowledged writes. */
   async #readLocally(): Promise<boolean> {
     const own = this.#own;
     if (own === undefined) return false;
@@ -249,7 +252,7 @@ export class Caller implements AsyncDisposable {
     }
   }
 
-  /** @throws where the store has one of its own writes twice, or lacks one. */
+  /** @throws if one of this caller's counter writes was lost or applied twice. */
   async checkCount(): Promise<void> {
     const found = await this.#client.get(this.#counter, { timeout: 30_000 });
     const count = { key: this.#counter, acknowledged: this.#count, unknown: this.#counterUnknown };

@@ -2,7 +2,7 @@ import { checkLinearizability, drawText, mapModel, violationWindow } from '@lolr
 import { LastValues } from './last-values.js';
 import type { MapOperation } from './map-operation.js';
 
-/** What is wrong with a history, and the calls that show it. */
+/** A history that failed the linearizability check, with its calls. */
 export class HistoryViolation extends Error {
   readonly operations: readonly MapOperation[];
 
@@ -13,7 +13,7 @@ export class HistoryViolation extends Error {
   }
 }
 
-/** Steps of the checker for one key; a key is used for seconds, so that thousands of calls are many. */
+/** Maximum checker steps per key. A key is used for seconds, so it has a few thousand calls at most. */
 const BOUND = 20_000_000;
 
 interface Epoch {
@@ -23,12 +23,12 @@ interface Epoch {
 }
 
 /**
- * The recorded calls, by the stretch of time whose keys they are about: each uses keys of its own, so it can be checked, and
- * forgotten, once its last call has returned. So a run of hours stays small.
+ * The recorded calls, grouped into epochs. Each epoch uses its own keys, so it can be checked and discarded once its
+ * last call has returned. That keeps memory small in runs of hours.
  */
 export class Epochs {
   readonly #epochs = new Map<number, Epoch>();
-  /** Of the epochs that were checked. */
+  /** The possible final values of the keys of checked epochs. */
   readonly last = new LastValues();
   #current = 0;
   #checked = 0;
@@ -42,7 +42,7 @@ export class Epochs {
     return this.#current;
   }
 
-  /** From here on other keys are used. */
+  /** Starts the next epoch, with new keys. */
   next(): void {
     this.#current++;
   }
@@ -53,7 +53,7 @@ export class Epochs {
     found.open++;
   }
 
-  /** @param operation undefined where the call is known to have had no effect. */
+  /** @param operation Undefined if the call is known to have had no effect. */
   end(epoch: number, operation: MapOperation | undefined): void {
     const found = this.#epochs.get(epoch);
     if (found === undefined) throw new Error(`epoch ${String(epoch)} is over`);
@@ -61,7 +61,10 @@ export class Epochs {
     if (operation !== undefined) found.operations.push(operation);
   }
 
-  /** Checks what can be checked. @throws {HistoryViolation} */
+  /**
+   * Checks and discards all finished epochs.
+   * @throws {HistoryViolation}
+   */
   check(): void {
     for (const [number, { operations, open }] of this.#epochs) {
       if (number === this.#current || open > 0) continue;
@@ -73,7 +76,7 @@ export class Epochs {
   }
 }
 
-/** @throws {HistoryViolation} where no order of the calls explains their answers, or none was found in time. */
+/** @throws {HistoryViolation} if the history is not linearizable, or the search exceeds its bound. */
 export function checkHistory(operations: readonly MapOperation[]): void {
   const model = mapModel();
   const verdict = checkLinearizability(model, operations, BOUND);

@@ -4,13 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import type { LeaseBook } from './lease-book.js';
 
-/** Milliseconds that a watch lasts: it has to see keys move. */
+/** Milliseconds that a watch lasts: long enough to see keys move between shards. */
 const DURATION = { shortest: 5_000, longest: 60_000 };
 const PAUSE = 50;
 
 /**
- * Watches all keys of a store with shards, one watch after the other. Revisions have no order there but those of each key. So each change says what it has
- * replaced, and that has to be what was told last.
+ * Watches all keys of a sharded store, one watch after another. Revisions are only ordered per key there, so it checks
+ * that each change replaces the last one that the watch delivered for that key.
  */
 export class KeyWatcher implements AsyncDisposable {
   readonly #client: KvsClient;
@@ -25,7 +25,7 @@ export class KeyWatcher implements AsyncDisposable {
     this.#leases = leases;
   }
 
-  /** Changes that were told. */
+  /** The number of changes received. */
   get count(): number {
     return this.#count;
   }

@@ -6,7 +6,7 @@ const TIMEOUT = 30_000;
 /** Keys that are read at a time. */
 const AT_ONCE = 32;
 
-/** What each key may hold once nobody writes it any more: to see at the end of a run whether all that was acknowledged is still there. */
+/** The possible final values of each key, to check at the end of a run that no acknowledged write was lost. */
 export class LastValues {
   readonly #values = new Map<string, ReadonlySet<string | null>>();
 
@@ -14,7 +14,7 @@ export class LastValues {
     return [...this.#values.keys()];
   }
 
-  /** @param operations all that there were of some keys. */
+  /** @param operations The complete history of some keys. */
   learn(operations: readonly MapOperation[]): void {
     const byKey = new Map<string, MapOperation[]>();
     for (const operation of operations) {
@@ -26,7 +26,7 @@ export class LastValues {
     for (const [key, all] of byKey) this.#values.set(key, lastOf(all));
   }
 
-  /** @throws if the key holds another value than one that was written last. */
+  /** @throws if `found` is not a possible final value of the key. */
   check(key: string, found: string | null): void {
     const expected = this.#values.get(key);
     if (expected === undefined || expected.has(found)) return;
@@ -35,7 +35,9 @@ export class LastValues {
   }
 }
 
-/** The values of writes behind which no other has begun and been acknowledged. One with an unknown end may come at any time. */
+/**
+ * The values of all writes that no acknowledged write strictly follows. A write of unknown outcome may always be last.
+ */
 function lastOf(operations: readonly MapOperation[]): ReadonlySet<string | null> {
   const values = new Set<string | null>();
   let newest = -Infinity;
@@ -47,7 +49,10 @@ function lastOf(operations: readonly MapOperation[]): ReadonlySet<string | null>
   return values;
 }
 
-/** Reads every key that there was. @throws if one does not hold what was written last. */
+/**
+ * Reads every key of the run.
+ * @throws if a key does not have one of its possible final values.
+ */
 export async function checkLastValues({ transport, addresses }: ChaosCluster, last: LastValues): Promise<void> {
   await using client = new KvsClient({ transport, endpoints: addresses, timeout: TIMEOUT });
   const { keys } = last;

@@ -1,15 +1,15 @@
-/** What the clients of leases know of them. */
+/** A lease as the clients see it. */
 interface BookedLease {
   readonly name: string;
   readonly isOver: () => boolean;
-  /** Revision at which its keys went. */
+  /** The revision at which its keys were deleted. */
   endedAt: number | undefined;
 }
 
-/** Which key is attached to which lease: to judge when keys vanish. Each key is used once. */
+/** Tracks which key is attached to which lease, to check key deletions. Each key is used once. */
 export class LeaseBook {
   readonly #leases = new Map<string, BookedLease>();
-  /** Whether the keys of a lease vanish at one revision, and with the answer to whoever ends it: not if they may be in several shards. */
+  /** Whether a lease's keys are deleted at one revision, before the revoke returns. False if they may span shards. */
   readonly isWhole: boolean;
 
   constructor(isWhole: boolean) {
@@ -17,8 +17,8 @@ export class LeaseBook {
   }
 
   /**
-   * Before the keys are put.
-   * @param isOver whether the lease may have ended, by the clock of its client.
+   * Call before the keys are put.
+   * @param isOver Whether the lease may have ended, by its client's clock.
    */
   attach(name: string, keys: readonly string[], isOver: () => boolean): void {
     const lease: BookedLease = { name, isOver, endedAt: undefined };
@@ -26,7 +26,7 @@ export class LeaseBook {
   }
 
   /**
-   * Somebody was told that a key was deleted.
+   * Records that a watch reported the deletion of a key.
    * @throws if its lease was still alive, or has lost another key at another revision.
    */
   deleted(key: string, revision: number): void {

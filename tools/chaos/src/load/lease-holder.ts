@@ -6,7 +6,7 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import type { LeaseBook } from './lease-book.js';
 import type { ToldChanges } from './told-changes.js';
 
-/** Of the keys that are attached to leases. */
+/** The prefix of keys that are attached to leases. */
 const PREFIX = 'lease-';
 /** Milliseconds. */
 const TTL = { shortest: 300, longest: 3_000 };
@@ -14,15 +14,15 @@ const LONGEST_STAY = 4_000;
 const TIMEOUT = 4_000;
 const PAUSE = 50;
 
-/** A lease, and whether it may have ended by the clock here. */
+/** A lease, and whether it may have ended by the local clock. */
 interface Held {
   readonly id: number;
   readonly isOver: () => boolean;
-  /** Undefined for one that nobody renews: its client has vanished, as it were. */
+  /** Undefined for a lease that is left to expire, as if its client had died. */
   readonly revoke: (() => Promise<void>) | undefined;
 }
 
-/** Holds one lease after the other, with some keys each, and looks that the keys live as long as they should. */
+/** Holds one lease after another, each with a few keys, and checks that the keys live as long as their lease. */
 export class LeaseHolder implements AsyncDisposable {
   readonly #name: string;
   readonly #client: KvsClient;
@@ -50,7 +50,7 @@ export class LeaseHolder implements AsyncDisposable {
       try {
         await this.#holdOne(signal);
       } catch (error) {
-        // The cluster may refuse anything meanwhile, and end a lease whose renewals do not come through.
+        // Under faults any call may fail, and a lease may expire because its renewals are lost.
         if (!(error instanceof RaftError || error instanceof KvsError)) throw error;
         await sleep(PAUSE);
       }
@@ -105,7 +105,10 @@ export class LeaseHolder implements AsyncDisposable {
     if (found === undefined && !lease.isOver()) throw new Error(`${name} is alive, and ${key} is gone`);
   }
 
-  /** Waits until no key of a lease is left: nobody holds one any more. @throws if that takes longer than `bound` milliseconds. */
+  /**
+   * Waits until all keys of leases are deleted. Call once no lease is held.
+   * @throws if that takes longer than `bound` milliseconds.
+   */
   async expectNone(bound: number): Promise<void> {
     const end = performance.now() + bound;
     for (;;) {

@@ -2,16 +2,16 @@ import type { KeyValue } from '@lolraft/kvs-client';
 
 /** What one client knows of a key that it alone writes. */
 export interface OwnWrites {
-  /** Acknowledged ones. */
+  /** The number of acknowledged writes. */
   readonly count: number;
-  /** Of the last of those, in the log. */
+  /** The log index of the last acknowledged write. */
   readonly index: number;
 }
 
 /**
- * What a local read with `minIndex` promises: it has seen at least that, so at least so many changes of the key. The values tell
- * less: a write whose end is not known may come after a later one.
- * @throws where it has not.
+ * Checks that a local read with `minIndex` saw at least that index, and so at least `own.count` changes of the key.
+ * Values cannot be compared: a write of unknown outcome may be applied after a later one.
+ * @throws if the read is stale.
  */
 export function checkLocalRead(name: string, own: OwnWrites, index: number, found: KeyValue | undefined): void {
   const changes = found?.version ?? 0;

@@ -1,4 +1,4 @@
 import type { MapInput, MapOutput, Operation } from '@lolraft/raft-testkit';
 
-/** A call about a key, and what came of it. */
+/** A call on a key, with its outcome. */
 export type MapOperation = Operation<MapInput, MapOutput>;

@@ -3,12 +3,12 @@ import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { checkWriteCount } from './write-count.js';
 
-/** Milliseconds that a write waits: until long after everything is whole again. */
+/** The timeout of a write, in milliseconds. Far longer than any outage. */
 const PATIENCE = 900_000;
 
 /**
- * Counts up in a key of its own, and waits for each answer, however long nobody gives it. So the end of every write is known, and the store has
- * each of them exactly once.
+ * Increments its own key and waits for each response, through any outage. So every outcome is known, and the store
+ * must have applied each write exactly once.
  */
 export class PatientCounter implements AsyncDisposable {
   readonly key: string;

@@ -2,13 +2,13 @@ import { checkWatches, type RecordedChange, type RecordedWatch } from '@lolraft/
 
 const decoder = new TextDecoder();
 
-/** What writers and watches were told of changes, of the whole run. */
+/** The changes that writers and watches have observed during the run. */
 export class ToldChanges {
   readonly #writes: RecordedChange[] = [];
   readonly #watches: RecordedWatch[] = [];
   #count = 0;
 
-  /** Changes that came by watches. */
+  /** The number of changes that watches delivered. */
   get count(): number {
     return this.#count;
   }
@@ -18,20 +18,20 @@ export class ToldChanges {
     this.#writes.push({ revision, key, value });
   }
 
-  /** A watch is over. */
+  /** Records a finished watch. */
   watched(watch: RecordedWatch): void {
     this.#watches.push(watch);
     this.#count += watch.changes.length;
   }
 
-  /** @throws if a watch lacks a change, has one twice or out of order, or has another one than somebody else. */
+  /** @throws if a watch missed, repeated or reordered a change, or disagrees with another observer. */
   check(): void {
     const problems = checkWatches({ watches: this.#watches, writes: this.#writes });
-    if (problems.length > 0) throw new Error(`watches have not told what happened:\n${problems.join('\n')}`);
+    if (problems.length > 0) throw new Error(`watches delivered wrong or incomplete changes:\n${problems.join('\n')}`);
   }
 }
 
-/** A change as it came by a watch. */
+/** Converts a change from a watch for the checker. */
 export function recorded(change: {
   readonly revision: number;
   readonly key: Uint8Array;

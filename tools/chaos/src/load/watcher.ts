@@ -10,7 +10,7 @@ const LONGEST = 15_000;
 /** Revisions that a watch goes back, at most. */
 const BACK = 200;
 
-/** Watches all keys, one watch after the other: from now on, or from a revision of the past. */
+/** Watches all keys, one watch after another, each from the current or an earlier revision. */
 export class Watcher implements AsyncDisposable {
   readonly #name: string;
   readonly #client: KvsClient;
@@ -43,7 +43,7 @@ export class Watcher implements AsyncDisposable {
     signal.throwIfAborted();
   }
 
-  /** Until `isOver` says so of the revision up to which everything has come, or `signal` fires. */
+  /** Watches until `isOver` accepts the revision that the watch has reached, or `signal` fires. */
   async #watch(
     fromRevision: number | undefined,
     isOver: (revision: number) => boolean,
@@ -67,7 +67,7 @@ export class Watcher implements AsyncDisposable {
       signal.removeEventListener('abort', leave);
     }
     const last = watch.revision;
-    // It may not have begun in its time.
+    // The watch was cancelled before it started.
     if (last === undefined) return;
     this.#seen = Math.max(this.#seen, last);
     const name = `${this.#name}, watch ${String(++this.#watches)}`;

@@ -1,19 +1,19 @@
-/** How often a key was written that has one writer. */
+/** The write counts of a key with a single writer. */
 export interface WriteCount {
   readonly key: string;
   readonly acknowledged: number;
-  /** Writes of which nobody knows whether they took effect. */
+  /** Writes of unknown outcome. */
   readonly unknown: number;
 }
 
 /**
- * Whether each write took effect once: the store counts the changes of a key.
- * @param changes as the store has counted them.
- * @throws if it has one twice, or lacks one.
+ * Checks by the key's version that each acknowledged write was applied exactly once.
+ * @param changes The number of changes that the store has counted.
+ * @throws if a write was lost or applied twice.
  */
 export function checkWriteCount({ key, acknowledged, unknown }: WriteCount, changes: number): void {
   if (changes < acknowledged || changes > acknowledged + unknown)
     throw new Error(
-      `${key} had ${String(acknowledged)} writes acknowledged, and ${String(unknown)} with an unknown end; the store counts ${String(changes)} changes`,
+      `${key} had ${String(acknowledged)} writes acknowledged, and ${String(unknown)} with an unknown outcome; the store counts ${String(changes)} changes`,
     );
 }
