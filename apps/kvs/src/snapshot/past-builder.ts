@@ -12,18 +12,18 @@ import type { ItemReader } from './item-reader.js';
 import { KeyNumbers } from './key-numbers.js';
 
 /**
- * Puts the history together, change by change, behind the keys as they are now. What a change has made of its key is not written: it is what the key's
- * next change has replaced, or what the key is now.
+ * Rebuilds the history change by change, after the live keys are loaded. The result of a change is not stored: it is
+ * the version that the key's next change replaced, or the key's live version.
  */
 export class PastBuilder {
   readonly #live: VersionTree;
   readonly #history: History;
   readonly #head: Head;
-  /** Keys have come and gone, so the history does not lead to all that there is. */
+  /** Whether keys have moved between shards, so that the history does not explain all of the state. */
   readonly #hasMoved: boolean;
-  /** Of the last change of each key; below 0 once it is known what that has made. */
+  /** The number of each key's last change. It is negated once the change is linked to the live version. */
   readonly #last = new KeyNumbers((number, key) => this.#changeOf(number).replaced.compareWith(key) === 0);
-  /** Keys that are there and have changed. */
+  /** The number of live keys that are linked to a change. */
   #joined = 0;
   /** Revision of the last change. */
   #newest: number | undefined;
@@ -64,12 +64,12 @@ export class PastBuilder {
     this.#newest = revision;
   }
 
-  /** What a key was before the history begins is not younger than this. */
+  /** The highest revision that a key can have before its first change in the history. */
   #oldest(revision: number): number {
     return this.#hasMoved ? revision : this.#head.compactRevision;
   }
 
-  /** Every revision that is kept has a change, and none is left out. */
+  /** Revisions must ascend. Unless keys have moved, none may be skipped. */
   #checkOrder(revision: number): void {
     const { revision: newest, compactRevision } = this.#head;
     const before = this.#newest;
@@ -88,13 +88,13 @@ export class PastBuilder {
     check(inOrder && revision <= newest, 'the history is out of order');
   }
 
-  /** It is known what a change has made of its key. */
+  /** Checks and records the result of a change, once that is known. */
   #settle(number: number, change: LoggedChange, record: Version | undefined): void {
     checkChange(change, record);
     this.#history.settle(number, record !== undefined);
   }
 
-  /** After the last change. */
+  /** Call it after the last change. */
   async finish(slices: Slices): Promise<void> {
     const newest = this.#newest ?? Math.max(this.#head.compactRevision, 1);
     check(newest === this.#head.revision || this.#hasMoved, 'the history does not lead to its revision');
@@ -103,13 +103,13 @@ export class PastBuilder {
     check(this.#history.bytes === this.#head.historyBytes, 'the history does not have as many bytes as it says');
   }
 
-  /** Each key that is there leads to the change that made it. */
+  /** Links each live key to the change that wrote it. */
   async #joinKeys(slices: Slices): Promise<void> {
     const walk = this.#live.walk();
     while (!this.#joinSome(walk, slices)) await slices.pause();
   }
 
-  /** @returns whether there are no more. */
+  /** @returns whether the walk is complete. */
   #joinSome(walk: Walk, slices: Slices): boolean {
     while (!slices.areDue()) {
       const found = walk.next();
@@ -126,7 +126,7 @@ export class PastBuilder {
     return false;
   }
 
-  /** Where the last change of a key has made nothing, it has deleted the key. */
+  /** If the last change of a key has no live version, it is a deletion. */
   async #joinDeletions(slices: Slices): Promise<void> {
     if (this.#last.size === this.#joined) return;
     for (const number of this.#last.values()) {
@@ -143,7 +143,7 @@ export class PastBuilder {
 
 const WRONG_CHANGE = 'a change does not lead to what its key is';
 
-/** What a change has made of its key must follow from what it was. */
+/** The result of a change must follow from the version that it replaced. */
 function checkChange({ revision, replaced, isMove }: LoggedChange, record: Version | undefined): void {
   if (isMove) {
     check(replaced.exists !== (record !== undefined), 'a key has neither come nor gone');

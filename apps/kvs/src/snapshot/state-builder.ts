@@ -34,20 +34,20 @@ import { UsersBuilder } from './users-items.js';
 export type RecordSink = (record: Version) => void;
 
 /**
- * Puts a store together, item by item. What no sequence of commands leads to is refused, wherever it can be seen: a
- * state that contradicts itself would not go on as those of the other members do.
+ * Builds a store item by item. As far as it can detect that, it rejects a state that no sequence of commands produces:
+ * an inconsistent state would diverge from the other members.
  */
 export class StateBuilder {
   #head: Head | undefined;
   readonly #live = new VersionTree();
   readonly #history = History.of(this.#live);
   #bytes = 0;
-  /** From the first change on, or the end. */
+  /** Created at the first change, or at the end. */
   #past: PastBuilder | undefined;
   readonly #guards = newTree<string, number>(compareKeys);
   readonly #leases = Leases.empty();
   #lastLease = 0;
-  /** From the version on that has them. */
+  /** Undefined if the format version has no users. */
   #users: UsersBuilder | undefined;
   #version = STATE_VERSION;
   /** How many guards and leases there are; undefined until it is known. */
@@ -72,13 +72,13 @@ export class StateBuilder {
     this.#sinkFor = sinkFor;
   }
 
-  /** Before the first item. */
+  /** Call it before the first item. */
   begin(version: number): void {
     this.#version = version;
     if (version === STATE_VERSION) this.#counts = { guards: 0, leases: 0 };
   }
 
-  /** Takes the item `bytes[start, end)`. @param checksum tells that of everything before it. */
+  /** Adds the item `bytes[start, end)`. @param checksum Returns the checksum of all earlier bytes. */
   add(bytes: Uint8Array, start: number, end: number, checksum: () => number): void {
     const reader = this.#reader;
     reader.moveTo(bytes, start, end);
@@ -95,7 +95,7 @@ export class StateBuilder {
     reader.end();
   }
 
-  /** Keys have come and gone, so the history does not lead to all that there is. */
+  /** Whether keys have moved between shards, so that the history does not explain all of the state. */
   get #hasMoved(): boolean {
     return this.#moveRevision > 0;
   }
@@ -226,7 +226,7 @@ interface Counts {
   readonly leases: number;
 }
 
-/** A state is of the oldest version that has room for it. */
+/** A state must have the oldest format version that can represent it. */
 function readCounts(reader: ItemReader, version: number, { retentionRevisions }: Head): Counts {
   const guards = reader.varint();
   const leases = version >= LEASED_STATE_VERSION ? reader.varint() : 0;

@@ -8,7 +8,7 @@ import type { ItemReader } from './item-reader.js';
 import type { ItemWriter } from './item-writer.js';
 
 const ACCESS = ['read', 'write', 'readwrite'] as const satisfies readonly Permission['access'][];
-/** What a text or a permission takes beside its bytes, at most. */
+/** The maximum overhead of a string or a permission. */
 const FIELD_BYTES = 16;
 
 /** The items of etcd's users and roles: see `format.ts`. */
@@ -61,7 +61,7 @@ function* room(items: ItemWriter, fields: readonly string[]): Generator<Uint8Arr
   if (!items.hasRoom(size)) yield* items.pieces(size);
 }
 
-/** Puts users and roles together, item by item. */
+/** Builds users and roles item by item. */
 export class UsersBuilder {
   readonly #counts: { readonly roles: number; readonly users: number };
   readonly #isNeeded: boolean;
@@ -114,7 +114,7 @@ export class UsersBuilder {
     this.#users.set(name, { password, since, roles });
   }
 
-  /** Once it is whole. */
+  /** Call it after the last item. */
   finish(): Users {
     const { revision, secret } = this.#head ?? { revision: FIRST_REVISION, secret: '' };
     return Users.of({

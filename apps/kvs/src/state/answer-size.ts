@@ -3,7 +3,7 @@ import { responseBytes } from './key-value.js';
 import { Refusal } from './refusal.js';
 import type { Version } from './version.js';
 
-/** How large an answer becomes: all its ranges together are bounded as one page is. */
+/** Counts the size of a response. All its ranges share the limit of one page. */
 export class AnswerSize {
   #bytes = 0;
 
@@ -12,7 +12,7 @@ export class AnswerSize {
     return this.#bytes >= PAGE_BYTES;
   }
 
-  /** @throws {Refusal} where the answer would be larger than an answer may be. */
+  /** @throws {Refusal} if the response would exceed `MAX_RESPONSE_BYTES`. */
   add(found: Version, keysOnly = false): void {
     this.#bytes += responseBytes(found, keysOnly);
     if (this.#bytes > MAX_RESPONSE_BYTES) {

@@ -2,19 +2,18 @@ import { invariant } from '@lolraft/raft-core';
 import { encodeKey } from './encode-version.js';
 import { Page } from './page.js';
 
-/** Children of a branch at most. */
 export const MAX_CHILDREN = 128;
 
 export type Node = Page | Branch;
 
-/** A node of the tree that has others below it. */
+/** An inner node of the B+ tree. */
 export class Branch {
   /** The tree that may change it; see `VersionTree`. */
   readonly owner: object;
   readonly children: Node[];
-  /** Versions below each child. */
+  /** The number of versions below each child. */
   readonly sizes: number[];
-  /** For each child but the first one, a key that is not above its own, and above all of the child before. */
+  /** For each child but the first, a separator: at most its first key, and above all keys of the previous child. */
   #bounds: Page;
   size: number;
 
@@ -27,34 +26,34 @@ export class Branch {
     for (const size of sizes) this.size += size;
   }
 
-  /** A branch above one node. */
+  /** A branch with one child. */
   static above(child: Node, owner: object): Branch {
     return new Branch(owner, [child], [child.size], new Page(owner));
   }
 
-  /** The same branch for another owner. */
+  /** A copy for another owner. */
   copy(owner: object): Branch {
     return new Branch(owner, [...this.children], [...this.sizes], this.#bounds);
   }
 
-  /** The child that has the key, if any has. */
+  /** The index of the child whose range contains the key. */
   indexOf(key: Uint8Array): number {
     const at = this.#bounds.search(key);
     return at >= 0 ? at + 1 : -1 - at;
   }
 
-  /** @param index is not 0. */
+  /** The separator before a child. @param index Must not be 0. */
   boundOf(index: number): Uint8Array {
     return this.#bounds.at(index - 1).keyBytes;
   }
 
-  /** Bounds of a copy are shared until they change. */
+  /** A copy shares the separators until it changes them. */
   get #ownBounds(): Page {
     if (this.#bounds.owner !== this.owner) this.#bounds = this.#bounds.copy(this.owner);
     return this.#bounds;
   }
 
-  /** @param index is not 0. @returns false if there is no room for it, and the branch must be split. */
+  /** @param index Must not be 0. @returns false if the branch is full, and must be split. */
   insert(index: number, bound: Uint8Array, child: Node): boolean {
     if (this.children.length >= MAX_CHILDREN || !this.#ownBounds.insert(index - 1, encodeKey(bound))) return false;
     this.children.splice(index, 0, child);
@@ -63,7 +62,7 @@ export class Branch {
     return true;
   }
 
-  /** There is another child. */
+  /** The branch must have at least two children. */
   remove(index: number): void {
     this.#ownBounds.remove(Math.max(0, index - 1));
     this.children.splice(index, 1);
@@ -71,7 +70,7 @@ export class Branch {
     this.sizes.splice(index, 1);
   }
 
-  /** Gives away the children from `index` on, which is not 0. @returns them, and the bound that they had. */
+  /** Moves the children from `index` on, which must not be 0, to a new branch. @returns it, and its separator. */
   split(index: number): { readonly right: Branch; readonly bound: Uint8Array } {
     const bound = this.boundOf(index);
     const bounds = this.#ownBounds.split(index);
@@ -94,9 +93,9 @@ export class Branch {
     );
   }
 
-  /** Takes all of the branch that comes behind it. @param bound of that one. */
+  /** Appends the children of the right sibling. @param bound The separator of that sibling. */
   join(right: Branch, bound: Uint8Array): void {
-    invariant(this.#ownBounds.insert(this.children.length - 1, encodeKey(bound)), 'joined branches without room');
+    invariant(this.#ownBounds.insert(this.children.length - 1, encodeKey(bound)), 'joined branches do not fit into one');
     this.#ownBounds.join(right.#bounds);
     this.children.push(...right.children);
     this.sizes.push(...right.sizes);

@@ -18,10 +18,7 @@ export function copyOf(source: Uint8Array, start: number, end: number): Uint8Arr
   return copy;
 }
 
-/**
- * Negative, 0 or positive: whether so many bytes of `source` come before those of the key from `from` on, are them, or
- * come after them.
- */
+/** Compares `length` bytes of `source` with `key[from, to)`. The result is negative if the source sorts first. */
 export function compareWith(
   source: Buffer,
   start: number,
@@ -40,14 +37,14 @@ export function compareWith(
   return length - (to - from);
 }
 
-/** Some bytes of an array. */
+/** A byte range of an array. */
 export interface Part {
   readonly bytes: Uint8Array;
   readonly start: number;
   readonly end: number;
 }
 
-/** How many bytes two keys begin with together. */
+/** The length of the common prefix of two keys. */
 export function commonLength(a: Part, b: Part): number {
   const length = Math.min(a.end - a.start, b.end - b.start);
   let at = 0;
@@ -55,12 +52,12 @@ export function commonLength(a: Part, b: Part): number {
   return at;
 }
 
-/** Numbers up to here are counted with bits: V8 needs no floating point for them. */
+/** Up to so many bits, integer operations suffice, and V8 needs no floating point. */
 const SMALL_BITS = 28;
 
 /**
- * Reads a number that `writeVarint` has written: base 128, as in Protocol Buffers, up to 2^53 - 1. It takes `varintLength` bytes.
- * They are the state's own and not checked.
+ * Reads a base-128 varint of up to 2^53 - 1, as in Protocol Buffers. It takes `varintLength` bytes. The bytes come
+ * from the state itself, so they are not validated.
  */
 export function readVarint(bytes: Uint8Array, start: number): number {
   let at = start;
@@ -73,7 +70,7 @@ export function readVarint(bytes: Uint8Array, start: number): number {
   return small + readVarint(bytes, at) * 2 ** SMALL_BITS;
 }
 
-/** What fits into 31 bits. */
+/** The largest integer of 31 bits. */
 const MAX_SMALL = 0x7fff_ffff;
 
 export function varintLength(value: number): number {
@@ -82,11 +79,11 @@ export function varintLength(value: number): number {
   return 4 + varintLength(Math.floor(value / 2 ** SMALL_BITS));
 }
 
-/** @param value is a safe integer that is not negative. @returns where it ends. */
+/** Writes a non-negative safe integer. @returns the end offset. */
 export function writeVarint(bytes: Uint8Array, start: number, value: number): number {
   let at = start;
   let small = value;
-  // Bits first as long as they are not too many for that: most numbers are small, and V8 counts those without floating point.
+  // Divide only until the value fits bit operations. Most values do at once, and then V8 needs no floating point.
   if (value > MAX_SMALL) {
     let rest = value;
     for (; rest > MAX_SMALL; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80;

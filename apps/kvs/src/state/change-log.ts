@@ -2,29 +2,31 @@ import { crc32c } from '@lolraft/raft-core';
 import { Chunk, CHUNK_CHANGES, type Link, type LoggedChange } from './chunk.js';
 import type { Version } from './version.js';
 
-/** So many versions of a key have one link at least. */
+/** A key has at least one skip link in so many versions. */
 const LINK_VERSIONS = 16;
 const FIRST_LINK: Link = { ordinal: 0, farBack: 0 };
 
-/** The low 32 bits of the numbers of the newest links, by a hash of their keys. They are guesses that a log checks, so all logs share them. */
+/**
+ * The low 32 bits of the change number of each key's newest link, by a hash of the key. A log verifies these hints, so
+ * all logs can share them.
+ */
 const lastLinks = new Int32Array(64 * 1024);
 
 /**
- * Whether the change that replaces a version is a link: one that leads far back. It has to look for the link before it, in
- * memory that nobody has used for long. So most changes are none, and a key that has changed only some times needs none.
+ * Whether the change that replaces a version gets a skip link. Creating one has to find the previous link, in cold
+ * memory. So most changes have none, and a key with few changes needs none.
  */
 function isLink({ exists, version, change }: Version): boolean {
-  // The versions of a key that comes again are counted anew.
+  // The version count restarts when a deleted key is created again.
   return exists ? version % LINK_VERSIONS === 0 : change > 0;
 }
 
 /**
- * The changes that are kept, in the order in which they were made, each with the version that it has replaced. They
- * are numbered one by one; the numbers belong to this node, and are neither stored nor compared with those of other
- * members.
+ * The retained changes in order, each with the version that it replaced. They have consecutive numbers, which are
+ * local to this node: they are neither stored nor compared between members.
  */
 export class ChangeLog {
-  /** As in `VersionTree`: who does not own the last chunk copies it before adding to it. */
+  /** Copy-on-write as in `VersionTree`: a log that does not own the last chunk copies it before appending. */
   #owner: object;
   /** At least one; all but the last one are full. */
   readonly #chunks: Chunk[];
@@ -73,7 +75,7 @@ export class ChangeLog {
     return this.#chunks[this.#chunks.length - 1] as Chunk;
   }
 
-  /** Undefined if it is dropped, or was none. */
+  /** Undefined if the change is dropped, or never existed. */
   at(number: number): LoggedChange | undefined {
     if (number < this.#first || number >= this.end) return undefined;
     const place = number - this.#base;
@@ -81,9 +83,9 @@ export class ChangeLog {
   }
 
   /**
-   * @param exists whether the key is there from now on.
-   * @param isMove see `LoggedChange`.
-   * @returns its number.
+   * @param exists Whether the key exists after the change.
+   * @param isMove See `LoggedChange`.
+   * @returns the number of the change.
    */
   push(exists: boolean, revision: number, replaced: Version, isMove = false): number {
     const link = isLink(replaced) ? this.#linkAfter(this.#towardsLink(replaced)) : undefined;
@@ -93,7 +95,10 @@ export class ChangeLog {
     return this.end - 1;
   }
 
-  /** A change of the key with no link behind it, as far back as is known without looking at each. Notes that the next change is a link. */
+  /**
+   * Returns the change from which to search for the key's previous link: that link if the hint is right, or else the
+   * key's last change. It also records the next change as the new hint.
+   */
   #towardsLink(replaced: Version): number {
     const slot = crc32c(replaced.bytes, replaced.keyAt, replaced.keyAt + replaced.keyLength) % lastLinks.length;
     const guess = this.end - ((this.end - (lastLinks[slot] as number)) | 0);
@@ -107,9 +112,9 @@ export class ChangeLog {
   }
 
   /**
-   * How the next link of a key leads back: to the one whose ordinal is its own without the lowest bit that is set. So any
-   * earlier change of the key is reached in some steps, however many there are.
-   * @param number of a change of the key that has no link behind it.
+   * Creates the next link of a key. It points to the link whose ordinal is its own with the lowest set bit cleared. So
+   * any earlier change of the key is reached in few steps, however many there are.
+   * @param number A change of the key after which the key has no link.
    */
   #linkAfter(number: number): Link {
     let at = number;
@@ -131,7 +136,7 @@ export class ChangeLog {
     return this.#last;
   }
 
-  /** Takes the newest change back. It is valid until another one is added; undefined if there is none. */
+  /** Removes the newest change. The result is valid until the next `push`; undefined if the log is empty. */
   pop(): LoggedChange | undefined {
     if (this.size === 0) return undefined;
     if (this.#last.size === 0) this.#chunks.pop();

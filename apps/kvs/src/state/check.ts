@@ -19,8 +19,8 @@ import { findConflict } from './conflicts.js';
 import { isAlias, leaseIdOf } from './lease-aliases.js';
 
 /**
- * What is wrong with a request whatever the state, for people; undefined where it is in order. The limits are the same
- * for every member and never configured, so that all judge alike.
+ * Describes why a request is invalid in any state; undefined if it is valid. The limits are not configurable, so that
+ * all members get the same result.
  */
 export function findFault(request: Command | Query): string | undefined {
   switch (request.type) {

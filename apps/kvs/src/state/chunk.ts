@@ -3,24 +3,24 @@ import { MAX_INLINE_BYTES, readMaker, type Span } from './encode-version.js';
 import type { NetChanges } from './net-changes.js';
 import { Version } from './version.js';
 
-/** Changes of a full chunk. */
+/** The number of changes in a full chunk. */
 export const CHUNK_CHANGES = 256;
 
-/** Kinds of an entry: they may come together. */
+/** The flags of an entry. */
 const EXISTS = 1;
 const MOVED = 2;
 const LINKED = 4;
 
-/** What an entry has before a version at most: its kind, and three numbers. */
+/** The maximum size of an entry's header: its flags and three varints. */
 const HEAD_BYTES = 1 + 3 * 8;
-/** Room of a chunk that is added to. */
+/** The free space that a chunk needs before an append. */
 const MIN_ROOM = HEAD_BYTES + MAX_INLINE_BYTES;
 
-/** How a change leads to an earlier one of the same key, mostly far back. */
+/** A skip link from a change to an earlier one of the same key. */
 export interface Link {
-  /** Links of the same key before it, as far back as was known when it was made. */
+  /** The number of earlier links of the key that were known when this one was created. */
   readonly ordinal: number;
-  /** Number of one of them; 0: there is none. */
+  /** The change number of the target; 0 if there is none. */
   readonly farBack: number;
 }
 
@@ -30,11 +30,11 @@ export class LoggedChange {
   declare readonly revision: number;
   /** Most changes have none: see `ChangeLog`. */
   declare readonly link: Link | undefined;
-  /** Whether the key was there from then on. */
+  /** Whether the key exists after the change. */
   declare readonly exists: boolean;
-  /** The key has come from another store, or gone there: no change for anybody who reads or watches it. */
+  /** The key has moved from or to another shard. Reads and watches do not see that as a change. */
   declare readonly isMove: boolean;
-  /** Where the version lies that it has replaced. */
+  /** The location of the replaced version. */
   declare readonly bytes: Buffer;
   declare readonly start: number;
   declare readonly end: number;
@@ -59,20 +59,20 @@ export class LoggedChange {
     this.end = large?.length ?? end;
   }
 
-  /** Number of the change that made what it has replaced. */
+  /** The number of the change that wrote the replaced version. */
   get madeBefore(): number {
     return readMaker(this.bytes, this.end);
   }
 
-  /** What the key was before. */
+  /** The previous version of the key. */
   get replaced(): Version {
     return new Version(this.bytes, this.start, this.end);
   }
 }
 
-/** What several full chunks in a row have done together. */
+/** The summary of several consecutive full chunks. */
 export interface Group {
-  /** How many: the chunk that has the group is the last one. */
+  /** The number of chunks. The last of them holds the group. */
   readonly chunks: number;
   readonly net: NetChanges;
 }
@@ -83,22 +83,22 @@ export class Chunk {
   readonly owner: object;
   #bytes: Buffer;
   readonly #places = new Uint32Array(CHUNK_CHANGES + 1);
-  /** By places of changes: what they have replaced, if that has memory of its own. */
+  /** The replaced versions that have their own buffer, by the index of the change. */
   readonly #large: (Buffer | undefined)[] = [];
   #count = 0;
-  /** Whether a key may have come or gone with one of them: most changes give a key another value. */
+  /** Whether a change may have created or deleted a key. Most changes only update a value. */
   changesPresence = false;
-  /** What its changes have done together; undefined as long as it is added to. */
+  /** The summary of the changes. It is computed on demand, once the chunk is full. */
   net: NetChanges | undefined;
   group: Group | undefined;
 
-  /** @param bytes that it will need, about. */
+  /** @param bytes The expected size. */
   constructor(owner: object, bytes = 0) {
     this.owner = owner;
     this.#bytes = Buffer.allocUnsafeSlow(bytes + MIN_ROOM);
   }
 
-  /** The same chunk for another owner. */
+  /** A copy for another owner. */
   copy(owner: object): Chunk {
     const copy = new Chunk(owner, this.#bytes.length - MIN_ROOM);
     copy.#bytes.set(this.#bytes);
@@ -160,14 +160,14 @@ export class Chunk {
     this.#bytes = bytes;
   }
 
-  /** Takes the last change back. What it was is valid until another one is added. */
+  /** Removes the last change. The result is valid until the next `push`. */
   pop(): LoggedChange {
     const change = this.at(this.#count - 1);
     this.#count--;
     return change;
   }
 
-  /** Says whether the key was there from a change on, if that was not known before. */
+  /** Records whether the key exists after a change. A snapshot reveals that only after the change is loaded. */
   settle(index: number, exists: boolean): void {
     const at = this.#places[index] as number;
     this.#bytes[at] = ((this.#bytes[at] as number) & ~EXISTS) | (exists ? EXISTS : 0);

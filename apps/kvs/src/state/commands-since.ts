@@ -2,10 +2,10 @@ import { type Command, MAX_RETENTION_REVISIONS, type Operation } from '@lolraft/
 import type { Store } from './store.js';
 
 /**
- * The cluster version since which each kind of command may be in the log (rule 20). A new kind gets a line with the next version; so does a field of a command that
- * an older build does not know, beside the kind, in `sinceOf`.
+ * The cluster version from which each kind of command may be in the log (rule 20). A new kind gets a line with the
+ * next version. A new field of an existing command gets its version in `sinceOf`.
  *
- * Guards are as old as the first release, and so is version 2 of the state in a snapshot.
+ * Guards and version 2 of the snapshot format were in the first release.
  */
 const SINCE: Readonly<Record<Command['type'], number>> = {
   put: 1,
@@ -20,19 +20,19 @@ const SINCE: Readonly<Record<Command['type'], number>> = {
   leaseCheckpoint: 5,
 };
 
-/** The cluster version since which there are changes of etcd's users and roles, and commands of these users. */
+/** The cluster version that adds changes of etcd's users and roles, and commands on behalf of users. */
 export const USERS_SINCE = 3;
 
 /** The cluster version since which leaders write checkpoints of leases. They never raise the version for that. */
 export const CHECKPOINTS_SINCE = SINCE.leaseCheckpoint;
 
 /**
- * The first command that needs one of these versions has the cluster version raised to it, if every member knows it. For all later versions an
- * administrator decides: there is no way back from them.
+ * Up to this version, the first command that needs a version raises the cluster to it, if every member supports it. An
+ * administrator raises all later versions: a raise cannot be undone.
  */
 export const RAISED_BY_USE = 5;
 
-/** What was added to commands that are older. */
+/** The versions of the fields that were added to existing commands. */
 const LEASE_OF_A_KEY = 2;
 const UNBOUNDED_DELETION = 2;
 const LONG_HISTORY = 2;

@@ -4,7 +4,7 @@ import { boundsOf } from './keys.js';
 import type { Store } from './store.js';
 import type { Version } from './version.js';
 
-/** Whether every key of the comparison's range stands in its relation. Calls `look` for each key that it looks at. */
+/** Whether the comparison holds for every key of its range. Calls `look` for each key that it examines. */
 export function* holds(store: Store, compare: Compare, effort: Effort, look: () => void): Stepwise<boolean> {
   if (compare.rangeEnd.length === 0) {
     look();
@@ -29,7 +29,7 @@ function holdsFor({ target, relation }: Compare, found: Version | undefined): bo
   return inRelation((found?.[target.field] ?? 0) - target.number, relation);
 }
 
-/** `order` is negative, 0 or positive as the key's field is smaller than, equal to or larger than what is given. */
+/** `order` is negative, 0 or positive if the key's field is below, equal to or above the target. */
 function inRelation(order: number, relation: Relation): boolean {
   switch (relation) {
     case '=':

@@ -8,15 +8,15 @@ interface Writes {
 }
 
 /**
- * Why a transaction could change a key twice, for people; undefined where it cannot. Two puts of a key conflict, and a put
- * of a key that is deleted too, wherever they stand in operations that may be done together.
+ * Describes how a transaction could write a key twice; undefined if it cannot. Two puts of a key conflict, and so do a
+ * put and a delete, if both operations can run together.
  */
 export function findConflict(txn: TxnRequest): string | undefined {
   const result = writesOf(txn);
   return typeof result === 'string' ? result : undefined;
 }
 
-/** Either branch is done, never both: what stands in one does not conflict with the other. */
+/** Only one branch runs, so the two branches do not conflict with each other. */
 function writesOf({ success, failure }: TxnRequest): Writes | string {
   const one = branchWrites(success);
   if (typeof one === 'string') return one;

@@ -3,7 +3,7 @@ import { FIRST_REVISION } from '../users/users.js';
 import type { KeyRecord } from './records.js';
 import type { Store } from './store.js';
 
-/** SHA-256 of everything that the store holds, in hexadecimal: equal on members that have applied the same commands. */
+/** The SHA-256 of the store's contents, in hexadecimal. It is equal on members that have applied the same commands. */
 export function digest(store: Store): string {
   const hash = createHash('sha256');
   const text = (value: string): void => void hash.update(`${value.length}:`).update(value, 'latin1');

@@ -1,25 +1,24 @@
 import { copyInto, type Part, varintLength, writeVarint } from './bytes.js';
 
-/** Larger versions have memory of their own, which nobody changes. Smaller ones lie beside each other in pages. */
+/** A larger version has its own immutable buffer. Smaller ones are stored inline in pages. */
 export const MAX_INLINE_BYTES = 1024;
 
 /**
- * The bytes of a version. Larger than `MAX_INLINE_BYTES` it is all of `bytes`, which may be kept; else it has to be
- * copied.
+ * The bytes of a version. Above `MAX_INLINE_BYTES` it fills `bytes`, which may be kept. Otherwise it must be copied.
  */
 export interface Span extends Part {
   readonly bytes: Buffer;
 }
 
-/** Where small versions are written: each is copied to its place before the next one is made. */
+/** The buffer for small versions. Each is copied out before the next one is encoded. */
 const scratch = Buffer.allocUnsafeSlow(MAX_INLINE_BYTES);
-/** Its first bytes, by their number: a whole array is copied several times as fast as a part of one. */
+/** Views of `scratch`, by length: copying an entire array is several times faster than copying a part. */
 const scratches = new Array<Buffer | undefined>(MAX_INLINE_BYTES + 1).fill(undefined);
 
 /** Enough for the changes of forty years, at a hundred thousand in a second. */
 export const ORIGIN_BYTES = 6;
 
-/** The change that has made the version which ends there. */
+/** The number of the change that wrote the version that ends at `end`. */
 export function readMaker(bytes: Buffer, end: number): number {
   const at = end - ORIGIN_BYTES;
   const low = (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16);
@@ -27,7 +26,7 @@ export function readMaker(bytes: Buffer, end: number): number {
   return (low >> 1) + high * 0x80_0000;
 }
 
-/** Whether the key was there. */
+/** False if the version is a tombstone. */
 export function readExists(bytes: Buffer, end: number): boolean {
   return ((bytes[end - ORIGIN_BYTES] as number) & 1) === 1;
 }
@@ -44,16 +43,14 @@ function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean)
   bytes[at + 5] = high >>> 16;
 }
 
-/** Of a version, see there. */
+/** The fields of a `Version` that locate its origin. */
 interface Placed {
   readonly bytes: Buffer;
   readonly recordEnd: number;
   readonly exists: boolean;
 }
 
-/**
- * Says which change has made a version that has none yet, where it lies. Only for a tree that nobody has a clone of.
- */
+/** Sets the change number of a version that has none yet, in place. Its tree must have no clones. */
 export function setMaker(version: Placed, change: number): void {
   writeOrigin(version.bytes, version.recordEnd, change, version.exists);
 }
@@ -64,7 +61,7 @@ function spaceFor(length: number): Buffer {
     : (scratches[length] ??= scratch.subarray(0, length));
 }
 
-/** A key that is there, see `Version`. */
+/** Encodes the version of an existing key; see `Version`. */
 export function encodeVersion(
   change: number,
   key: Uint8Array,
@@ -93,7 +90,7 @@ export function encodeVersion(
   return { bytes, start: 0, end };
 }
 
-/** The same from a record as a snapshot has it; of a key that is not there only its name. */
+/** Encodes a version from a snapshot record. If the key does not exist, the record has only the key. */
 export function encodeRecord(change: number, exists: boolean, record: Uint8Array, from = 0, to = record.length): Span {
   const end = to - from + ORIGIN_BYTES;
   const bytes = spaceFor(end);
@@ -102,13 +99,13 @@ export function encodeRecord(change: number, exists: boolean, record: Uint8Array
   return { bytes, start: 0, end };
 }
 
-/** A key that is not there, since that change; 0: it is not known that it was. */
+/** Encodes a tombstone. @param change The deletion; 0 if the key is not known to have existed. */
 export function encodeDeletion(change: number, key: Uint8Array): Span {
   const end = varintLength(key.length) + key.length + ORIGIN_BYTES;
   return writeDeletion(spaceFor(end), end, change, key);
 }
 
-/** Only a key, in memory of its own. */
+/** Encodes only a key, in its own buffer. */
 export function encodeKey(key: Uint8Array): Span {
   const end = varintLength(key.length) + key.length + ORIGIN_BYTES;
   return writeDeletion(Buffer.allocUnsafeSlow(end), end, 0, key);

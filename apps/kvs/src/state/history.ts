@@ -8,27 +8,23 @@ import type { Change } from './records.js';
 import { Version } from './version.js';
 import { VersionTree } from './version-tree.js';
 
-/**
- * Full chunks are summed up together once there are so many of them, or so many keys that they have created or
- * deleted.
- */
+/** Full chunks form a group once there are so many of them, or once they create or delete `GROUP_KEYS` keys. */
 const GROUP_CHUNKS = 64;
-/** To sum them up takes some milliseconds. */
+/** Merging so many keys takes a few milliseconds. */
 const GROUP_KEYS = 4_096;
 
-/** What retention counts for a change beside key and value: the same on every member, and more than it takes. */
+/** The overhead that retention counts for a change. It is the same on every member, and above the real one. */
 export const CHANGE_BYTES = 160;
 
 /**
- * What keys were at the last revisions. Each version of a key leads to the change that made it, and each change to the
- * version that it replaced: so the past of a key is found from its newest version, and costs nothing until it is asked
- * for.
+ * The versions of keys at recent revisions. Each version points to the change that wrote it, and each change to the
+ * version that it replaced. So the history of a key is found from its newest version, and needs no index.
  */
 export class History {
-  /** Keys as they are now; for reading. */
+  /** The live keys; read-only. */
   readonly #live: VersionTree;
   readonly #log: ChangeLog;
-  /** Keys that are not there now, and whose deletion is kept. */
+  /** The tombstones of keys whose deletion is retained. */
   readonly #deleted: VersionTree;
   #bytes: number;
 
@@ -39,40 +35,40 @@ export class History {
     this.#bytes = bytes;
   }
 
-  /** @param live has the keys as they are now, of which nothing is known yet. */
+  /** An empty history for these live keys. */
   static of(live: VersionTree): History {
     return new History(live, ChangeLog.empty(), new VersionTree(), 0);
   }
 
-  /** Neither of the two sees the other change. @param live is a clone of the keys too. */
+  /** An independent copy. @param live A clone of the live keys. */
   clone(live: VersionTree): History {
     return new History(live, this.#log.clone(), this.#deleted.clone(), this.#bytes);
   }
 
-  /** Changes held. */
+  /** The number of retained changes. */
   get size(): number {
     return this.#log.size;
   }
 
-  /** What retention counts. */
+  /** The size that retention counts. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Undefined where there is none. */
+  /** Undefined if the history is empty. */
   get oldestRevision(): number | undefined {
     return this.#log.at(this.#log.first)?.revision;
   }
 
-  /** Keys that are not there now, and were at a revision that is kept, or between two. */
+  /** The tombstones of keys that existed within the retained history. */
   get deleted(): VersionTree {
     return this.#deleted;
   }
 
   /**
-   * A key gets a new version at the newest revision.
-   * @param current is what it was until now; undefined: it was not there.
-   * @returns the number of the change, which the new version names.
+   * Records a put at the newest revision.
+   * @param current The version that it replaces; undefined if the key does not exist.
+   * @returns the number of the change, which the new version stores.
    */
   put(key: Uint8Array, revision: number, current: Version | undefined): number {
     if (current !== undefined) return this.#add(true, revision, current);
@@ -82,15 +78,15 @@ export class History {
     return number;
   }
 
-  /** A key is deleted at the newest revision. */
+  /** Records a deletion at the newest revision. */
   delete(key: Uint8Array, revision: number, current: Version): void {
     this.loadDeletion(this.#add(false, revision, current), key);
   }
 
   /**
-   * A key comes from another store, at the newest revision. That is no change of it, but what is known from before, when the key was here already,
-   * must not be taken for its past from now on.
-   * @returns as `put`; 0 if nothing is known.
+   * Records that a key has moved in from another shard, at the newest revision. That is not a change of the key. But
+   * if the key was here before, its old history must not be mistaken for that of the new version.
+   * @returns as `put`; 0 if the key has no history here.
    */
   arrive(key: Uint8Array, revision: number): number {
     const deleted = this.#deleted.size === 0 ? undefined : this.#deleted.seek(key);
@@ -100,7 +96,7 @@ export class History {
     return number;
   }
 
-  /** A key goes to another store, at the newest revision. Its past stays here, for who is still to read it. */
+  /** Records that a key has moved out, at the newest revision. Its history stays for watches that are behind. */
   depart(key: Uint8Array, revision: number, current: Version): void {
     if (this.#log.at(current.change) !== undefined) this.loadDeletion(this.#add(false, revision, current, true), key);
   }
@@ -111,8 +107,8 @@ export class History {
   }
 
   /**
-   * Takes the change back that was added last, and is not committed. What it has replaced is valid until the next
-   * change.
+   * Removes the last change, which must be uncommitted.
+   * @returns the version that it replaced, valid until the next change.
    */
   takeBack(): Version | undefined {
     const change = this.#log.pop();
@@ -129,28 +125,26 @@ export class History {
     return replaced;
   }
 
-  /**
-   * Adds a change of a state that is put together again. What it has made of its key is said later, by `settle`.
-   */
+  /** Adds a change from a snapshot. `settle` records its result later. */
   load(revision: number, replaced: Version, isMove: boolean): number {
     return this.#add(true, revision, replaced, isMove);
   }
 
-  /** Whether the key was there from that change on. */
+  /** Records whether the key exists after that change. */
   settle(number: number, exists: boolean): void {
     this.#log.settle(number, exists);
   }
 
-  /** The key is not there since that change. */
+  /** Adds the tombstone for a key that this change has deleted. */
   loadDeletion(number: number, key: Uint8Array): void {
     this.#deleted.seek(key);
     this.#deleted.put(encodeDeletion(number, key));
   }
 
   /**
-   * Sums up the changes up to this revision that nobody has summed up yet, so that `netSince` does not look at each of them. Not when they are made: the
-   * past is seldom counted.
-   * @param revision is committed.
+   * Summarizes the full chunks up to this revision that have no summary yet, so that `netSince` need not visit each
+   * change. This is lazy, because keys are rarely counted at old revisions.
+   * @param revision Must be committed.
    */
   *sumUp(revision: number, effort: Effort): Stepwise<void> {
     const { chunks } = this.#log;
@@ -171,15 +165,15 @@ export class History {
     const number = this.#log.first;
     const { exists, replaced } = this.#log.at(number) as LoggedChange;
     this.#bytes -= bytesOf(replaced);
-    // What is left of a deleted key, unless it has changed since.
+    // Remove the tombstone, unless the key has changed since.
     if (!exists && this.#deleted.seek(replaced.keyBytes)?.change === number) this.#deleted.remove();
     this.#log.shift();
     return replaced.keyLength;
   }
 
   /**
-   * What a key was at a revision that is kept, from what it is now, or from its deletion.
-   * @param isBeforeMoves Before it came or went at that revision.
+   * The version of a key at a retained revision, found from its live version or its tombstone.
+   * @param isBeforeMoves Whether to return the version before the key moved in or out at that revision.
    */
   at(newest: Version, revision: number, isBeforeMoves = false): Version {
     let then = newest;
@@ -191,7 +185,7 @@ export class History {
     return then;
   }
 
-  /** The change of that number, if it is kept and was made after the revision. Moves come after the changes of a revision. */
+  /** The change with that number, if it is retained and later than the revision. Moves come last in a revision. */
   #after(number: number | undefined, revision: number, isBeforeMoves: boolean): LoggedChange | undefined {
     const change = number === undefined ? undefined : this.#log.at(number);
     if (change === undefined) return undefined;
@@ -199,7 +193,7 @@ export class History {
     return isAfter ? change : undefined;
   }
 
-  /** Number of the first change after the revision that is kept; if there is none, that of the next one. */
+  /** The number of the first retained change after the revision; if there is none, the next number. */
   firstAfter(revision: number): number {
     let low = this.#log.first;
     let high = this.#log.end;
@@ -216,7 +210,7 @@ export class History {
     return this.#log.at(number);
   }
 
-  /** What a change has made of its key, valid until the store changes; undefined: it has deleted the key. */
+  /** The version that a change wrote, valid until the store changes; undefined for a deletion. */
   madeBy({ exists, replaced, revision, isMove }: LoggedChange): Version | undefined {
     if (!exists) return undefined;
     const bytes = replaced.keyBytes;
@@ -238,10 +232,7 @@ export class History {
     }
   }
 
-  /**
-   * By how much the number of keys within bounds has changed since the revision, which is not below those that were
-   * dropped.
-   */
+  /** The net change in the number of keys within bounds since the revision, which must not be compacted. */
   netSince(revision: number, bounds: Bounds): number {
     const { chunks } = this.#log;
     let net = 0;
@@ -265,7 +256,7 @@ function isWholeUpTo(chunk: Chunk | undefined, revision: number): boolean {
   return chunk?.isFull === true && chunk.at(chunk.size - 1).revision <= revision;
 }
 
-/** @param last is the last chunk that is summed up. */
+/** @param last The index of the last chunk that has a summary. */
 function sumUpGroup(chunks: readonly Chunk[], last: number): void {
   let first = last;
   while (first > 0 && chunks[first - 1]?.group === undefined) first--;
@@ -285,7 +276,7 @@ function netOfChunk(chunk: Chunk, revision: number, bounds: Bounds): number {
   return sum;
 }
 
-/** Keys that came (1) or went (-1) at a revision after this one. */
+/** The keys that were created (1) or deleted (-1) after this revision. */
 function* netsAfter(chunk: Chunk, revision: number): Generator<readonly [Key, number], void, undefined> {
   for (let i = chunk.size - 1; i >= 0; i--) {
     const { exists, replaced, revision: at } = chunk.at(i);
@@ -298,7 +289,7 @@ function bytesOf({ size }: Version): number {
   return CHANGE_BYTES + size;
 }
 
-/** A key of which nothing is known. Valid until the next version is made. */
+/** A tombstone for a key without history. It is valid until the next version is encoded. */
 export function neverThere(key: Uint8Array): Version {
   const { bytes, start, end } = encodeDeletion(0, key);
   return new Version(bytes, start, end);

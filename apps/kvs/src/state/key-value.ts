@@ -3,20 +3,20 @@ import type { Version } from './version.js';
 
 const NOTHING = new Uint8Array(0);
 
-/** For an answer: it stays as it is whatever changes. */
+/** Converts a version for a response. The result stays valid when the store changes. */
 export function toKeyValue(found: Version, keysOnly = false): KeyValue {
   const { createRevision, modRevision, version, lease } = found;
   const value = keysOnly ? NOTHING : found.value;
   return { key: found.keyBytes, value, createRevision, modRevision, version, lease };
 }
 
-/** As `toKeyValue`, but valid only until the store changes. @param key the same bytes as those that were found. */
+/** As `toKeyValue`, but valid only until the store changes. @param key Must equal the key of the version. */
 export function viewOf(found: Version, key: Uint8Array, keysOnly: boolean): KeyValue {
   const { createRevision, modRevision, version, lease } = found;
   return { key, value: keysOnly ? NOTHING : found.valueView, createRevision, modRevision, version, lease };
 }
 
-/** Bytes that a key takes in an answer, about. */
+/** The approximate size of a key in a response. */
 export function responseBytes({ keyLength, valueLength }: Version, keysOnly = false): number {
   return 32 + keyLength + (keysOnly ? 0 : valueLength);
 }

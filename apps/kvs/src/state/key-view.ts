@@ -73,7 +73,7 @@ export class KeyView {
   *#backwards(source: Past | Store, bounds: Bounds): Batches {
     const { live, history } = this.#store;
     for (let { to } = bounds; to === undefined || to > bounds.from; ) {
-      // A key of the past is in one of the two trees, so both limit the part.
+      // A key of an old revision is in one of the two trees, so both limit the part.
       const starts: Key[] = [bounds.from, batchStart(live, to), batchStart(history.deleted, to)];
       const from = starts.reduce((a, b) => (a > b ? a : b));
       yield (yield* this.#read(source, { from, to }, Infinity)).reverse();

@@ -1,8 +1,8 @@
 import type { KeyRange } from '@lolraft/kvs-client';
 
 /**
- * A key within the state: a string with one character for each byte (Latin-1), whose order is that of the bytes. It takes
- * less memory than an array and compares faster.
+ * A key within the state: a Latin-1 string with one character for each byte, so it sorts like the bytes. It takes less
+ * memory than an array and compares faster.
  */
 export type Key = string;
 
@@ -18,7 +18,7 @@ export function compareKeys(a: Key, b: Key): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Keys from `from` on, up to, but without, `to`; without end where `to` is undefined. */
+/** The keys from `from` up to but excluding `to`. If `to` is undefined, the range has no end. */
 export interface Bounds {
   readonly from: Key;
   readonly to: Key | undefined;
