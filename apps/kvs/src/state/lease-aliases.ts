@@ -1,6 +1,6 @@
 import { type Effort, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
 
-/** Memory that an alias takes, about. */
+/** The approximate memory of an alias. */
 export const ALIAS_BYTES = 192;
 
 /** No lease with a smaller id has an alias. The ids that a node chooses are smaller, so they never collide. */
@@ -57,7 +57,7 @@ export class LeaseAliases {
     );
   }
 
-  /** Takes the same short time for every size; neither of the two sees the other change. */
+  /** An independent copy, made in constant time. */
   clone(): LeaseAliases {
     return new LeaseAliases(this.#entries.clone(), this.#endings.clone(), this.#ids.clone());
   }

@@ -6,9 +6,9 @@ import { LeaseAliases } from './lease-aliases.js';
 import { Checkpoints } from './lease-checkpoints.js';
 import { VersionTree } from './version-tree.js';
 
-/** What a lease takes, with what its leader keeps of it, about. All of that is for the garbage collector. */
+/** The approximate memory of a lease, including the leader's bookkeeping. All of it is on the heap. */
 export const LEASE_BYTES = 256;
-/** What an attached key takes beside its name, about. */
+/** The approximate overhead of an attached key. */
 export const ATTACHMENT_BYTES = 32;
 
 const ID_BYTES = 8;
@@ -16,11 +16,11 @@ const NO_KEY = new Uint8Array(0);
 const ZERO = Uint8Array.of(0);
 const ALL: Bounds = { from: '', to: undefined };
 
-/** What every member knows of a lease. How long it still lives is known to the leader alone. */
+/** The replicated data of a lease. Only the leader knows its remaining time. */
 export interface LeaseTerms {
-  /** Milliseconds that it was granted. */
+  /** The granted TTL in milliseconds. */
   readonly ttl: number;
-  /** Log index of its grant: another lease may get its id after it. */
+  /** The log index of the grant. It distinguishes the lease from a later one with the same id. */
   readonly epoch: number;
 }
 
@@ -29,8 +29,8 @@ export class Leases {
   readonly #terms: Tree<number, LeaseTerms>;
   #checkpoints: Checkpoints;
   /**
-   * The attached keys, each behind the id of its lease: in pages of bytes, as the keys themselves, so that millions of
-   * them cost the garbage collector nothing.
+   * The attached keys, each prefixed with its lease id. Like the live keys they are in byte pages, so millions of them
+   * cost the garbage collector nothing.
    */
   readonly #keys: VersionTree;
   #keyBytes: number;
@@ -54,7 +54,7 @@ export class Leases {
     return new Leases(newTree(compareIds), new VersionTree(), 0, LeaseAliases.empty(), Checkpoints.empty());
   }
 
-  /** Takes the same short time for every size; neither of the two sees the other change. */
+  /** An independent copy, made in constant time. */
   clone(): Leases {
     return new Leases(
       this.#terms.clone(),
@@ -65,7 +65,7 @@ export class Leases {
     );
   }
 
-  /** The same leases in another log, whose indexes say nothing of their grants. */
+  /** A copy for a new log, in which the indexes of the grants mean nothing. */
   withoutEpochs(): Leases {
     const copy = this.clone();
     copy.dropCheckpoints();
@@ -74,7 +74,7 @@ export class Leases {
     return copy;
   }
 
-  /** After entries were lost, since the owners may have renewed their leases in them. */
+  /** Call it after log entries were lost: they may have recorded that leases were renewed. */
   dropCheckpoints(): void {
     this.#checkpoints = Checkpoints.empty();
   }
@@ -88,7 +88,8 @@ export class Leases {
   }
 
   /**
-   * Leases with a larger id that keys are attached to, in the order of ids, whether they are here or not. The leases must not change meanwhile.
+   * The ids above `after` that have keys attached, in order, including leases of other shards. The leases must not
+   * change meanwhile.
    */
   *used(after = 0): Generator<number, void, undefined> {
     for (let next = this.#keys.walk(placeOf(after + 1)).next(); next !== undefined; ) {
@@ -98,7 +99,7 @@ export class Leases {
     }
   }
 
-  /** The ids that etcd's API shows in the place of native ones. */
+  /** The ids that etcd's API shows instead of native ones. */
   get aliases(): LeaseAliases {
     return this.#aliases;
   }
@@ -108,12 +109,12 @@ export class Leases {
     this.#aliases.set(id, { alias, wasUsed: true, endedAt: 0 });
   }
 
-  /** Keys that are attached to any lease. */
+  /** The number of keys that have a lease. */
   get attached(): number {
     return this.#keys.size;
   }
 
-  /** Memory that leases and attachments take, about, in bytes. */
+  /** The approximate memory of leases and attachments. */
   get memoryBytes(): number {
     const attachments = this.#keys.size * ATTACHMENT_BYTES + this.#keyBytes;
     return this.#terms.size * LEASE_BYTES + attachments + this.#aliases.memoryBytes;
@@ -132,12 +133,12 @@ export class Leases {
     return terms === undefined ? undefined : { id, ...terms, keys: this.count(id, ALL) };
   }
 
-  /** Those with a larger id, in the order of ids. The leases must not change meanwhile. */
+  /** The leases with a larger id, in order. The leases must not change meanwhile. */
   *after(id: number): Generator<readonly [number, LeaseTerms], void, undefined> {
     for (const [next, terms] of this.#terms.entries(id)) if (next !== id) yield [next, terms];
   }
 
-  /** How many keys within bounds are attached to a lease, whether it is here or not. */
+  /** How many keys within bounds are attached to a lease, which may belong to another shard. */
   count(id: number, { from, to }: Bounds): number {
     const end = to === undefined ? placeOf(id + 1) : placeOf(id, keyBytes(to));
     return Math.max(0, this.#keys.rank(end) - this.#keys.rank(placeOf(id, keyBytes(from))));
@@ -149,14 +150,14 @@ export class Leases {
     this.#aliases.granted(id);
   }
 
-  /** A lease ends to which no key is attached any more. @param revision of the store after that. */
+  /** Removes a lease, but not its keys. @param revision The store's revision after the lease has ended. */
   end(id: number, revision: number): void {
     this.#aliases.ended(id, revision);
     this.#terms.delete(id);
     this.#checkpoints.delete(id);
   }
 
-  /** A key has changed hands. 0: it had no lease, or has none from now on. */
+  /** Moves a key from one lease to another. 0 means no lease. */
   move(key: Uint8Array, from: number, to: number): void {
     if (from === to) return;
     if (from !== 0) {
@@ -173,14 +174,14 @@ export class Leases {
     }
   }
 
-  /** The first key of a lease, or the first one behind `after`; undefined if there is none. */
+  /** The first key of a lease, or the first one above `after`; undefined if there is none. */
   firstKey(id: number, after?: Uint8Array): Uint8Array | undefined {
     return this.keysOf(id, after).next().value ?? undefined;
   }
 
-  /** The keys of a lease in their order, or those behind `after`, within bounds. The store must not change meanwhile. */
+  /** The keys of a lease within bounds and above `after`, in order. The store must not change meanwhile. */
   *keysOf(id: number, after: Uint8Array = NO_KEY, bounds = ALL): Generator<Uint8Array, void, undefined> {
-    // No key is empty. The first one behind a key is that with a zero byte more.
+    // No key is empty. The successor of a key is the key with a zero byte appended.
     const behind = after.length === 0 ? placeOf(id) : placeOf(id, Buffer.concat([after, ZERO]));
     const first = placeOf(id, keyBytes(bounds.from));
     const end = bounds.to === undefined ? placeOf(id + 1) : placeOf(id, keyBytes(bounds.to));
@@ -199,7 +200,7 @@ function idAt(place: Uint8Array): number {
   return view.getUint32(0) * 2 ** 32 + view.getUint32(4);
 }
 
-/** Ids with the highest byte first, so that the order of bytes is that of ids. */
+/** The lease id followed by the key. The id is big-endian, so byte order is id order. */
 function placeOf(id: number, key: Uint8Array = NO_KEY): Uint8Array {
   const place = Buffer.allocUnsafe(ID_BYTES + key.length);
   place.writeUInt32BE(Math.floor(id / 2 ** 32), 0);

@@ -21,13 +21,16 @@ import type { Store } from './store.js';
 import { noLease, putKey, Transaction } from './transaction.js';
 import { readLease, readLeases } from './read-leases.js';
 
-/** Where a command stands in the log. */
+/** The position of a command in the log. */
 export interface Place {
   readonly index: number;
   readonly term: number;
 }
 
-/** Applies a command: all of it, or nothing and a failure as its result. Deterministic, and total: it never throws. */
+/**
+ * Applies a command atomically and deterministically. It never throws: a rejected command changes nothing, and its
+ * result is a failure.
+ */
 export function execute(store: Store, command: Command, place: Place = { index: 1, term: 1 }): Response {
   const effort = new Effort();
   const response = complete(executing(store, command, place, effort));
@@ -35,7 +38,7 @@ export function execute(store: Store, command: Command, place: Place = { index: 
   return response;
 }
 
-/** As `execute`, in steps: nobody else may look at the store before the last one, and before `Store.tidy`. */
+/** As `execute`, in steps. The store must not be read until the last step and `Store.tidy` are done. */
 export function* executing(store: Store, command: Command, place: Place, effort: Effort): Stepwise<Response> {
   if (command.type === 'put') return executePut(store, command);
   const fault = findFault(command);
@@ -43,7 +46,7 @@ export function* executing(store: Store, command: Command, place: Place, effort:
   return { revision: store.revision, result };
 }
 
-/** As `executing`: most commands are puts, and they take a moment, however large the store is. */
+/** Applies a put without steps. Most commands are puts, and they are quick however large the store is. */
 export function executePut(store: Store, request: PutRequest): Response {
   const fault = findFault(request);
   const result = fault === undefined ? tryPut(store, request) : invalid(fault);
@@ -65,19 +68,22 @@ function put(store: Store, request: PutRequest): Result {
   return result;
 }
 
-/** Answers without a change. Never throws. */
+/** Runs a query. Never throws. */
 export function answer(store: Store, query: Query): Response {
   return complete(answering(store, query, new Effort()));
 }
 
-/** As `answer`, if one key is asked for as it is now: undefined for all else. The answer is valid until the store changes. */
+/**
+ * The fast path for a read of one key at the current revision; undefined for other queries. The response is valid
+ * until the store changes.
+ */
 export function answerKey(store: Store, query: Query): Response | undefined {
   if (query.type !== 'range' || findFault(query) !== undefined) return undefined;
   const result = readKey(store, query);
   return result && { revision: store.revision, result };
 }
 
-/** As `answer`, in steps, between which the store must not change. */
+/** Runs a query in steps, between which the store must not change. */
 export function* answering(store: Store, query: Query, effort: Effort): Stepwise<Response> {
   const fault = findFault(query) ?? (query.type === 'txn' && writes(query) ? 'a query changes nothing' : undefined);
   const result = fault === undefined ? yield* attempt(read(store, query, effort)) : invalid(fault);
@@ -91,7 +97,7 @@ function* perform(store: Store, command: Command, place: Place, effort: Effort):
     case 'deleteRange':
       return yield* transaction(store, (txn) => txn.deleteRange(command), effort);
     case 'txn':
-      // It may read the past.
+      // The transaction may read the history.
       yield* store.tidy(effort);
       return yield* transaction(store, (txn) => txn.txn(command), effort);
     case 'guarded':
@@ -138,8 +144,8 @@ function* grant(store: Store, request: LeaseGrantRequest, place: Place, effort: 
 }
 
 /**
- * What was decided under another leadership does nothing: the leases may have been renewed since. Nor does it concern a
- * lease that has got the id of one which has ended meanwhile.
+ * An expiry from another leader term does nothing: the leases may have been renewed since. The epoch protects a new
+ * lease that has reused the id of an ended one.
  */
 function* expire(store: Store, { term, leases }: LeaseExpireRequest, place: Place, effort: Effort): Stepwise<number> {
   if (term !== place.term) return 0;
@@ -187,7 +193,7 @@ function* transaction(store: Store, change: (txn: Transaction) => Stepwise<Resul
   }
 }
 
-/** The token counts as seen only where the change is made. */
+/** The token is recorded only if the change succeeds. */
 function* guarded(store: Store, { guard, change }: GuardedRequest, place: Place, effort: Effort): Stepwise<Result> {
   const { name, token } = guard;
   const newest = store.newestToken(name);

@@ -1,19 +1,19 @@
 import { compareWith } from './bytes.js';
 import { type Bounds, compareKeys, type Key, keyBytes } from './keys.js';
 
-/** By how much a run of changes has changed the number of keys, for any range of them in the time of a search. */
+/** The net effect of some changes on the number of keys. Binary search finds it for any key range. */
 export class NetChanges {
   /**
-   * Keys that are there since, or are not any more: sorted, each once, one behind the other. As bytes, they cost the
-   * garbage collector nothing, however long the history is.
+   * The created and deleted keys: sorted, unique and concatenated. As bytes they cost the garbage collector nothing,
+   * however long the history is.
    */
   readonly #bytes: Buffer;
   /** Where each key begins, and where the last one ends. */
   readonly #starts: Uint32Array;
-  /** By how much all keys before one have changed the number, and all at the end. */
+  /** Prefix sums: the net change of all keys before each key, and finally the total. */
   readonly #sums: Int32Array;
 
-  /** @param nets is by how much each key changes the number. */
+  /** @param nets The net change for each key. */
   private constructor(nets: ReadonlyMap<Key, number>) {
     const keys = [...nets.keys()].sort(compareKeys);
     this.#bytes = Buffer.allocUnsafeSlow(keys.reduce((size, key) => size + key.length, 0));
@@ -28,7 +28,7 @@ export class NetChanges {
     }
   }
 
-  /** @param changes say for each change of a key whether it came (1) or went (-1). */
+  /** @param changes Each creation (1) or deletion (-1) of a key. */
   static of(changes: Iterable<readonly [Key, number]>): NetChanges {
     const nets = new Map<Key, number>();
     for (const [key, net] of changes) add(nets, key, net);
@@ -52,7 +52,7 @@ export class NetChanges {
     }
   }
 
-  /** Keys whose presence it has changed. */
+  /** The number of keys with a net change. */
   get size(): number {
     return this.#starts.length - 1;
   }
@@ -86,10 +86,10 @@ export class NetChanges {
   }
 }
 
-/** Most changes give keys that are there another value: then there is nothing to keep. */
+/** Most changes only update values, so most summaries are empty. */
 const NONE = NetChanges.nothing();
 
-/** A key that came and went is as if nothing had been. */
+/** A creation and a deletion of a key cancel out. */
 function add(nets: Map<Key, number>, key: Key, net: number): void {
   const sum = (nets.get(key) ?? 0) + net;
   if (sum === 0) nets.delete(key);

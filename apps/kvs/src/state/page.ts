@@ -2,25 +2,24 @@ import { commonLength, compareWith, copyInto } from './bytes.js';
 import { MAX_INLINE_BYTES, type Span } from './encode-version.js';
 import { Version } from './version.js';
 
-/** A page that needs more is split. Its places are numbers of 16 bits. */
+/** A page that needs more is split. Offsets within a page have 16 bits. */
 export const MAX_PAGE_BYTES = 8 * 1024;
-/** Memory of a page is a multiple of it. */
+/** The capacity of a page is a multiple of this. */
 const STEP_BYTES = 512;
-/** More than any key has. */
+/** Longer than any key. */
 const ALL = 2 ** 30;
-/** Of the length before an entry. */
+/** The size of a length, an offset or a hint. */
 const NUMBER_BYTES = 2;
-/** Of the place of an entry, with the hint behind it. */
+/** The size of a slot: the offset of an entry, and its hint. */
 const PLACE_BYTES = 4;
 
 /**
- * Versions of keys in the order of the keys. From its beginning on, its memory has entries in the order in which they
- * came: the length of a version, and the version; or 0 and where `#large` has it. From its end on backwards, it has
- * the places of the entries in the order of keys, each with a hint: the first two bytes of the key behind those that all
- * keys have in common. So a search has to look at one entry or two, and not at one in each step: they are far apart in
- * memory.
+ * A slotted page with versions in key order. Entries grow from the start of the buffer, in insertion order: the length
+ * of a version and the version, or 0 and an index into `#large`. Slots grow backwards from the end, in key order. Each
+ * has the offset of an entry and a hint: the first two bytes of the key after the common prefix of all keys. So a
+ * binary search reads only one or two entries, which are far apart in memory.
  *
- * What a page gives is valid until the page changes.
+ * A returned version is valid until the page changes.
  */
 export class Page {
   /** The tree that may change it; see `VersionTree`. */
@@ -29,11 +28,11 @@ export class Page {
   #count = 0;
   /** Where the next entry goes. */
   #end = 0;
-  /** Bytes before that belong to no entry any more. */
+  /** The bytes before `#end` that no entry uses any more. */
   #dead = 0;
-  /** Versions that have memory of their own; undefined where one has gone. */
+  /** The versions that have their own buffer; undefined for a removed one. */
   #large: (Buffer | undefined)[] = [];
-  /** So many bytes are the same at the beginning of all keys. */
+  /** The length of the common prefix of all keys. */
   #shared = 0;
 
   constructor(owner: object, bytes = STEP_BYTES) {
@@ -41,7 +40,7 @@ export class Page {
     this.#bytes = Buffer.allocUnsafeSlow(bytes);
   }
 
-  /** The same page for another owner. */
+  /** A copy for another owner. */
   copy(owner: object): Page {
     const copy = new Page(owner, this.#bytes.length);
     copy.#bytes.set(this.#bytes);
@@ -68,7 +67,7 @@ export class Page {
     return this.#bytes.length;
   }
 
-  /** Where the place of an entry is written, with its hint behind. */
+  /** The offset of an entry's slot. */
   #slot(index: number): number {
     return this.#bytes.length - PLACE_BYTES * (index + 1);
   }
@@ -96,7 +95,7 @@ export class Page {
     this.#bytes[at + 1] = value >> 8;
   }
 
-  /** Where the key is; if it is not there: -1 minus where it would be. */
+  /** The index of the key; if it is absent, -1 minus its insertion index. */
   search(key: Uint8Array): number {
     const shared = this.#shared;
     const hint = hintOf(key, shared, key.length);
@@ -113,8 +112,8 @@ export class Page {
   }
 
   /**
-   * @param found is right if the key begins as all keys do, which the search takes for granted.
-   * @param index of any entry, to compare that beginning with.
+   * Corrects the result of a search, which assumes that the key has the common prefix.
+   * @param index Any entry, to compare the prefix with.
    */
   #checked(key: Uint8Array, index: number, found: number): number {
     if (this.#shared === 0 || this.#count === 0) return found;
@@ -123,13 +122,13 @@ export class Page {
     return -1 - (order > 0 ? 0 : this.#count);
   }
 
-  /** Compares the bytes between the two places only. */
+  /** Compares only the bytes `[from, to)` of the keys. */
   #compare(index: number, key: Uint8Array, from: number, to: number): number {
     const { bytes, start, end } = this.#keyAt(index);
     return compareWith(bytes, start + from, Math.min(end - start, to) - from, key, from, Math.min(key.length, to));
   }
 
-  /** Where the key of an entry lies. */
+  /** The location of an entry's key. */
   #keyAt(index: number): Span {
     let at = this.#placeAt(index);
     let bytes = this.#bytes;
@@ -149,7 +148,10 @@ export class Page {
     return { bytes, start: at, end: at + keyLength };
   }
 
-  /** After the first key or the last one has changed. @param from Entries from here on have no hint yet. */
+  /**
+   * Updates the prefix and the hints after the first or last key has changed.
+   * @param from The first entry that has no hint yet.
+   */
   #share(from = this.#count): void {
     const shared = this.#count === 0 ? 0 : commonLength(this.#keyAt(0), this.#keyAt(this.#count - 1));
     const first = shared === this.#shared ? from : 0;
@@ -165,10 +167,7 @@ export class Page {
     return new Version(bytes, 0, bytes.length);
   }
 
-  /**
-   * Puts a version before the one that is at `index`. @returns false if the page has no room for it, and must be
-   * split.
-   */
+  /** Inserts a version at `index`. @returns false if it does not fit, and the page must be split. */
   insert(index: number, span: Span): boolean {
     if (!this.#makeRoom(span, PLACE_BYTES)) return false;
     const last = this.#bytes.length - PLACE_BYTES * this.#count;
@@ -181,7 +180,7 @@ export class Page {
     return true;
   }
 
-  /** Puts a version in the place of another one. @returns as `insert`. */
+  /** Replaces the version at `index`. @returns as `insert`. */
   replace(index: number, span: Span): boolean {
     const at = this.#placeAt(index);
     const length = span.end - span.start;
@@ -207,7 +206,7 @@ export class Page {
     if (2 * this.used < this.#bytes.length && this.#bytes.length > STEP_BYTES) this.#rewrite(this.used);
   }
 
-  /** The entry goes, its place stays. */
+  /** Frees an entry, but keeps its slot. */
   #drop(index: number): void {
     const at = this.#placeAt(index);
     const length = this.#number(at);
@@ -215,7 +214,7 @@ export class Page {
     this.#dead += NUMBER_BYTES + (length === 0 ? NUMBER_BYTES : length);
   }
 
-  /** There is room for it. */
+  /** Appends an entry, which must fit. */
   #write({ bytes, start, end }: Span): void {
     const length = end - start;
     if (length <= MAX_INLINE_BYTES) {
@@ -238,7 +237,7 @@ export class Page {
     return true;
   }
 
-  /** Its entries in new memory, in which there is room for so many bytes in all and some more. */
+  /** Compacts the entries into a new buffer of `needed` bytes, plus some slack. */
   #rewrite(needed: number): void {
     const old = this.#part(0, this.#count, needed, this.owner);
     this.#take(old);
@@ -260,7 +259,7 @@ export class Page {
     return part;
   }
 
-  /** There is room for them. */
+  /** Appends entries of another page, which must fit. */
   #append(other: Page, from: number, to: number): void {
     const first = this.#count;
     for (let i = from; i < to; i++) {
@@ -281,7 +280,7 @@ export class Page {
     this.#share(first);
   }
 
-  /** Gives away everything from `index` on. */
+  /** Moves the entries from `index` on to a new page. */
   split(index: number): Page {
     const right = this.#part(index, this.#count, this.#usedBy(index, this.#count), this.owner);
     this.#take(this.#part(0, index, this.#usedBy(0, index), this.owner));
@@ -305,17 +304,17 @@ export class Page {
     return this.#count;
   }
 
-  /** Whether it has so little that it should be joined with another page. */
+  /** Whether the page is so empty that it should be joined with a sibling. */
   get isSparse(): boolean {
     return 4 * this.used < MAX_PAGE_BYTES;
   }
 
-  /** Whether the two fit into one, with some room, and so many bytes more. */
+  /** Whether both pages and `more` bytes fit into one, with some slack. */
   canJoin(other: Page, more = 0): boolean {
     return 4 * (this.used + other.used + more) <= 3 * MAX_PAGE_BYTES;
   }
 
-  /** Takes all of the page that comes behind it. */
+  /** Appends the entries of the right sibling. */
   join(right: Page): void {
     const joined = this.#part(0, this.#count, this.used + right.used, this.owner);
     joined.#append(right, 0, right.#count);
@@ -323,13 +322,13 @@ export class Page {
   }
 }
 
-/** The first two bytes from `start` on, as one number; 0 for what is behind the end. */
+/** The two bytes at `start`, as one number. Bytes beyond the end count as 0. */
 function hintOf(bytes: Uint8Array, start: number, end: number): number {
   if (start + 1 < end) return ((bytes[start] as number) << 8) | (bytes[start + 1] as number);
   return start < end ? (bytes[start] as number) << 8 : 0;
 }
 
-/** What an entry takes for a version of this length, or 0 for a large one. */
+/** The size of the entry for a version of this length. The length 0 stands for a large version. */
 function lengthOf(version: number): number {
   return NUMBER_BYTES + (version === 0 || version > MAX_INLINE_BYTES ? NUMBER_BYTES : version);
 }

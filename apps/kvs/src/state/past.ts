@@ -5,12 +5,12 @@ import type { Version } from './version.js';
 import type { VersionTree } from './version-tree.js';
 
 /**
- * After so many keys in a row that were not there at the time, those that were are searched for: that costs about as
- * much.
+ * After so many consecutive keys that did not exist at the revision, a scan switches to a binary search, which costs
+ * about as much.
  */
 const PATIENCE = 1024;
 
-/** The keys as they were at a revision that is kept. What is asked costs about the same whatever has changed since. */
+/** The keys at a retained revision. The cost of a read hardly depends on how much has changed since. */
 export class Past {
   readonly #store: Store;
   readonly #revision: number;
@@ -37,7 +37,7 @@ export class Past {
     }
   }
 
-  /** @returns where to go on, where nothing was found for long. */
+  /** @returns the key at which to continue after too many misses; undefined if the visit is complete. */
   *#visitSome(
     { from, to }: Bounds,
     effort: Effort,
@@ -50,7 +50,7 @@ export class Past {
     let other = deleted.next();
     for (let missing = 0; ; ) {
       let newest = one;
-      // A key is in one of the two.
+      // Each key is in exactly one of the two trees.
       if (one !== undefined && (other === undefined || one.compareWith(other) < 0)) one = live.next();
       else {
         newest = other;
@@ -68,16 +68,16 @@ export class Past {
     }
   }
 
-  /** A key before which there was none; undefined where there was none at all. */
+  /** Skips keys that did not exist at the revision. @returns where to continue; undefined if no key is left. */
   *#skip(bounds: Bounds, effort: Effort): Stepwise<Key | undefined> {
     if (this.count(bounds) === 0) return undefined;
-    // Whatever was there is there now, or was deleted.
+    // A key that existed then is live now, or has a tombstone.
     const one = yield* this.#lastMissing(this.#store.live, bounds, effort);
     const other = yield* this.#lastMissing(this.#store.history.deleted, bounds, effort);
     return one > other ? one : other;
   }
 
-  /** Behind the last key of the tree up to which none was there. */
+  /** The successor of the tree's last key up to which no key existed at the revision. */
   *#lastMissing(tree: VersionTree, { from, to }: Bounds, effort: Effort): Stepwise<Key> {
     let low = tree.rank(keyBytes(from));
     let high = to === undefined ? tree.size : tree.rank(keyBytes(to));
@@ -90,7 +90,7 @@ export class Past {
         found = behind;
         low = middle + 1;
       }
-      // What is counted grows with the history, by some bytes for each change.
+      // The cost of a count grows with the size of the history.
       if (effort.spend(this.#store.history.size / 16)) yield;
     }
     return found;

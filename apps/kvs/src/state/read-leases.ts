@@ -11,7 +11,7 @@ import {
 import { type Bounds, boundsOf, within } from './keys.js';
 import type { Store } from './store.js';
 
-/** A lease, with as many of its keys as are asked for and fit an answer. */
+/** A lease, with as many of its keys as the limit and the page size allow. */
 export function readLease(store: Store, { id, limit, after, part }: LeaseRequest): LeaseResult {
   const bounds = part && boundsOf(part);
   const lease = bounds === undefined ? store.leases.info(id) : infoWithin(store, id, bounds);
@@ -44,7 +44,7 @@ function* idsAfter(store: Store, after: number): Generator<number, void, undefin
   for (const [id] of store.leases.after(after)) yield id;
 }
 
-/** Leases that are here, or that keys here are attached to, in the order of ids. */
+/** The ids of this store's leases, and of the leases that its keys are attached to, in order. */
 function* knownAfter({ leases }: Store, after: number): Generator<number, void, undefined> {
   const here = leases.after(after);
   const used = leases.used(after);
@@ -58,7 +58,7 @@ function* knownAfter({ leases }: Store, after: number): Generator<number, void, 
   }
 }
 
-/** What these keys, and the places of leases among them, say of a lease. Without a time to live it has its place elsewhere, or has ended. */
+/** What a key range knows of a lease. The TTL is 0 if the lease belongs to another range, or has ended. */
 function infoWithin(store: Store, id: number, bounds: Bounds): LeaseInfo {
   const terms = within(placeOfLease(id), bounds) ? store.leases.get(id) : undefined;
   return { id, ttl: 0, epoch: 0, ...terms, keys: store.leases.count(id, bounds) };

@@ -9,7 +9,7 @@ import type { Store } from './store.js';
 import type { Version } from './version.js';
 
 /**
- * Reads a range, now or at a revision of the past. Within a transaction, now is after its changes so far.
+ * Reads a range at the current or an earlier revision. In a transaction, the current one includes its writes so far.
  * @throws {Refusal}
  */
 export function* readRange(
@@ -30,8 +30,8 @@ export function* readRange(
 }
 
 /**
- * Reads one key as it is now, as most reads do: that takes a moment, however large the store is. Undefined for all else: `readRange` does it.
- * @returns what is valid until the store changes.
+ * The fast path for the most common read: one key at the current revision.
+ * @returns a result that is valid until the store changes; undefined if the read needs `readRange`.
  */
 export function readKey(store: Store, request: RangeRequest): RangeResult | undefined {
   const { key, rangeEnd, revision, shardRevision, countOnly, keysOnly } = request;
@@ -42,7 +42,7 @@ export function readKey(store: Store, request: RangeRequest): RangeResult | unde
   return { type: 'range', kvs: [viewOf(found, key, keysOnly)], more: false, count: 1 };
 }
 
-/** @throws {Refusal} unless the state at `revision` (0: now) is there. */
+/** @throws {Refusal} unless `revision` can be read. 0 is the current revision. */
 function checkRevision(store: Store, revision: number): void {
   if (revision > store.revision) {
     throw new Refusal('FUTURE_REVISION', `revision ${revision} is in the future: the store is at ${store.revision}`);
@@ -61,7 +61,7 @@ function checkRevision(store: Store, revision: number): void {
   }
 }
 
-/** Collects keys until the limit, or what an answer takes, is reached. */
+/** Collects keys up to the limit or the page size. */
 class Page {
   readonly #kvs: KeyValue[] = [];
   readonly #limit: number;
@@ -79,12 +79,12 @@ class Page {
     return this.#kvs.length;
   }
 
-  /** Whether a key had no place any more. */
+  /** Whether a key did not fit. */
   get more(): boolean {
     return this.#more;
   }
 
-  /** False where the key had no place. */
+  /** @returns false if the key does not fit. */
   add(found: Version): boolean {
     if (this.#kvs.length >= this.#limit || (this.#kvs.length > 0 && this.#size.pageIsFull)) {
       this.#more = true;

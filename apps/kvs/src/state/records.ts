@@ -1,6 +1,6 @@
 import type { Key } from './keys.js';
 
-/** A key as it was from one change of it to the next. */
+/** One version of a key, decoded. */
 export interface KeyRecord {
   readonly key: Key;
   readonly value: Uint8Array;
@@ -10,12 +10,12 @@ export interface KeyRecord {
   readonly lease: number;
 }
 
-/** One key's change at one revision. No transaction changes a key twice, so the two name it. */
+/** A change of one key. Key and revision identify it, since no transaction changes a key twice. */
 export interface Change {
   readonly key: Key;
   readonly revision: number;
-  /** What the key is from then on; undefined: it is deleted. */
+  /** The new version; undefined for a deletion. */
   readonly record: KeyRecord | undefined;
-  /** What it was before; undefined: it was not there. */
+  /** The previous version; undefined if the key did not exist. */
   readonly previous: KeyRecord | undefined;
 }

@@ -1,6 +1,6 @@
 import type { Failure, FailureCode, StaleTokens } from '@lolraft/kvs-client';
 
-/** Ends a request with an answer that says why; whoever catches it takes back what was changed. */
+/** Ends a request with a failure as its result. The code that catches it undoes the request's changes. */
 export class Refusal extends Error {
   readonly failure: Failure;
 

@@ -14,7 +14,7 @@ import { Users } from '../users/users.js';
 
 export const DEFAULT_RETENTION: Retention = { revisions: 10_000, bytes: 128 * 1024 * 1024 };
 
-/** What a key takes beside its name and value, with its place in the tree: measured, and rounded up. */
+/** The overhead of a key, including its slot in the tree: measured, and rounded up. */
 export const KEY_BYTES = 40;
 
 /** Revision of a store that has never been changed, as etcd's. */
@@ -23,39 +23,39 @@ const FIRST_REVISION = 1;
 /** What a store is made of. */
 export interface StoreContents {
   readonly live: VersionTree;
-  /** Of these keys. */
+  /** The history of `live`. */
   readonly history: History;
   readonly bytes: number;
   readonly revision: number;
   readonly compactRevision: number;
   readonly retention: Retention;
-  /** The newest token that was seen under each name; left out: none. */
+  /** The newest token of each guard. Default: none. */
   readonly guards?: Tree<string, number>;
-  /** Left out: none. */
+  /** Default: none. */
   readonly leases?: Leases;
-  /** Left out: none. */
+  /** Default: none. */
   readonly users?: Users;
-  /** See `Store.moveRevision`. Left out: never. */
+  /** See `Store.moveRevision`. Default: 0. */
   readonly moveRevision?: number;
   /** See `Store.divideLeases`. */
   readonly isHomeOf?: LeaseHomes | undefined;
 }
 
-/** Whether the store of a shard decides about a lease, if there is one of this id. */
+/** Whether this shard owns a lease id. */
 export type LeaseHomes = (id: number) => boolean;
 
 /** Called before retention drops the changes of a store up to a revision. It may clone the store, but not change it. */
 export type RetentionListener = (store: Store, revision: number) => void;
 
-/** A lease that comes with keys. */
+/** A lease that moves in with a key range. */
 export interface MovedLease {
   readonly id: number;
   readonly ttl: number;
 }
 
 /**
- * The state: the keys as they are now, the changes that led here, and which of those can still be asked for. Everything
- * in it is equal on every member that has applied the same commands, what is kept of the past too.
+ * The replicated state: the live keys, their history, leases, guards and users. All of it, including how much history
+ * is retained, is equal on members that have applied the same commands.
  */
 export class Store {
   readonly #live: VersionTree;
@@ -66,12 +66,12 @@ export class Store {
   #retention: Retention;
   readonly #guards: Tree<string, number>;
   readonly #leases: Leases;
-  /** Never changed, but replaced: so copies of the store share it. */
+  /** Replaced on each change, so clones of the store can share it. */
   #users: Users;
   #moveRevision: number;
   #isHomeOf: LeaseHomes | undefined;
   #uncommitted = 0;
-  /** There are no revisions since the last time. */
+  /** Whether retention has been applied since the last commit. */
   #isTidy = true;
   #retentionListener: RetentionListener | undefined;
 
@@ -101,15 +101,12 @@ export class Store {
     });
   }
 
-  /** @param contents are the store's from here on, and agree with each other. */
+  /** @param contents Must be consistent. The store takes ownership of them. */
   static of(contents: StoreContents): Store {
     return new Store(contents);
   }
 
-  /**
-   * A view of this moment, between transactions. Costs the same however large the state is; neither of the two sees
-   * the other change.
-   */
+  /** An independent copy. Call it only between transactions. Its cost does not depend on the number of keys. */
   clone(): Store {
     const live = this.#live.clone();
     const copy = new Store({
@@ -135,7 +132,7 @@ export class Store {
     this.#retentionListener = listener;
   }
 
-  /** The same keys in another log, at a later revision, and nothing of the past. */
+  /** A copy for a new log, at this revision and without history. */
   movedTo(revision: number): Store {
     const live = this.#live.clone();
     return new Store({
@@ -152,12 +149,13 @@ export class Store {
   }
 
   /**
-   * Replaces the keys within bounds, as another store had them or, without records, deletes them. None of it is a change: the keys keep
-   * their revisions, and who watches is told nothing. The changes that were made here are kept, but the state before is not there to be read any
-   * more. The store goes on behind `revision`, which is not below those of the records.
-   * @param records as snapshots have them, each with a key within the bounds.
-   * @param leases whose places are within the bounds, which replace those that were there.
-   * @param epoch of these leases.
+   * Replaces the keys within bounds with those of another shard; without records, it deletes them. This is a move, not
+   * a write: the keys keep their revisions, and watches get no events. Earlier changes stay in the history, but
+   * earlier revisions can no longer be read.
+   * @param records Snapshot records, each with a key within the bounds.
+   * @param revision The store advances to at least this revision. No record has a later one.
+   * @param leases Replace the leases that belong to the range.
+   * @param epoch The epoch of these leases.
    */
   replace(
     bounds: Bounds,
@@ -200,22 +198,22 @@ export class Store {
     return this.#revision;
   }
 
-  /** The store's revision, or the coming one where changes of it are visible already. */
+  /** The store's revision, or the next one if uncommitted changes are already visible. */
   get visibleRevision(): number {
     return this.#revision + (this.#uncommitted > 0 ? 1 : 0);
   }
 
-  /** The changes up to it are given up, and the state at earlier revisions. */
+  /** The changes up to this revision are discarded, and earlier revisions cannot be read. */
   get compactRevision(): number {
     return this.#compactRevision;
   }
 
-  /** Keys have come from other stores, or gone there, at this revision last; 0: never. */
+  /** The last revision at which keys moved in or out; 0 if none ever did. */
   get moveRevision(): number {
     return this.#moveRevision;
   }
 
-  /** The state at earlier revisions is not there any more. */
+  /** The oldest revision that can be read. */
   get oldestRevision(): number {
     return Math.max(this.#compactRevision, this.#moveRevision);
   }
@@ -224,12 +222,12 @@ export class Store {
     return this.#retention;
   }
 
-  /** For reading. */
+  /** Read-only. */
   get guards(): Tree<string, number> {
     return this.#guards;
   }
 
-  /** 0 where none was seen. */
+  /** 0 if the guard has seen no token. */
   newestToken(guard: string): number {
     return this.#guards.get(guard) ?? 0;
   }
@@ -238,17 +236,17 @@ export class Store {
     this.#guards.set(guard, token);
   }
 
-  /** For reading. */
+  /** Read-only. */
   get leases(): Leases {
     return this.#leases;
   }
 
-  /** etcd's users and roles, for reading. */
+  /** etcd's users and roles; read-only. */
   get users(): Users {
     return this.#users;
   }
 
-  /** Changes users or roles, or says why not: then nothing has changed. */
+  /** Changes users or roles. @returns the reason if it rejects the change; nothing has changed then. */
   changeUsers(change: UserChange): UserRefusal | undefined {
     const users = this.#users.clone();
     const refused = users.change(change);
@@ -256,7 +254,7 @@ export class Store {
     return refused;
   }
 
-  /** The keys that are there, for reading. */
+  /** The live keys; read-only. */
   get live(): VersionTree {
     return this.#live;
   }
@@ -265,17 +263,17 @@ export class Store {
     return this.#history;
   }
 
-  /** Keys that are there. */
+  /** The number of live keys. */
   get size(): number {
     return this.#live.size;
   }
 
-  /** Of the keys that are there, and their values. */
+  /** The size of the live keys and their values. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Memory that keys, values and the past take on this node, about, in bytes. */
+  /** The approximate memory of keys, values, history and leases. */
   get memoryBytes(): number {
     return this.#live.size * KEY_BYTES + this.#bytes + this.#history.bytes + this.#leases.memoryBytes;
   }
@@ -291,8 +289,8 @@ export class Store {
   }
 
   /**
-   * Calls for each key of the range, in order, until the callback returns false. What it is given is valid during the
-   * call. The store must not change meanwhile.
+   * Calls the callback for each key of the range, in order, until it returns false. Each version is valid only during
+   * its call. The store must not change meanwhile.
    */
   *visit({ from, to }: Bounds, effort: Effort, callback: (found: Version) => boolean): Stepwise<void> {
     const walk = this.walk(from);
@@ -308,15 +306,15 @@ export class Store {
     return this.#live.walk(from === undefined ? undefined : keyBytes(from));
   }
 
-  /** As `walk`, to be kept. */
+  /** As `walk`, but the records stay valid. */
   *records(): Generator<KeyRecord, void, undefined> {
     const walk = this.walk();
     for (let record = walk.next()?.record; record !== undefined; record = walk.next()?.record) yield record;
   }
 
   /**
-   * Gives a key a value at the coming revision. It is visible at once; `commit` follows, or `undo`.
-   * @param lease is there; 0: the key has none from now on.
+   * Writes a key at the next revision. The write is visible at once; `commit` or `undo` must follow.
+   * @param lease A lease that the caller has checked, or 0 for none.
    */
   put(key: Uint8Array, value: Uint8Array, lease = 0): void {
     const revision = this.#revision + 1;
@@ -329,7 +327,7 @@ export class Store {
     this.#uncommitted++;
   }
 
-  /** Deletes a key that is there, as `put`. @returns what it was, valid until the next change. */
+  /** Deletes an existing key, like `put`. @returns its last version, valid until the next change. */
   delete(key: Uint8Array): Version {
     const current = this.#live.seek(key);
     invariant(current !== undefined, 'a key to delete that is not there');
@@ -341,7 +339,7 @@ export class Store {
     return current;
   }
 
-  /** Takes all changes back that are not committed. */
+  /** Rolls back all uncommitted changes. */
   *undo(effort: Effort): Stepwise<void> {
     for (; this.#uncommitted > 0; this.#uncommitted--) {
       const before = this.#history.takeBack();
@@ -357,8 +355,8 @@ export class Store {
   }
 
   /**
-   * The changes since the last one make up the next revision; where there are none, there is none. Before anybody reads the past, `tidy` follows:
-   * once for many revisions, because what is kept then does not depend on how often it was done.
+   * Commits the pending changes, if there are any, as the next revision. `tidy` must run before the history is read.
+   * One run can cover many revisions, because its result does not depend on how often it runs.
    */
   commit(): void {
     if (this.#uncommitted === 0) return;
@@ -375,7 +373,7 @@ export class Store {
     yield* this.compact(revision, effort);
   }
 
-  /** Gives up what retention does not keep of the past. Between two revisions only. */
+  /** Compacts the history that exceeds the retention. Call it only between revisions. */
   *tidy(effort: Effort): Stepwise<void> {
     if (this.#isTidy) return;
     this.#isTidy = true;
@@ -383,15 +381,15 @@ export class Store {
   }
 
   /**
-   * From here on, leases and the keys that are attached to them may be in different shards: a lease that ends deletes no keys by itself, and only those
-   * leases have to exist that this store decides about.
+   * From now on, a lease and its keys may be in different shards. So ending a lease deletes no keys, and a put checks
+   * only the leases that this shard owns.
    */
   divideLeases(isHomeOf: LeaseHomes): void {
     this.#isHomeOf = isHomeOf;
     this.#moveRevision = Math.max(this.#moveRevision, FIRST_REVISION);
   }
 
-  /** The leases whose places are within bounds. The store must not change meanwhile. */
+  /** The leases that belong to a key range. The store must not change meanwhile. */
   *leasesWithin({ from, to }: Bounds): Generator<readonly [number, LeaseTerms], void, undefined> {
     const end = to === undefined ? Infinity : firstLeaseFrom(to);
     const first = firstLeaseFrom(from);
@@ -412,7 +410,10 @@ export class Store {
     this.#leases.grant(id, { ttl, epoch });
   }
 
-  /** Ends a lease, and deletes its keys: all of them make up one revision. @returns how many there were. See also `divideLeases`. */
+  /**
+   * Ends a lease, and deletes its keys in one revision; but see `divideLeases`.
+   * @returns the number of deleted keys.
+   */
   *endLease(id: number, effort: Effort): Stepwise<number> {
     if (this.#isHomeOf !== undefined) {
       this.#leases.end(id, this.#revision);
@@ -434,13 +435,13 @@ export class Store {
     return this.#retain(effort);
   }
 
-  /** Gives up the state before `revision`, which is not above the store's own. */
+  /** Discards the history before `revision`, which must not be above the store's revision. */
   compact(revision: number, effort: Effort): Stepwise<void> {
     this.#compactRevision = Math.max(this.#compactRevision, revision);
     return this.#retain(effort);
   }
 
-  /** Gives up what retention does not keep: whole revisions, the oldest first. */
+  /** Drops the history that exceeds the retention: entire revisions, the oldest first. */
   *#retain(effort: Effort): Stepwise<void> {
     this.#retainAfter(this.#revision - this.#retention.revisions);
     const history = this.#history;

@@ -23,7 +23,7 @@ import type { Version } from './version.js';
 /** A delete lists so many keys at a time: a list of millions would fill the heap of every member. */
 const DELETE_BATCH = 4_096;
 
-/** A transaction of which it is decided which branch is done, within it and within its inner ones. */
+/** An operation in which every transaction, including nested ones, has chosen its branch. */
 type Decided = Exclude<Operation, TxnRequest> | DecidedTxn;
 
 interface DecidedTxn {
@@ -32,7 +32,7 @@ interface DecidedTxn {
   readonly operations: readonly Decided[];
 }
 
-/** Makes the changes of one revision. Its caller commits them to the store, or undoes them where it throws. */
+/** Makes the changes of one revision. The caller commits them to the store, or undoes them if a method throws. */
 export class Transaction {
   readonly #store: Store;
   readonly #effort: Effort;
@@ -121,7 +121,7 @@ export class Transaction {
   }
 }
 
-/** Changes nothing if it throws. @param size of the answer that the result is a part of. @throws {Refusal} */
+/** Changes nothing if it throws. @param size Counts the response that includes the result. @throws {Refusal} */
 export function putKey(store: Store, request: PutRequest, size: AnswerSize): PutResult {
   const { key, prevKv, keepValue = false, keepLease = false } = request;
   const previous = prevKv || keepValue || keepLease ? store.get(toKey(key)) : undefined;
