@@ -9,17 +9,17 @@ import { Walk } from './walk.js';
 const NOWHERE = new Page({});
 
 /**
- * One version of each key, in the order of keys: a B+ tree whose leaves are pages of bytes. So a million keys are some
- * ten thousand objects, and the garbage collector has little to look at.
+ * One version of each key, in key order: a B+ tree whose leaves are byte pages. So a million keys are tens of
+ * thousands of objects, and cost the garbage collector little.
  *
- * Only the tree that owns a node may change it. `clone` takes all nodes from both trees: whoever changes one then
- * copies it first. A node that no tree has any more is collected as any object is. So no memory is used again while
- * somebody reads it.
+ * The tree is copy-on-write: only the owner of a node may change it. After `clone` neither tree owns a node, so each
+ * copies a node before changing it. Unused nodes are left to the garbage collector, so no memory is reused while a
+ * clone reads it.
  */
 export class VersionTree {
   #owner: object = {};
   #root: Node;
-  /** The way to the key that was sought last: branches, and which child of each. */
+  /** The path of the last `seek`: the branches, and the child index in each. */
   readonly #branches: Branch[] = [];
   readonly #steps: number[] = [];
   #depth = 0;
@@ -31,7 +31,7 @@ export class VersionTree {
     this.#root = root ?? new Page(this.#owner);
   }
 
-  /** Takes the same short time for every size; neither of the two sees the other change. */
+  /** An independent copy, made in constant time. */
   clone(): VersionTree {
     this.#owner = {};
     return new VersionTree(this.#root);
@@ -50,14 +50,14 @@ export class VersionTree {
     return index < 0 ? undefined : node.at(index);
   }
 
-  /** Bytes of memory, without versions that have some of their own. It looks at every page. */
+  /** The bytes of all pages, without versions that have their own buffer. It visits every page. */
   get capacity(): number {
     return capacityOf(this.#root);
   }
 
   /**
-   * Looks for a key. `put` and `remove` are about it, until the next call of `seek`. The version is valid until the
-   * tree changes.
+   * Moves the cursor to a key. `put` and `remove` act on it until the next `seek`. The returned version is valid until
+   * the tree changes.
    */
   seek(key: Uint8Array): Version | undefined {
     let node = this.#root;
@@ -74,7 +74,7 @@ export class VersionTree {
     return this.#index < 0 ? undefined : node.at(this.#index);
   }
 
-  /** Goes to the place behind all keys, for `put` with one that comes there. @returns the last version, as `seek`. */
+  /** Moves the cursor past the last key, to `put` a larger one. @returns the last version, as `seek`. */
   seekEnd(): Version | undefined {
     let node = this.#root;
     let depth = 0;
@@ -90,7 +90,7 @@ export class VersionTree {
     return node.size === 0 ? undefined : node.at(node.size - 1);
   }
 
-  /** The version that the key has from now on. */
+  /** Inserts or replaces the version at the cursor. */
   put(span: Span): void {
     this.#own();
     while (!this.#write(span)) {
@@ -109,7 +109,7 @@ export class VersionTree {
     return true;
   }
 
-  /** So many keys came to the page. */
+  /** Adds to the key counts along the path. */
   #count(keys: number): void {
     for (let i = 0; i < this.#depth; i++) {
       const branch = this.#branches[i] as Branch;
@@ -119,7 +119,7 @@ export class VersionTree {
     }
   }
 
-  /** Makes the way to the key the tree's own. */
+  /** Copies the nodes on the path that the tree does not own. */
   #own(): void {
     if (this.#root.owner !== this.#owner) this.#root = this.#root.copy(this.#owner);
     let node = this.#root;
@@ -131,16 +131,16 @@ export class VersionTree {
     this.#leaf = node as Page;
   }
 
-  /** @param branch is the tree's own. */
+  /** @param branch Must be owned by the tree. */
   #ownChild(branch: Branch, step: number): Node {
     const child = branch.children[step] as Node;
     return child.owner === this.#owner ? child : (branch.children[step] = child.copy(this.#owner));
   }
 
-  /** @param key for which the page has no room. */
+  /** @param key The key that does not fit into the page. */
   #split(key: Uint8Array): void {
     const leaf = this.#leaf;
-    // Keys that come in order leave full pages behind, and fill the next one too.
+    // Ascending inserts leave the old page full, and will fill the new one too.
     const isLast = this.#index === -1 - leaf.size;
     const right = isLast ? new Page(this.#owner, MAX_PAGE_BYTES) : leaf.split(leaf.middle);
     const first = isLast ? key : right.at(0).keyBytes;
@@ -149,32 +149,32 @@ export class VersionTree {
       { bytes, start: keyAt, end: keyAt + keyLength },
       { bytes: first, start: 0, end: first.length },
     );
-    // As much of it as tells it from the key before.
+    // The separator is the shortest prefix that is above the previous key.
     this.#insert(this.#depth - 1, first.subarray(0, shared + 1), right);
   }
 
-  /** Puts a node behind the one at which the way goes on from the branch of this depth. */
+  /** Inserts a node into the path's branch at this depth, after the child on the path. */
   #insert(depth: number, bound: Uint8Array, node: Node): void {
     if (depth < 0) {
       const root = Branch.above(this.#root, this.#owner);
-      invariant(root.insert(1, bound, node), 'a new branch without room');
+      invariant(root.insert(1, bound, node), 'a new branch is full');
       this.#root = root;
       return;
     }
     const branch = this.#branches[depth] as Branch;
     const step = this.#steps[depth] as number;
-    // What the node has was counted below the one that it was split from.
+    // The node's keys were counted for the sibling that it was split from.
     branch.sizes[step] = (branch.sizes[step] as number) - node.size;
     branch.size -= node.size;
     if (branch.insert(step + 1, bound, node)) return;
     const { right, bound: middle } = branch.split(branch.children.length >>> 1);
     const place = step + 1 - branch.children.length;
     const hasRoom = place > 0 ? right.insert(place, bound, node) : branch.insert(step + 1, bound, node);
-    invariant(hasRoom, 'half a branch without room');
+    invariant(hasRoom, 'a branch is full after its split');
     this.#insert(depth - 1, middle, right);
   }
 
-  /** Removes the key, which was found. */
+  /** Removes the key at the cursor, which must exist. */
   remove(): void {
     this.#own();
     this.#leaf.remove(this.#index);
@@ -186,7 +186,7 @@ export class VersionTree {
     this.#index = -1;
   }
 
-  /** Removes a child that is empty, or joins it with one beside it if both have little. @returns whether it did. */
+  /** Removes an empty child, or joins a sparse one with a sibling. @returns whether to continue with the parent. */
   #tidy(branch: Branch, step: number): boolean {
     const child = branch.children[step] as Node;
     if (child.size === 0) {
@@ -234,12 +234,12 @@ export class VersionTree {
     return before + (index < 0 ? -1 - index : index);
   }
 
-  /** The key before which there are so many; the opposite of `rank`. */
+  /** The key at this position; the inverse of `rank`. */
   keyAt(rank: number): Uint8Array | undefined {
     return this.at(rank)?.keyBytes;
   }
 
-  /** The version before which there are so many. Valid until the tree changes. */
+  /** The version at this position. It is valid until the tree changes. */
   at(rank: number): Version | undefined {
     if (rank < 0 || rank >= this.size) return undefined;
     let node = this.#root;

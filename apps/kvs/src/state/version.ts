@@ -4,26 +4,26 @@ import type { Key } from './keys.js';
 import type { KeyRecord } from './records.js';
 
 /**
- * What a key was from one change of it to the next, as bytes:
+ * One version of a key, as bytes in two parts:
  *
- * | field | holds |
- * |---|---|
- * | record | as in a snapshot: length of the key, key, createRevision, modRevision, version, lease, and the value; of a deleted key only the first two |
- * | origin, 6 bytes | twice the number of the change that made it (see `ChangeLog`; 0: it is not kept any more), and 1 if the key was there |
+ * - The record, as in a snapshot: key length, key, createRevision, modRevision, version, lease and value. A tombstone
+ *   has only the first two.
+ * - The origin, 6 bytes: twice the number of the change that wrote the version, plus 1 if the key exists. See
+ *   `ChangeLog`; the number 0 means that the change is not retained.
  *
- * The numbers of a record are base-128 varints. So it costs some fifteen bytes beside key and value, and a snapshot
- * copies it as it is.
+ * The numbers of a record are base-128 varints. So the overhead is about fifteen bytes, and a snapshot copies the
+ * record unchanged.
  */
 export class Version {
   // Declared, and not defined: millions of versions are made, and each field that is defined is written twice.
   declare readonly bytes: Buffer;
   /** Where the record begins. */
   declare readonly start: number;
-  /** Behind the origin. */
+  /** The offset after the origin. */
   declare readonly end: number;
-  /** Number of the change that made it; 0 or one that is dropped if nothing is known of it. */
+  /** The number of the change that wrote the version. It may be 0, or that of a dropped change. */
   declare readonly change: number;
-  /** Whether the key was there. If not, it has no numbers and no value. */
+  /** False for a tombstone, which has no numbers and no value. */
   declare readonly exists: boolean;
   declare readonly keyAt: number;
   declare readonly keyLength: number;
@@ -33,7 +33,7 @@ export class Version {
   declare readonly lease: number;
   declare readonly valueAt: number;
 
-  /** The bytes may change after the call that gave it: nobody keeps it. */
+  /** A version is a view of bytes that may change, so callers must not keep it. */
   constructor(bytes: Buffer, start: number, end: number) {
     this.bytes = bytes;
     this.start = start;
@@ -66,7 +66,7 @@ export class Version {
     return this.recordEnd - this.valueAt;
   }
 
-  /** Of key and value. */
+  /** The size of key and value. */
   get size(): number {
     return this.keyLength + this.valueLength;
   }
@@ -80,7 +80,7 @@ export class Version {
     return copyOf(this.bytes, this.keyAt, this.keyAt + this.keyLength);
   }
 
-  /** Stays as it is: a copy, or a view of memory that nobody changes. */
+  /** Stays valid: a copy, or a view of immutable memory. */
   get value(): Uint8Array {
     if (this.end - this.start > MAX_INLINE_BYTES) return this.valueView;
     return copyOf(this.bytes, this.valueAt, this.recordEnd);
@@ -91,7 +91,7 @@ export class Version {
     return this.bytes.subarray(this.valueAt, this.recordEnd);
   }
 
-  /** Negative, 0 or positive: whether the key comes before this one, is it, or comes after it. */
+  /** Negative, 0 or positive if this version's key sorts before, equal to or after `key`. */
   compareKey(key: Uint8Array): number {
     return compareWith(this.bytes, this.keyAt, this.keyLength, key);
   }
@@ -106,7 +106,7 @@ export class Version {
     return this.bytes.compare(value, 0, value.length, this.valueAt, this.recordEnd);
   }
 
-  /** Undefined if the key was not there. */
+  /** Undefined for a tombstone. */
   get record(): KeyRecord | undefined {
     if (!this.exists) return undefined;
     const { key, value, createRevision, modRevision, version, lease } = this;

@@ -2,15 +2,15 @@ import { Branch, type Node } from './branch.js';
 import type { Page } from './page.js';
 import type { Version } from './version.js';
 
-/** Goes through the versions of a tree, in the order of keys. The tree must not change meanwhile; a clone of it may. */
+/** Iterates over the versions of a tree in key order. The tree must not change meanwhile; a clone of it may. */
 export class Walk {
-  /** The way from the root to the page. */
+  /** The path from the root to the page. */
   readonly #branches: Branch[] = [];
   readonly #steps: number[] = [];
   #page: Page;
   #index: number;
 
-  /** @param key from which on; left out: all. */
+  /** @param key The key to start at. Default: the first. */
   constructor(root: Node, key?: Uint8Array) {
     this.#page = this.#descend(root, key);
     const index = key === undefined ? 0 : this.#page.search(key);

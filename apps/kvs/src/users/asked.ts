@@ -20,17 +20,17 @@ import { NODE, type Users } from './users.js';
 
 const CLOSED = "etcd's users are enabled: keys are served by etcd's API alone, to its users";
 
-/** A command or a query, and who vouches for it. */
+/** A command, a query or a change of users, with the proof of the user that sent it. */
 export type Asked<T> =
   | { readonly voucher: Voucher | undefined; readonly request: T; readonly change?: undefined }
   | { readonly voucher: Voucher | undefined; readonly request?: undefined; readonly change: UserChange };
 
-/** @throws {ProtocolError | UnknownEntryError} on what is no command. */
+/** @throws {ProtocolError | UnknownEntryError} if the bytes are not a command. */
 export function readCommand(payload: Uint8Array): Asked<Command> {
   return read(payload, decodeCommand);
 }
 
-/** @throws {ProtocolError | UnknownEntryError} on what is no query. */
+/** @throws {ProtocolError | UnknownEntryError} if the bytes are not a query. */
 export function readQuery(payload: Uint8Array): Asked<Query> {
   return read(payload, decodeQuery);
 }
@@ -55,20 +55,20 @@ export function voucherOf(users: Users, user: string): Voucher {
   return { user, revision: users.revision, seal: users.sealOf(user) };
 }
 
-/** @throws {PermissionDeniedError} if keys are for users, and nobody vouches for one. */
+/** @throws {PermissionDeniedError} if users are enabled, and the request names no user. */
 export function checkOpen({ users }: Store, asked?: Asked<Command | Query>): void {
-  // How large the store is, its nodes ask too.
+  // The nodes themselves query the statistics.
   const isFree = asked?.voucher !== undefined || asked?.request?.type === 'stats';
   if (users.areEnabled && !isFree) throw new PermissionDeniedError(CLOSED);
 }
 
-/** Applies a put that returns no value, and that nobody has to vouch for. Undefined for all else: `executingAsked` does it. */
+/** The fast path for a put without `prevKv` and without users. Undefined if the command needs `executingAsked`. */
 export function executePutAsked(store: Store, { voucher, request }: Asked<Command>): Uint8Array | undefined {
   if (request?.type !== 'put' || request.prevKv || voucher !== undefined || store.users.areEnabled) return undefined;
   return encodeResponse(executePut(store, request));
 }
 
-/** Applies a command, in steps, as `executing`; for users only what they may have done. */
+/** Applies a command in steps. If users are enabled, it first checks the user's permissions. */
 export function* executingAsked(
   store: Store,
   asked: Asked<Command>,
@@ -83,20 +83,20 @@ export function* executingAsked(
     return encodeUserAnswer({ revision, ...(why && { refused: why }) });
   }
   if (refused === undefined) return yield* encodeResponseInSteps(yield* executing(store, request, place, effort));
-  // It came before they were enabled, and whoever wrote it knows nothing of them.
+  // The command was proposed before users were enabled, so its client expects an ordinary response.
   if (voucher === undefined)
     return encodeResponse({ revision, result: { type: 'failure', code: 'INVALID', message: CLOSED } });
   return encodeUserAnswer({ revision, refused });
 }
 
-/** Answers a query for one key that nobody has to vouch for. Undefined for all else: `answeringAsked` does it. */
+/** The fast path for a read of one key without users. Undefined if the query needs `answeringAsked`. */
 export function answerKeyAsked(store: Store, { voucher, request }: Asked<Query>): Uint8Array | undefined {
   if (request === undefined || voucher !== undefined || store.users.areEnabled) return undefined;
   const response = answerKey(store, request);
   return response && encodeAnswer(response);
 }
 
-/** Answers a query, in steps, as `answering`. @throws {PermissionDeniedError} as `checkOpen`. */
+/** Runs a query in steps, after checking the user's permissions. @throws {PermissionDeniedError} as `checkOpen`. */
 export function* answeringAsked(store: Store, asked: Asked<Query>, effort: Effort): Stepwise<Uint8Array> {
   const { voucher, request } = asked;
   if (request === undefined) throw new ProtocolError('a query changes nothing');
@@ -106,7 +106,7 @@ export function* answeringAsked(store: Store, asked: Asked<Query>, effort: Effor
   return yield* encodeResponseInSteps(yield* answering(store, request, effort), encodeAnswer);
 }
 
-/** In memory that Node shares out: it is soon on its way, and an array of its own takes longer than the encoding. */
+/** Uses Node's buffer pool: the response is short-lived, and allocating an array takes longer than the encoding. */
 function encodeAnswer(response: Response): Uint8Array {
   return lendResponse(response, (bytes) => Buffer.from(bytes));
 }

@@ -10,7 +10,7 @@ export interface BcryptCheck {
   readonly hash: string;
 }
 
-/** @returns undefined if the text is no hash of bcrypt. */
+/** @returns undefined if the text is not a bcrypt hash. */
 export function bcryptCostOf(hash: string): number | undefined {
   const cost = Number(HASH.exec(hash)?.[1]);
   return cost >= MIN_BCRYPT_COST ? cost : undefined;

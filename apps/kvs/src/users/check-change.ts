@@ -2,7 +2,7 @@ import type { UserChange } from './user-change.js';
 
 type Check = (value: unknown) => boolean;
 
-/** Shorter ones could be guessed (characters). */
+/** A secret with fewer characters could be guessed. */
 const MIN_SECRET = 32;
 
 /** Whether a value from outside is an object with these fields, and no others. */
@@ -15,12 +15,12 @@ export function checkFields(value: unknown, fields: Readonly<Record<string, Chec
   );
 }
 
-/** Text that is the same after it was written as UTF-8. */
+/** Whether the value is a string that survives a round trip through UTF-8. */
 export function isText(value: unknown): value is string {
   return typeof value === 'string' && !/\p{Surrogate}/u.test(value);
 }
 
-/** As the state has keys: one character for each byte. */
+/** Whether the value is a `Key`: one character for each byte. */
 function isKey(value: unknown): boolean {
   return typeof value === 'string' && /^[\0-\xff]*$/.test(value);
 }
@@ -45,7 +45,7 @@ const FIELDS: Readonly<Record<UserChange['type'], Readonly<Record<string, Check>
   revokePermission: { ...OF_ROLE, range: (value) => checkFields(value, RANGE) },
 };
 
-/** Whether this is a change that the state machine knows: nothing else may get into the log, for it would stop there. */
+/** Whether the state machine knows this change. Anything else in the log would stop it. */
 export function isUserChange(value: unknown): value is UserChange {
   const type: unknown = (value as { readonly type?: unknown } | null)?.type;
   if (typeof type !== 'string' || !Object.hasOwn(FIELDS, type)) return false;

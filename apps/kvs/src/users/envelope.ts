@@ -2,34 +2,34 @@ import { ProtocolError } from '@lolraft/raft-core';
 import { checkFields, isText, isUserChange } from './check-change.js';
 import type { UserChange, UserRefusal } from './user-change.js';
 
-/** No message of Protocol Buffers begins with it, so no command, query or answer of the store does. */
+/** No protobuf message begins with this byte, so no command, query or response of the store does. */
 const MARK = 0;
 const LENGTH_AT = 1;
 const HEAD_BYTES = 5;
 
-/** By which a node says who asks: see `Users`. */
+/** A node's signed statement of which user sent a request; see `Users`. */
 export interface Voucher {
   readonly user: string;
   readonly revision: number;
   readonly seal: string;
 }
 
-/** What goes around a command or a query of the store while users are enabled, or alone for a change of users. */
+/** Wraps a command or query while users are enabled. For a change of users, it has no content. */
 export interface Envelope {
-  /** Left out: users were not enabled where it was written. */
+  /** Absent if users were not enabled on the node that wrote the envelope. */
   readonly voucher?: Voucher;
-  /** In the place of a command of the store. */
+  /** Replaces a command of the store. */
   readonly change?: UserChange;
 }
 
-/** What became of a change of users; or why a request in an envelope was not answered. */
+/** The result of a change of users, or the reason why a request in an envelope was rejected. */
 export interface UserAnswer {
-  /** Of the store. */
+  /** The store's revision. */
   readonly revision: number;
   readonly refused?: UserRefusal;
 }
 
-/** The mark, the length of the envelope as 32 bits, little endian, the envelope as JSON, and what is in it. */
+/** The layout: the mark, the length of the JSON (32 bits, little-endian), the envelope as JSON, and the content. */
 function encode(head: object, content: Uint8Array): Uint8Array {
   const text = Buffer.from(JSON.stringify(head));
   const bytes = new Uint8Array(HEAD_BYTES + text.length + content.length);
@@ -49,8 +49,8 @@ export function encodeUserAnswer(answer: UserAnswer): Uint8Array {
 }
 
 /**
- * Undefined for what is in no envelope. The content is a view.
- * @throws {ProtocolError} on what is no envelope of this build.
+ * Returns undefined if the bytes have no envelope. The content is a view.
+ * @throws {ProtocolError} if this build cannot decode the envelope.
  */
 export function openEnvelope(
   bytes: Uint8Array,
@@ -72,7 +72,7 @@ function isVoucher(value: unknown): boolean {
   return checkFields(value, { user: isText, revision: Number.isSafeInteger, seal: isText });
 }
 
-/** Undefined for an answer of the store. @throws {ProtocolError} */
+/** Undefined for an ordinary response of the store. @throws {ProtocolError} */
 export function decodeUserAnswer(bytes: Uint8Array): UserAnswer | undefined {
   return open(bytes)?.head as UserAnswer | undefined;
 }

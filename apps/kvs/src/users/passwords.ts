@@ -2,27 +2,27 @@ import { randomBytes, scrypt, type ScryptOptions, timingSafeEqual } from 'node:c
 import { OverloadedError } from '@lolraft/raft-core';
 import { isBcrypt, matchesBcrypt } from './bcrypt.js';
 
-/** Some fifty milliseconds, and 16 MiB for the while. */
+/** A hash takes about 50 ms and 16 MiB. */
 const COST = { N: 2 ** 14, r: 8, p: 1 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
-/** At once: hashing takes threads that the disk needs too. */
+/** Hashing shares the thread pool with disk I/O. */
 const MAX_RUNNING = 2;
-/** Beyond it, somebody tries passwords (some five seconds). */
+/** About five seconds of work. A longer queue suggests password guessing. */
 const MAX_WAITING = 200;
 
-/** Hashes passwords, beside the event loop. The text of a hash says how it was made. */
+/** Hashes passwords off the event loop. Each hash includes its parameters. */
 export class Passwords {
   readonly #maxWaiting: number;
   #running = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** @param maxWaiting How many may wait for those that are under way. */
+  /** @param maxWaiting The maximum number of queued hashes. */
   constructor(maxWaiting = MAX_WAITING) {
     this.#maxWaiting = maxWaiting;
   }
 
-  /** @throws {OverloadedError} as `isRight`. */
+  /** @throws {OverloadedError} if too many hashes are queued. */
   async hash(password: string): Promise<string> {
     const salt = randomBytes(SALT_BYTES);
     const hash = await this.#derive(password, salt, HASH_BYTES, COST);
@@ -30,8 +30,8 @@ export class Passwords {
   }
 
   /**
-   * Takes the same time for a hash that no password has, such as an empty one.
-   * @throws {OverloadedError} if too many others wait.
+   * Checks a password. An empty hash matches no password, but takes the same time.
+   * @throws {OverloadedError} if too many hashes are queued.
    */
   async isRight(password: string, hash: string): Promise<boolean> {
     if (isBcrypt(hash)) return this.#limited(() => matchesBcrypt(password, hash));

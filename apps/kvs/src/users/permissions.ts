@@ -13,7 +13,7 @@ export interface Permission {
 
 /** Ranges of keys as one set of keys. */
 export class KeySet {
-  /** In their order, with gaps between them. */
+  /** Sorted, and neither overlapping nor adjacent. */
   readonly #ranges: readonly Bounds[];
 
   constructor(permissions: readonly Permission[]) {
@@ -30,7 +30,7 @@ export class KeySet {
     this.#ranges = merged;
   }
 
-  /** Whether every key of a range is in the set, those too that there are not yet. */
+  /** Whether every possible key of a range is in the set. */
   covers({ from, to }: Bounds): boolean {
     const range = this.#ranges[lowerBound(this.#ranges, (one) => one.from <= from) - 1];
     if (range === undefined) return false;

@@ -8,8 +8,7 @@ import { NODE, type Users } from './users.js';
 const ONE_KEY = new Uint8Array(0);
 
 /**
- * Whether a user may have this done: everything that it could touch is judged, also what lies in a branch of a
- * transaction that is not taken.
+ * Whether a user may make this request. All keys that it could touch are checked, in both branches of a transaction.
  */
 export function* mayHave(store: Store, user: string, request: Command | Query, effort: Effort): Stepwise<boolean> {
   const { users } = store;
@@ -31,7 +30,7 @@ export function* mayHave(store: Store, user: string, request: Command | Query, e
     case 'compact':
     case 'stats':
       return true;
-    // Nothing of etcd's API needs these: nodes alone send them.
+    // etcd's API does not use these, so only nodes may send them.
     case 'guarded':
     case 'setRetention':
     case 'leaseExpire':
@@ -60,7 +59,7 @@ function* mayHaveAll(
       if (!mayTouch(users, user, 'write', range)) return false;
       if (step.prevKv && !mayTouch(users, user, 'read', range)) return false;
       const lease = step.type === 'put' ? (step.lease ?? 0) : 0;
-      // Who may end the lease could delete the key. So keys of others do not get onto the same one.
+      // Revoking a lease deletes all its keys. So a user may attach a key only if it may write the others.
       if (lease > 0 && !(yield* mayTouchKeysOf(store, user, lease, 'write', effort))) return false;
     }
   }

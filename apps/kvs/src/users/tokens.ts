@@ -1,26 +1,26 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Users } from './users.js';
 
-/** As etcd: so long a node takes a token that nobody shows to it (milliseconds). */
+/** As in etcd, a token expires on a node if it is not used there for so long. */
 const IDLE_MS = 300_000;
-/** Tokens that are remembered before those are looked for that are over. */
+/** The cache size at which expired tokens are first removed. */
 const MIN_SWEEP = 1_024;
 
 interface Shown {
   readonly user: string;
   readonly since: number;
   readonly secret: string;
-  /** When it was last shown here, or made. */
+  /** When the token was last used on this node, or issued. */
   at: number;
 }
 
 /**
- * What users show after they have logged in. A token is signed with the secret of the replicated state, so every node
- * takes it, also one that was down when it was made, and to log in writes nothing into the log. It is void once the user
- * gets another password or is deleted, or users are disabled. Rights are not in it: they count as they are.
+ * Login tokens. A token is signed with the secret of the replicated state. So every node accepts it, even one that was
+ * down when it was issued, and a login writes nothing to the log. It becomes invalid if the user's password changes,
+ * the user is deleted, or users are disabled. It has no permissions: the current ones apply.
  *
- * As with etcd, each node counts for itself for how long a token was not used. The first time it goes by the clock of the
- * node that has made the token.
+ * As in etcd, each node tracks the idle time of a token separately. On first use, that time counts from the issuing
+ * node's timestamp.
  */
 export class Tokens {
   readonly #users: () => Users;
@@ -34,7 +34,7 @@ export class Tokens {
     this.#now = now;
   }
 
-  /** For a user that there is. */
+  /** The user must exist. */
   issue(user: string): string {
     const users = this.#users();
     const head = [user, users.users.get(user)?.since, this.#now(), randomBytes(8).toString('hex')];
@@ -42,7 +42,7 @@ export class Tokens {
     return `${text}.${sign(text, users.secret ?? '').toString('base64url')}`;
   }
 
-  /** Whose token it is; undefined if it is none, or not any more. */
+  /** The user of a token; undefined if the token is invalid or expired. */
   userOf(token: string): string | undefined {
     const { secret, users } = this.#users();
     if (secret === undefined) return undefined;
@@ -70,7 +70,7 @@ function sign(text: string, secret: string): Buffer {
   return createHmac('sha256', secret).update(`token ${text}`).digest();
 }
 
-/** Undefined if nobody has signed it who has the secret. */
+/** Undefined unless the token is signed with this secret. */
 function read(token: string, secret: string): Shown | undefined {
   const [text = '', signature = ''] = token.split('.');
   const [given, right] = [Buffer.from(signature, 'base64url'), sign(text, secret)];

@@ -1,8 +1,8 @@
 import type { Permission } from './permissions.js';
 
-/** A change of users and roles, as it stands in the log. */
+/** A change of users and roles, as it is stored in the log. */
 export type UserChange =
-  /** From now on, keys are for users. The secret is new each time: no node takes what an earlier one has sealed. */
+  /** Restricts keys to users. The secret is new each time, which invalidates earlier tokens and seals. */
   | { readonly type: 'enable'; readonly secret: string }
   | { readonly type: 'disable' }
   | { readonly type: 'addUser'; readonly user: string; readonly password: Password }
@@ -13,10 +13,10 @@ export type UserChange =
   | { readonly type: 'grantPermission'; readonly role: string; readonly permission: Permission }
   | { readonly type: 'revokePermission'; readonly role: string; readonly range: Pick<Permission, 'key' | 'rangeEnd'> };
 
-/** The hash of a password (see `passwords.ts`); empty: no password is right; null: the user is one without passwords. */
+/** A password hash (see `passwords.ts`). An empty one matches no password; null marks a user without a password. */
 export type Password = string | null;
 
-/** Why a change is not made, or a request not answered. */
+/** Why a change or a request is rejected. */
 export type UserRefusal =
   | 'rootUserMissing'
   | 'rootRoleMissing'

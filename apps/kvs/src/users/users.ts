@@ -4,23 +4,23 @@ import { type Bounds, compareKeys } from '../state/keys.js';
 import { type Access, KeySet, type Permission } from './permissions.js';
 import type { Password, UserChange, UserRefusal } from './user-change.js';
 
-/** The user that there must be, and the role that lets it do everything. */
+/** The name of the required superuser, and of the role that allows everything. */
 export const ROOT = 'root';
 
 /** Stands for the nodes themselves: no user has this name, and it may do everything. */
 export const NODE = '';
 
-/** Of users and roles that were never changed. */
+/** The revision of users and roles before their first change. */
 export const FIRST_REVISION = 1;
 
-/** A role with its permissions, and a user with its roles, is one item of a snapshot (characters). */
+/** The size limit of a role or a user, in characters. Each is one item of a snapshot. */
 const MAX_SIZE = 1024 * 1024;
 
 export interface User {
   readonly password: Password;
-  /** The revision at which it got its password: what was given out for an earlier one is void. */
+  /** The revision at which the password was set. Tokens for an earlier password are invalid. */
   readonly since: number;
-  /** In their order. */
+  /** Sorted. */
   readonly roles: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export type Role = readonly Permission[];
 
 export interface UsersContents {
   readonly revision: number;
-  /** Undefined while users do not count. */
+  /** Undefined while users are disabled. */
   readonly secret: string | undefined;
   readonly roles: Tree<string, Role>;
   readonly users: Tree<string, User>;
@@ -39,19 +39,18 @@ export interface UsersContents {
  * etcd's users and roles: a part of the replicated state, with etcd's rules.
  *
  * - Commands in the log change them, so they are the same on all nodes, in snapshots, and after a restart. Passwords
- *   are hashed before they get there.
- * - While they are enabled, the state machine does nothing for anybody who is not a user with the right to it
- *   (`rights.ts`): it looks at the moment at which it does something. So neither another API nor a request that was
- *   under way while rights were taken away is a way around them.
- * - A node finds out who asks, by the token (`tokens.ts`), and vouches for it with a seal. The seal needs the secret of
- *   the state, which no client has. It holds for one revision of users and roles.
+ *   are hashed before they enter the log.
+ * - While users are enabled, the state machine checks permissions (`rights.ts`) when it runs a request. So neither
+ *   another API nor a request that was in flight during a revocation can bypass them.
+ * - A node identifies the user by the token (`tokens.ts`), and proves that with a seal: an HMAC with the secret of the
+ *   state, which no client has. A seal is valid for one revision of users and roles.
  */
 export class Users {
   #revision: number;
   #secret: string | undefined;
   readonly #roles: Tree<string, Role>;
   readonly #users: Tree<string, User>;
-  /** What follows from the above, as far as somebody has asked. */
+  /** Caches by user name, filled on demand. */
   readonly #keys = new Map<string, Readonly<Record<Access, KeySet>>>();
   readonly #seals = new Map<string, string>();
 
@@ -71,12 +70,12 @@ export class Users {
     });
   }
 
-  /** @param contents are the users' from here on. */
+  /** Takes ownership of the contents. */
   static of(contents: UsersContents): Users {
     return new Users(contents);
   }
 
-  /** Takes the same short time for every size; neither of the two sees the other change. */
+  /** An independent copy, made in constant time. */
   clone(): Users {
     const [revision, secret] = [this.#revision, this.#secret];
     return new Users({ revision, secret, roles: this.#roles.clone(), users: this.#users.clone() });
@@ -87,7 +86,7 @@ export class Users {
     return this.#revision;
   }
 
-  /** Undefined while they are not enabled. Never to be shown. */
+  /** Undefined while users are disabled. It must never be exposed. */
   get secret(): string | undefined {
     return this.#secret;
   }
@@ -96,7 +95,7 @@ export class Users {
     return this.#secret !== undefined;
   }
 
-  /** For reading, as all that follows. */
+  /** Read-only, as is `roles`. */
   get users(): Tree<string, User> {
     return this.#users;
   }
@@ -126,7 +125,7 @@ export class Users {
     return keys;
   }
 
-  /** What only a node can write that has this state: it vouches for a user, at this revision. */
+  /** An HMAC of the user and the current revision. Only a node with this state can compute it. */
   sealOf(user: string): string {
     let seal = this.#seals.get(user);
     if (seal === undefined) {
@@ -143,7 +142,7 @@ export class Users {
     return given.length === right.length && timingSafeEqual(given, right);
   }
 
-  /** Makes a change, or says why not: then nothing has changed. */
+  /** Applies a change. @returns the reason if it rejects the change; nothing has changed then. */
   change(change: UserChange): UserRefusal | undefined {
     const before = this.#revision;
     const refused = this.#make(change);
@@ -200,7 +199,7 @@ export class Users {
     return undefined;
   }
 
-  /** As with etcd, this alone is no new revision; but what was sealed without a secret is void. */
+  /** As in etcd, enabling does not advance the revision. But seals that were made without a secret become invalid. */
   #enable(secret: string): UserRefusal | undefined {
     if (this.areEnabled) return undefined;
     const root = this.#users.get(ROOT);

@@ -11,7 +11,7 @@ interface Resumable {
  */
 export class BlockedWatches {
   readonly #canSend: () => boolean;
-  /** With the bytes that each waits to send, about. */
+  /** Each watch, with the approximate bytes that it waits to send. */
   readonly #watches = new Map<Resumable, number>();
   #nextTurn: NodeJS.Immediate | undefined;
 

@@ -6,12 +6,12 @@ import type { Store } from '../state/store.js';
 import { WatchedChange } from './watched-change.js';
 import type { WatchTerms } from './watch-sink.js';
 
-/** Of a revision that has changed more keys, none is kept. */
+/** A revision with more changes is not kept. */
 const MAX_CHANGES = 4_096;
 
 /**
- * The changes of the oldest revision that a compacted store can still be read at. The store has given them up, with what
- * keys were before; etcd tells them all the same. So their keys are kept here, and nothing else of them.
+ * The changes at the compacted revision, which is the oldest readable one. The store has dropped them and their
+ * previous values, but etcd still sends them to watches. So their keys are kept here.
  */
 export class Boundary {
   readonly revision: number;
@@ -22,7 +22,7 @@ export class Boundary {
     this.#changes = changes;
   }
 
-  /** @param before is the store as it was when it still had them. @returns undefined if it had not, or they are too many. */
+  /** Copies the changes from a store that still has them. @returns undefined if there are none, or too many. */
   static of({ history }: Store, revision: number): Boundary | undefined {
     const changes = ChangeLog.empty();
     for (let number = history.firstAfter(revision - 1); ; number++) {
@@ -35,7 +35,7 @@ export class Boundary {
     return changes.size === 0 ? undefined : new Boundary(revision, changes);
   }
 
-  /** What is wanted of them, without what the keys were before. @param store is compacted up to this revision. */
+  /** The matching changes, without previous values. @param store Is compacted up to this revision. */
   *changes(store: Store, { bounds, only }: Pick<WatchTerms, 'bounds' | 'only'>): Generator<WatchedChange> {
     for (let number = this.#changes.first; number < this.#changes.end; number++) {
       const change = this.#changes.at(number) as LoggedChange;

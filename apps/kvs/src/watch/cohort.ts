@@ -8,15 +8,15 @@ export class Watch {
   readonly bounds: Bounds;
   readonly only: WatchTerms['only'];
   readonly sink: WatchSink;
-  /** Nothing before this revision is wanted any more. Its cohort may have come further. */
+  /** The first revision that the watch still needs. Its cohort may be further ahead. */
   from: number;
-  /** So many changes of that revision have been taken. */
+  /** How many changes of the revision `from` the sink has taken. */
   taken = 0;
-  /** Nothing behind this revision is wanted: see `WatchHub.fence`. */
+  /** The last revision that the watch gets; see `WatchHub.fence`. */
   until = Infinity;
-  /** Undefined while it waits for room, and once it has ended. */
+  /** Undefined during backpressure, and once the watch has ended. */
   interest: Interest | undefined;
-  /** It began with what is compacted, and is about to be told. */
+  /** The watch began in compacted history, and is about to be canceled. */
   isLate = false;
   hasEnded = false;
 
@@ -27,18 +27,18 @@ export class Watch {
     this.sink = sink;
   }
 
-  /** All that it wants up to this revision has been taken. */
+  /** The sink has taken all matching changes up to this revision. */
   get revision(): number {
     return Math.max(this.from - 1, this.interest?.cohort.revision ?? 0);
   }
 }
 
-/** Those of a cohort who watch the same range. */
+/** The watches of a cohort that have the same range. */
 export class Interest {
   readonly bounds: Bounds;
   readonly watches = new Set<Watch>();
   cohort: Cohort;
-  /** What was found of the revision that is being looked at. */
+  /** The matching changes of the revision that is being scanned. */
   found: WatchedChange[] = [];
   /** See `WatchedRevision.bytes`. */
   foundBytes = 0;
@@ -49,9 +49,9 @@ export class Interest {
   }
 }
 
-/** Watches that have come to the same revision, and go on together: each change is read, and sought, once for all. */
+/** Watches at the same revision, which advance together. Each change is read and matched once for all of them. */
 export class Cohort {
-  /** Every change up to it has been looked at. */
+  /** All changes up to this revision have been scanned. */
   revision: number;
   readonly #interests = new RangeIndex<Interest>();
 
@@ -59,7 +59,7 @@ export class Cohort {
     this.revision = revision;
   }
 
-  /** Different ranges. */
+  /** The number of distinct ranges. */
   get size(): number {
     return this.#interests.size;
   }
@@ -74,7 +74,7 @@ export class Cohort {
     watch.interest = interest;
   }
 
-  /** Takes a watch out that is in it. */
+  /** Removes a watch of this cohort. */
   remove(watch: Watch): void {
     const { interest } = watch;
     if (interest === undefined) return;
@@ -83,7 +83,7 @@ export class Cohort {
     if (interest.watches.size === 0) this.#interests.delete(interest.bounds);
   }
 
-  /** Takes all watches of a cohort that has come to the same revision, and is not used any more. */
+  /** Takes over the watches of a cohort at the same revision. That cohort must not be used afterwards. */
   absorb(other: Cohort): void {
     for (const interest of other.#interests.values()) {
       const own = this.#interests.get(interest.bounds);
@@ -99,7 +99,7 @@ export class Cohort {
     }
   }
 
-  /** Calls for each range that has the key. */
+  /** Calls the callback for each range that contains the key. */
   visit(key: string, callback: (interest: Interest) => void): void {
     this.#interests.visit(key, callback);
   }

@@ -1,15 +1,15 @@
 import type { GroupId, RaftHost } from '@lolraft/raft-core';
 import { STATS_QUERY } from '../state/stats-query.js';
 
-/** Readers are not told of a leader that is lost for less: most elections are over by then (milliseconds). */
+/** Clients are not notified of a shorter loss of the leader: most elections are over by then. */
 export const GRACE_MS = 1_000;
-/** How often a node makes sure that it has all that the leader has, and how long that may take (milliseconds). */
+/** How often a node checks that it can catch up with the leader, and the timeout of that check. */
 const CHECK_MS = 5_000;
 const PATIENCE_MS = 15_000;
 
 /**
- * Whether a node hears of what is written: it knows a leader, and comes to have what that has. Who watches a node without
- * this contact would wait for ever.
+ * Tracks whether a node receives writes: it knows a leader, and keeps up with it. A watch on a node without this
+ * contact would wait forever.
  */
 export class Contact {
   readonly #host: RaftHost;
@@ -19,13 +19,17 @@ export class Contact {
   #knowsLeader: boolean;
   #keepsUp = true;
   #told: boolean;
-  /** Runs while the leader is lost, and nobody has been told. */
+  /** Runs from the loss of the leader until that is reported. */
   #grace: NodeJS.Timeout | undefined;
   readonly #checks: NodeJS.Timeout;
   #isChecking = false;
   readonly #forget: () => void;
 
-  /** @throws {GroupNotFoundError} @param tell is called when it changes. @param probe A query that every state answers, at no cost. */
+  /**
+   * @param tell Called when the contact is lost or regained.
+   * @param probe A cheap query that every state can serve.
+   * @throws {GroupNotFoundError}
+   */
   constructor(host: RaftHost, group: GroupId, tell: (exists: boolean) => void, probe = STATS_QUERY) {
     this.#host = host;
     this.#group = group;

@@ -3,24 +3,24 @@ import type { Bounds, Key } from '../state/keys.js';
 interface Node<T> {
   readonly bounds: Bounds;
   readonly value: T;
-  /** No child has a higher one: so the tree is flat, whatever the order in which ranges come. */
+  /** The tree is a treap: no child has a higher priority. That keeps it balanced for any insertion order. */
   readonly priority: number;
   left: Node<T> | undefined;
   right: Node<T> | undefined;
-  /** The end that lies furthest behind in this subtree; undefined: one has no end. */
+  /** The largest range end in this subtree; undefined if a range has no end. */
   last: Key | undefined;
 }
 
 /**
- * Values of ranges of keys, found by any key that lies within: an interval tree. A search looks at some twenty ranges of
- * ten thousand, and at those that have the key.
+ * An interval tree: it finds the values of all ranges that contain a key. Of ten thousand ranges, a search visits the
+ * matching ones and about twenty others.
  */
 export class RangeIndex<T> {
   #root: Node<T> | undefined;
   #size = 0;
   #random = 1;
 
-  /** Different ranges. */
+  /** The number of distinct ranges. */
   get size(): number {
     return this.#size;
   }
@@ -36,9 +36,9 @@ export class RangeIndex<T> {
     return undefined;
   }
 
-  /** Adds a range that is not there. */
+  /** Adds a range, which must be new. */
   add(bounds: Bounds, value: T): void {
-    // A Lehmer generator: nobody gains anything by guessing it.
+    // A Lehmer generator. The priorities need not be unpredictable.
     this.#random = (this.#random * 48_271) % 2_147_483_647;
     const node: Node<T> = {
       bounds,
@@ -52,13 +52,13 @@ export class RangeIndex<T> {
     this.#size++;
   }
 
-  /** Removes a range that is there. */
+  /** Removes a range, which must exist. */
   delete(bounds: Bounds): void {
     this.#root = remove(this.#root, bounds);
     this.#size--;
   }
 
-  /** Calls for the value of each range that has the key. */
+  /** Calls the callback with the value of each range that contains the key. */
   visit(key: Key, callback: (value: T) => void): void {
     visit(this.#root, key, callback);
   }
@@ -88,7 +88,7 @@ function visit<T>(node: Node<T> | undefined, key: Key, callback: (value: T) => v
   if (node === undefined || (node.last !== undefined && node.last <= key)) return;
   visit(node.left, key, callback);
   const { from, to } = node.bounds;
-  // Whatever is to the right begins even later.
+  // The ranges of the right subtree begin even later.
   if (from > key) return;
   if (to === undefined || key < to) callback(node.value);
   visit(node.right, key, callback);
@@ -105,7 +105,7 @@ function insert<T>(root: Node<T> | undefined, node: Node<T>): Node<T> {
   return measured(root);
 }
 
-/** What comes before a range that is not there, and what comes after it. */
+/** Splits a tree into the ranges before and after `bounds`, which is not in it. */
 function split<T>(
   root: Node<T> | undefined,
   bounds: Bounds,
@@ -130,7 +130,7 @@ function remove<T>(root: Node<T> | undefined, bounds: Bounds): Node<T> | undefin
   return measured(root);
 }
 
-/** @param left of which every range comes before those of `right`. */
+/** All ranges of `left` must sort before those of `right`. */
 function join<T>(left: Node<T> | undefined, right: Node<T> | undefined): Node<T> | undefined {
   if (left === undefined) return right;
   if (right === undefined) return left;
@@ -142,7 +142,7 @@ function join<T>(left: Node<T> | undefined, right: Node<T> | undefined): Node<T>
   return measured(right);
 }
 
-/** The node, once it knows again how far its subtree reaches. */
+/** Recomputes `last`, and returns the node. */
 function measured<T>(node: Node<T>): Node<T> {
   const { left, right, bounds } = node;
   let last = bounds.to;

@@ -1,14 +1,14 @@
 import type { KeyRange, MovedKeys } from '@lolraft/kvs-client';
 import type { Position } from '@lolraft/sharding';
 
-/** What the group of a shard can tell of some keys from a position on. */
+/** Which changes of a key range a shard can deliver, from a position on. */
 export type WatchSight =
-  /** All changes behind the revision `after`; if some of the keys have gone, up to `gone`. */
+  /** All changes after the revision `after`; only up to `gone` if some of the keys have moved away. */
   | { readonly type: 'here'; readonly after: number; readonly gone?: MovedKeys | undefined }
-  /** This node has not come so far. */
+  /** This node has not reached the position yet. */
   | { readonly type: 'later' }
-  /** It is forgotten. */
+  /** The shard no longer has a record of the position. */
   | { readonly type: 'lost' };
 
-/** A mark is a revision that has been told. */
+/** The mark of a position is the last revision that was delivered. */
 export type Seer = (keys: KeyRange, position: Position) => WatchSight;

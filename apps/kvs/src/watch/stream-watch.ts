@@ -12,37 +12,37 @@ export type Encoder = (change: WatchedChange) => readonly Uint8Array[];
 const bare: Encoder = ({ key, revision, kv }) => encodeEvent({ key, revision, kv, previous: undefined });
 const withPrevious: Encoder = ({ key, revision, kv, previous }) => encodeEvent({ key, revision, kv, previous });
 
-/** What a watch takes beside its keys, about, in bytes. */
+/** The approximate memory of a watch, without its keys. */
 export const WATCH_BYTES = 1_024;
 
 /** Where the events of a watch go. */
 export interface EventStream {
   /**
-   * Takes as many changes as there is room for, up to `most` of them, for a watch.
-   * @returns how many. If it is less, the stream resumes the watch once there is room.
+   * Sends as many changes of a watch as the stream has capacity for, up to `most`.
+   * @returns how many. If they are fewer, the stream resumes the watch when the backpressure ends.
    */
   put(watch: StreamWatch, revision: WatchedRevision, encoder: Encoder, most: number): number;
-  /** The watch has ended. @param oldest is where one can begin now. */
+  /** A compaction has ended the watch. @param oldest The oldest revision at which a watch can begin. */
   compacted(watch: StreamWatch, oldest: number): void;
-  /** The same: another group goes on with some of its keys. */
+  /** The watch has ended, because some of its keys have moved to another group. */
   moved(watch: StreamWatch, keys: MovedKeys): void;
 }
 
 /** A watch that a client has begun on a stream. */
 export class StreamWatch implements WatchSink {
   readonly id: number;
-  /** Memory that it takes, about. */
+  /** The approximate memory of the watch. */
   readonly bytes: number;
   readonly #hub: WatchHub;
   readonly #stream: EventStream;
   readonly #hasPrevious: boolean;
   readonly #begin: WatchBegin;
-  /** Undefined until the keys are here. */
+  /** Undefined until this shard has the keys. */
   #watch: Watch | undefined;
   #position: Position;
   #credit: number;
 
-  /** In a store with shards, it begins with `place`. */
+  /** In a store with shards, the watch begins only once its coverage is checked. */
   constructor(hub: WatchHub, stream: EventStream, begin: WatchBegin) {
     const { id, range, revision, previous, credit, move = 0 } = begin;
     this.id = id;
@@ -62,12 +62,12 @@ export class StreamWatch implements WatchSink {
     return this.#hub.begin({ bounds: boundsOf(range), from: revision + 1, only }, this);
   }
 
-  /** Everything up to it has been put on the stream. 0: it has not begun. */
+  /** All events up to this revision are on the stream; 0 if the watch has not begun. */
   get revision(): number {
     return this.#watch?.revision ?? 0;
   }
 
-  /** The keys of the group are others than before, or it has come further: so the watch begins, or is to end. Only for one that has not ended. */
+  /** Begins, fences or ends the watch after the shard's ranges or revision have changed. It must not have ended. */
   place(): void {
     const sight = this.#hub.sight?.(this.#begin.range, this.#position);
     if (sight === undefined || sight.type === 'later') return;
@@ -85,7 +85,7 @@ export class StreamWatch implements WatchSink {
     }
   }
 
-  /** Whether it waits for `place`. */
+  /** Whether the watch waits for this shard to reach its start position. */
   get isWaiting(): boolean {
     return this.#hub.sight !== undefined && this.#watch === undefined;
   }
@@ -95,7 +95,7 @@ export class StreamWatch implements WatchSink {
     this.resume();
   }
 
-  /** Goes on if it has waited for credit, or for room. */
+  /** Continues after a wait for credit or for the end of backpressure. */
   resume(): void {
     if (this.#credit > 0 && this.#watch !== undefined) this.#hub.resume(this.#watch);
   }
