@@ -47,7 +47,7 @@ describe('what raftctl says of a cluster', function () {
     const error = await look(call).catch((thrown: unknown) => thrown);
     expect(error).to.include({
       code: 'UNAUTHENTICATED',
-      message: 'ws://n1:1 wants to know who asks (--token-file): no token',
+      message: 'ws://n1:1 requires authentication (--token-file): no token',
     });
   });
 });

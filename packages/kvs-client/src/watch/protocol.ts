@@ -1,15 +1,15 @@
 import type { DuplexDescription } from '@lolraft/raft-core';
 import type { Change } from './changes.js';
 
-/** As gRPC names it, and `invoke_duplex`. */
+/** The service name for gRPC and `invoke_duplex`. */
 export const WATCH_SERVICE = 'lol.kvs.v1.Watch';
 
-/** The methods of the service, all of which stream both ways, and what a caller must be allowed to do. */
+/** The service's methods, which are all bidirectional streams, and the role that each requires. */
 export const WATCH_METHODS = { Watch: { role: 'read' } } as const satisfies Readonly<Record<string, DuplexDescription>>;
 
 const EVENT_CREDIT = 64;
 
-/** What an event takes of the credit of its watch, by the bytes of its key, its value and its previous value. */
+/** The flow-control credit that an event consumes. */
 export function eventCredit(keyBytes: number, valueBytes: number, previousBytes: number): number {
   return EVENT_CREDIT + keyBytes + valueBytes + previousBytes;
 }

@@ -3,22 +3,22 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { proto } from '../codec/generated.js';
 import type { KeyRange } from '../model/requests.js';
 
-/** A watch that is asked for. */
+/** A request to start a watch. */
 export interface WatchBegin {
   readonly id: number;
   readonly range: KeyRange;
-  /** 0: the next one. */
+  /** The first revision to send. 0: the next one. */
   readonly revision: number;
   readonly previous: boolean;
   readonly only: 'puts' | 'deletions' | undefined;
   readonly credit: number;
-  /** In place of `revision`: the first change after this move. 0, or left out: none. */
+  /** Start after this move, instead of at `revision`. Ignored if 0 or absent. */
   readonly move?: number;
 }
 
-/** What a client asks on a stream of watches; done in this order. */
+/** A client's message on a watch stream. The fields are processed in this order. */
 export interface WatchRequest {
-  /** Empty: `main`. Counts in the first one only. */
+  /** Empty means `main`. Read only from the stream's first message. */
   readonly group: string;
   readonly end: readonly number[];
   readonly begin: readonly WatchBegin[];
@@ -28,7 +28,7 @@ export interface WatchRequest {
 /** Many watches may begin at once. */
 const MAX_FIELDS = 1_000_000;
 
-/** @throws {InvalidArgumentError} on what is no request, or has a field that this build does not know. */
+/** @throws {InvalidArgumentError} if the request is malformed, or has an unknown field. */
 export function decodeWatchRequest(bytes: Uint8Array): WatchRequest {
   try {
     return decodeWith('a request to watch', bytes, { maxFields: MAX_FIELDS, strict: true }, (reader) => {

@@ -19,32 +19,32 @@ import { WATCH_SERVICE } from './protocol.js';
 import { type FeedTerms, WatchFeed } from './watch-feed.js';
 import { WatchRequests } from './watch-requests.js';
 
-/** Time to find out who leads. */
+/** Timeout of a status request. */
 const STATUS_MS = 5_000;
-/** A client that has begun does so within this time, so that many of them do not do it at once. */
+/** After a stream starts, the member list is refreshed at a random time within this window, to spread the load. */
 const SPREAD_MS = 5_000;
-/** Pauses between nodes, while none is of use. */
+/** Bounds of the backoff between failed attempts. */
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 1_000;
-/** An attempt that has taken so long has met a node that is busy, such as with clients that all come at once. */
+/** An attempt that takes this long suggests an overloaded node, as when many clients reconnect at once. */
 const SLOW_MS = 1_000;
 const MAX_SLOW_PAUSE_MS = 16_000;
-/** If no node knows a leader, the client stays at each for so long: it is told at once when there is one. */
+/** If no node knows a leader, the client stays at each for this long. The node reports a new leader immediately. */
 const STAY_MS = 10_000;
 
-/** No other node will say anything else. */
+/** Errors that every node would return, so a retry is pointless. */
 const OF_THE_CALLER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'IDENTITY_MISMATCH',
   'INVALID_ARGUMENT',
   'PERMISSION_DENIED',
   'UNAUTHENTICATED',
 ]);
-/** Final only if every node says so. */
+/** Errors that are fatal only if every node returns one. */
 const OF_THE_HOST: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND', 'PROTOCOL']);
 
 /**
- * All watches of a client, on one stream from one node. If the node fails, or loses sight of the leader, they go on at
- * another one, each from where it is.
+ * Multiplexes a client's watches on one stream from one node. If the node fails or loses its leader, each watch
+ * resumes from its position at another node.
  */
 export class WatchCalls {
   readonly #raft: RaftClient;
@@ -53,7 +53,7 @@ export class WatchCalls {
   readonly #hasShards: () => boolean;
   readonly #feeds = new Map<number, WatchFeed>();
   #lastId = 0;
-  /** Of the stream, while there is one that goes on. */
+  /** The request side of the current stream, if there is one. */
   #requests: WatchRequests | undefined;
   #leave: (() => void) | undefined;
   #isRunning = false;
@@ -63,26 +63,26 @@ export class WatchCalls {
   #cluster: string | undefined;
   /** Nodes in a row that knew no leader. */
   #leaderless = 0;
-  /** Where the next stream comes from, among all addresses. */
+  /** Round-robin counter that selects the address of the next stream. */
   #turn: number;
   readonly #closed = new AbortController();
 
-  /** @param hasShards Whether other calls have found shards. No node of this group may be there to say so. */
+  /** @param hasShards Whether other calls have found shards. This group may have no node left to report that. */
   constructor(raft: RaftClient, clock: Clock, group: string, hasShards: () => boolean = () => false) {
     this.#hasShards = hasShards;
     this.#raft = raft;
     this.#clock = clock;
     this.#group = group;
-    // So that clients share the nodes.
+    // A random start spreads clients over the nodes.
     this.#turn = Math.floor(clock.random() * 1_000);
   }
 
-  /** Whether a node has said that the store has shards. Then no watch begins here whose caller has named its first revision. */
+  /** Whether a node has reported shards. Watches with an explicit start revision are then rejected here. */
   get isSharded(): boolean {
     return this.#isSharded;
   }
 
-  /** @returns the feed, and what ends the watch. */
+  /** @returns the feed, and a function that ends the watch. */
   begin(terms: FeedTerms, from: number): { readonly feed: WatchFeed; readonly end: () => void } {
     if (this.#closed.signal.aborted) throw new ClosedError('the client');
     const id = ++this.#lastId;
@@ -115,29 +115,29 @@ export class WatchCalls {
     for (const feed of feeds) feed.fail(error);
   }
 
-  /** Hears of the members: those that are known now may all be replaced by the time that a node fails. Never rejects. */
+  /** Refreshes the member list, since all known members may be replaced before this node fails. Never rejects. */
   async #learn(delay: number): Promise<void> {
     if (this.#isLearning) return;
     this.#isLearning = true;
     const { signal } = this.#closed;
     await waitFor(this.#clock, delay, signal);
-    // Whoever needs the leader finds out that there is none.
+    // Best effort: calls that need a leader report its absence themselves.
     await this.#raft.status(undefined, { timeout: STATUS_MS, signal }).catch(() => undefined);
     this.#isLearning = false;
   }
 
-  /** One stream after the other, as long as somebody watches. Never rejects. */
+  /** Opens one stream after another while there are watches. Never rejects. */
   async #run(): Promise<void> {
     this.#isRunning = true;
     const refusals = new Map<string, RaftError>();
     let failures = 0;
     let slow = 0;
     while (this.#feeds.size > 0) {
-      /** Since when there is no answer. */
+      /** When the attempt began. Infinity once the stream works. */
       let since = this.#clock.now();
       const { addresses } = this.#raft;
       const address = addresses[this.#turn++ % addresses.length] as string;
-      // Some of those that are known may be gone for good.
+      // Some known addresses may be gone permanently.
       if (failures + slow > 1) void this.#learn(0);
       try {
         await this.#stream(address, () => {
@@ -156,7 +156,7 @@ export class WatchCalls {
       }
       if (this.#hasShards()) this.#refuseNamed();
       if (this.#feeds.size === 0) break;
-      // Whoever comes again at once keeps a busy node from answering anybody in time.
+      // Back off longer from a busy node: immediate retries would keep it overloaded.
       const isSlow = this.#clock.now() - since >= SLOW_MS;
       const pause = isSlow
         ? Math.min(MAX_SLOW_PAUSE_MS, SLOW_MS * 2 ** slow++)
@@ -166,7 +166,7 @@ export class WatchCalls {
     this.#isRunning = false;
   }
 
-  /** @throws whatever ended the stream; not at all if nobody watches any more. */
+  /** @throws the error that ended the stream, unless no watches are left. */
   async #stream(address: string, onBegun: () => void): Promise<void> {
     const requests = new WatchRequests(this.#group);
     for (const [id, feed] of this.#feeds) this.#ask(requests, id, feed);
@@ -218,10 +218,10 @@ export class WatchCalls {
     );
   }
 
-  /** Before they are told anything: it could be of another shard's revisions. */
+  /** Fails watches with an explicit start revision before they receive events: it may be another shard's revision. */
   #refuseNamed(): void {
     for (const [id, feed] of this.#feeds) {
-      // One that has heard of changes goes on from those: the store had no shards then, and its group is the first one now.
+      // A watch that has advanced continues. The store was unsharded then, and its group is now the first shard.
       if (feed.terms.isNamed !== true || feed.position.from !== feed.first) continue;
       this.#end(id);
       feed.fail(noRevisions());

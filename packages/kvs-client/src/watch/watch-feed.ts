@@ -4,36 +4,36 @@ import type { WatchUpdate } from './answer-codec.js';
 import type { Change, RevisionChanges } from './changes.js';
 import { creditOf } from './protocol.js';
 
-/** Credit of a watch: about what is kept of it, in bytes, for a reader who is slower than the changes come. */
+/** The credit window of a watch: about how many bytes are buffered for a slow reader. */
 const WINDOW = 256 * 1024;
 
 export interface FeedTerms {
   readonly range: KeyRange;
   readonly previous: boolean;
   readonly only: 'puts' | 'deletions' | undefined;
-  /** Of a shard: the move behind which it begins, in place of a revision. */
+  /** In a shard: start after this move, instead of at a revision. */
   readonly move?: number | undefined;
-  /** Whether the first revision is one that the caller has named. A store with shards has none in common. */
+  /** Whether the caller chose the start revision. Shards have no common revision. */
   readonly isNamed?: boolean;
 }
 
 /** What a watch reads from. */
 export interface ChangeSource {
-  /** The first revision that was wanted; 1 if none counts for all keys. */
+  /** The start revision, or 1 if the keys have no common revision. */
   readonly first: number;
-  /** Everything up to it was taken by the reader. Undefined if no revision counts for all keys. */
+  /** The reader has consumed everything up to this revision. Undefined if the keys have no common revision. */
   readonly revision: number | undefined;
   wantsProgress: boolean;
-  /** The next revision, once it is there; after those that have come, what the watch failed with. One call at a time. */
+  /** Waits for the next revision. After a failure, it drains the buffer and then rejects. One call at a time. */
   next(): Promise<RevisionChanges>;
-  /** Nothing more is wanted. */
+  /** Ends the source, and discards its buffer. */
   stop(error: unknown): void;
 }
 
-/** One revision, as far as it has come. */
+/** The changes of one revision that have arrived so far. */
 interface Kept extends RevisionChanges {
   readonly changes: Change[];
-  /** That it has taken. */
+  /** The credit that the changes have consumed. */
   credit: number;
 }
 
@@ -43,17 +43,17 @@ interface Waiter {
 }
 
 /**
- * What has come of one watch, whatever node it came from, and its reader has not taken. It knows where to go on at the
- * next node, so that nothing is missing and nothing comes twice.
+ * Buffers the unread changes of one watch. It tracks the position at which to resume on another node, so that no
+ * change is lost or duplicated.
  */
 export class WatchFeed implements ChangeSource {
   readonly terms: FeedTerms;
-  /** The first revision that was wanted. */
+  /** The start revision. */
   readonly first: number;
-  /** The first revision that has not come as a whole. */
+  /** The first revision that has not arrived completely. */
   #from: number;
   #kept: Kept[] = [];
-  /** What has come of a revision whose rest is still to come. */
+  /** A revision that has arrived only in part. */
   #part: Kept | undefined;
   /** Bytes that the reader has not taken. */
   #unread = 0;
@@ -62,7 +62,7 @@ export class WatchFeed implements ChangeSource {
   readonly #grant: (credit: number) => void;
   #waiter: Waiter | undefined;
   #failure: { readonly error: unknown } | undefined;
-  /** Whether the reader wants to be told how far it is, where nothing has changed. */
+  /** Whether the reader wants progress notifications for revisions without changes. */
   wantsProgress = false;
   #told: number;
 
@@ -75,23 +75,23 @@ export class WatchFeed implements ChangeSource {
     this.#grant = grant;
   }
 
-  /** A node is about to be asked for what is missing. @returns where it begins, and the credit that it has. */
+  /** Resets the feed for a new stream. @returns the position to resume at, and the node's initial credit. */
   begin(): { readonly from: number; readonly move: number | undefined; readonly credit: number } {
     this.#part = undefined;
     this.#credit = Math.max(0, WINDOW - this.#unread);
     return { ...this.position, credit: this.#credit };
   }
 
-  /** Where it goes on: at a revision or, if nothing has come yet, behind a move. */
+  /** The position to resume at: a revision, or a move if nothing has arrived yet. */
   get position(): { readonly from: number; readonly move: number | undefined } {
     return { from: this.#from, move: this.#from === this.first ? this.terms.move : undefined };
   }
 
-  /** @throws {ProtocolError} if the node tells of a revision that has come already, or breaks one off. */
+  /** @throws {ProtocolError} if the node repeats a revision, or leaves one incomplete. */
   receive({ revision, changes, more }: WatchUpdate): void {
     if (this.#failure !== undefined) return;
     if (changes.length === 0 && !more) {
-      // All up to there has been told, unless there is more to come of what has begun.
+      // A progress notification. It is ignored while a revision is incomplete.
       if (this.#part !== undefined || revision < this.#from) return;
       this.#from = revision + 1;
       this.#serve();
@@ -113,7 +113,7 @@ export class WatchFeed implements ChangeSource {
       this.#kept.push(part);
       this.#serve();
     }
-    // Half a revision cannot be read, so its rest does not wait for the reader.
+    // A partial revision cannot be read, so credit for its remainder must not wait for the reader.
     this.#refill();
   }
 
@@ -124,19 +124,19 @@ export class WatchFeed implements ChangeSource {
     this.#grant(missing);
   }
 
-  /** Nothing more comes. */
+  /** Ends the feed. The reader gets the buffered changes, then the error. */
   fail(error: unknown): void {
     this.#failure ??= { error };
     this.#serve();
   }
 
-  /** The same, and what has come is not wanted any more. */
+  /** Like `fail`, but discards the buffered changes. */
   stop(error: unknown): void {
     this.#kept = [];
     this.fail(error);
   }
 
-  /** Everything up to it was taken by the reader. */
+  /** The reader has consumed everything up to this revision. */
   get revision(): number {
     return this.#told;
   }

@@ -2,12 +2,12 @@ import { encodeMessage } from '@lolraft/proto-kit';
 import { proto } from '../codec/generated.js';
 import type { FeedTerms } from './watch-feed.js';
 
-/** Requests of one message, by the bytes of their keys. */
+/** Approximate size limit of one message. */
 const MESSAGE_BYTES = 256 * 1024;
-/** What a request takes beside its keys. */
+/** The size of a request without its keys. */
 const REQUEST_BYTES = 32;
 
-/** What is asked on one stream. What comes in one turn of the event loop leaves as one message. */
+/** The outgoing requests of one stream. Requests from the same tick are batched into one message. */
 export class WatchRequests implements AsyncIterableIterator<Uint8Array> {
   readonly #group: string;
   #hasBegun = false;

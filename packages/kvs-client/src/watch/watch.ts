@@ -2,11 +2,13 @@ import { AbortedError } from '@lolraft/raft-core';
 import type { Change, RevisionChanges } from './changes.js';
 import type { ChangeSource } from './watch-feed.js';
 
-/** A watch that has begun. */
+/** A running watch. */
 export interface BegunWatch {
   readonly feed: ChangeSource;
   readonly end: () => void;
-  /** What goes on in place of it after it has failed, such as where its keys are now; undefined: nothing does. */
+  /**
+   * Returns the watch that replaces this one after a failure, such as a move of its keys. Undefined if there is none.
+   */
   readonly follow?: (why: unknown, signal: AbortSignal) => Promise<BegunWatch | undefined>;
 }
 
@@ -31,15 +33,15 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
   #hasLeft = false;
   readonly #changes = this.#eachChange();
 
-  /** @param begin is called once; its signal fires if the watch is over before it has begun. */
+  /** @param begin Called once. Its signal aborts if the watch ends before it has started. */
   constructor(begin: (signal: AbortSignal) => Promise<BegunWatch>, signal: AbortSignal | undefined) {
     this.#begin = begin;
     this.#signal = signal;
   }
 
   /**
-   * Resolves with a revision once it is certain that every later change will come. Begins the watch if need be. A store with shards has no
-   * revision in common: then it is 0.
+   * Starts the watch if necessary. Resolves with a revision after which every change will be delivered, or with 0 if
+   * the store has shards.
    */
   async started(): Promise<number> {
     const { feed } = await this.#start();
@@ -111,12 +113,12 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
     }
   }
 
-  /** What goes on in place of a watch that has failed. @throws {unknown} if nothing does. */
+  /** Returns the replacement of a failed watch. @throws `why` if there is none. */
   async #follow(begun: BegunWatch, why: unknown): Promise<BegunWatch> {
     try {
       const next = await begun.follow?.(why, this.#over.signal);
       if (next === undefined) throw why;
-      // Whoever has stopped the watch meanwhile has not known of this one.
+      // A concurrent stop could not end the replacement, so end it here.
       if (this.#stopped !== undefined) next.end();
       begun.end();
       return next;
@@ -131,8 +133,9 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
   }
 
   /**
-   * The same watch by revisions: all changes of one transaction together. Read either this or the changes one by one.
-   * @param options.progress Also tell now and then how far the watch is if nothing has changed, without changes.
+   * The same watch, grouped by revision: all changes of a transaction come together. Read either this or the single
+   * changes.
+   * @param options.progress Also yield empty revisions now and then, to report progress while nothing changes.
    */
   revisions(options: { readonly progress?: boolean } = {}): AsyncIterableIterator<RevisionChanges, undefined> {
     const revisions = this.#read(options.progress === true);

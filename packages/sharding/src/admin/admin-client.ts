@@ -19,22 +19,22 @@ import { survey } from '../survey/survey.js';
 import { AnyHost } from './any-host.js';
 
 export interface AdminCallOptions {
-  /** Milliseconds to wait for the end: 600,000. What has begun goes on after it. */
+  /** Milliseconds to wait for completion. Default: 600,000. A started change continues after the timeout. */
   readonly timeout?: number | undefined;
-  /** Ends the waiting. */
+  /** Aborts the wait, but not the change. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What becomes of a change that was waited for too long. */
+/** The outcome of a change whose wait has timed out. */
 const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as const;
 
-/** Milliseconds between two looks at the map. */
+/** The interval at which the map is polled. */
 const LOOK_EVERY = 100;
 export const ADMIN_TIMEOUT = 600_000;
 /** See `DirectoryClientOptions.timeout`. */
 const CALL_TIMEOUT = 10_000;
 
-/** What all jobs of `ShardAdmin` share: it reads the map and the reports of the hosts, changes the map, and waits. */
+/** Shared by all parts of `ShardAdmin`: reads the map and the hosts' reports, changes the map, and waits. */
 export class AdminClient {
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
@@ -83,13 +83,13 @@ export class AdminClient {
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.until('the service has shards', options, ({ epoch }) => epoch > 0, {
       outcome: 'not_applied',
-      hint: 'its hosts have not founded it yet: nothing was changed',
+      hint: 'its hosts have not bootstrapped it yet: nothing was changed',
     });
   }
 
   /**
-   * Makes a change once it can be made: it waits while a group is busy with another one. If the change expects a map
-   * that is not there any more, it asks for another one. Undefined: there is nothing to change.
+   * Makes a change. Retries while a group is busy or the expected epoch is stale, and calls `changeOf` for each
+   * attempt. Returns undefined if there is nothing to change.
    */
   async change(
     options: AdminCallOptions,
@@ -131,7 +131,7 @@ export class AdminClient {
     }
   }
 
-  /** While a service gets its shards, its hosts have no directory yet. */
+  /** During a conversion to shards, the hosts have no directory yet. */
   async #mapOrNone(): Promise<ShardMap> {
     try {
       return await this.map();

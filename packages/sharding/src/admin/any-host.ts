@@ -3,15 +3,17 @@ import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor }
 import { askForRoutes, askForSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 
-/** Milliseconds in which a host gives its map, and in which it asks all others, with its wait for dead ones. */
+/**
+ * Timeouts in milliseconds for a host's map, and for its survey of all hosts, which includes waiting for dead ones.
+ */
 const MAP_TIMEOUT = 2_000;
 const SURVEY_TIMEOUT = 10_000;
 /** Milliseconds before all endpoints are asked again. */
 const PAUSE = 100;
 
 /**
- * Asks whichever endpoint responds first. It names that endpoint, because a client that may choose waits for a dead
- * node if all others lack the method: nodes without shards do, and those with an older build.
+ * Uses whichever endpoint responds first. Each call names its endpoint: otherwise the client would wait for a dead
+ * node if all others lack the method, as unsharded nodes and older builds do.
  */
 export class AnyHost {
   readonly #client: RaftClient;
@@ -19,7 +21,7 @@ export class AnyHost {
   readonly #clock: Clock;
   readonly #timeout: number;
 
-  /** @param timeout Milliseconds for which it tries. */
+  /** @param timeout How long to retry, in milliseconds. */
   constructor(options: RaftClientOptions & { readonly clock: Clock }, timeout: number) {
     const { endpoints, clock } = options;
     this.#client = new RaftClient({ ...options, timeout: SURVEY_TIMEOUT, maxDials: endpoints.length });

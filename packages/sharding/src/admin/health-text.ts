@@ -3,7 +3,7 @@ import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
 
-/** Groups with the same problem that a line names. */
+/** The maximum number of groups that one line names. */
 const NAMED = 3;
 const RUNBOOK = 'docs/runbooks/losing-a-majority.md';
 
@@ -15,7 +15,7 @@ function sizeText(bytes: number): string {
   return power === 0 ? `${Math.round(bytes)} B` : `${(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1] ?? ''}iB`;
 }
 
-/** @internal The shards, the hosts and the moves of a service, for people. Without `health`, only what the map has. */
+/** @internal Formats the shards, hosts and moves of a service. Without `health`, it shows only the map. */
 export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, table: Table): string[] {
   const groups = new Map(health?.groups.map((group) => [group.id, group]));
   const hosts = new Map(health?.hosts.map((host) => [host.id, host]));
@@ -90,7 +90,7 @@ function policyLines(map: ShardMap): string[] {
   return [`the service does not repair or balance itself: ${how}`];
 }
 
-/** @internal What an operator has to know or do, for people. Empty if all hosts and all replicas of shards work. */
+/** @internal Problems and advice for an operator. Empty if all hosts and all replicas of shards work. */
 export function problemsOf(health: ServiceHealth): string[] {
   const { map, hosts, unserved } = health;
   const used = usedGroups(health);

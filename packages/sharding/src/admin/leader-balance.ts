@@ -26,7 +26,7 @@ export class LeaderBalance {
           const { leader } = await this.#client.groups.call(group, map, (client) => client.status());
           if (leader !== undefined) leaders.set(group, hostOfReplica(leader));
         } catch (error) {
-          // It has none to hand over.
+          // Skip a group without a reachable leader.
           if (!isOfGroup(error)) throw error;
         }
       }),
@@ -58,10 +58,10 @@ export class LeaderBalance {
   }
 }
 
-/** Not one that every other group would meet too. */
+/** Whether an error concerns one group, rather than the caller. */
 const isOfGroup = (error: unknown): error is Error => error instanceof RaftError && !OF_THE_CALLER.has(error.code);
 
-/** Whether the host that is to hand over leads still, and the other one could. */
+/** Whether the source still leads, and the target is still a voter. */
 function isDueStill({ from, to }: PlannedLeader, { leader, membership }: NodeStatus): boolean {
   const isVoter = membership.members.some(({ id, role }) => hostOfReplica(id) === to && role === 'voter');
   return hostOfReplica(leader ?? '') === from && isVoter;

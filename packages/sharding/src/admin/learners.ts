@@ -17,7 +17,7 @@ export function planLearners(view: ServiceView): PlannedChange[] {
   );
 }
 
-/** It asks the group, because a report may be older than the last change. @throws {RaftError} without a leader. */
+/** Queries the group, because a report may be stale. @throws {RaftError} without a leader. */
 export async function hasLearner(
   map: ShardMap,
   group: string,

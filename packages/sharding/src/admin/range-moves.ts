@@ -9,7 +9,7 @@ import { placeNewWith } from '../planner/plan.js';
 import { ServiceView } from '../survey/service-view.js';
 import type { AdminCallOptions, AdminClient } from './admin-client.js';
 
-/** What is to go where. */
+/** A range and its destination. */
 type Wish = Pick<Extract<MapChange, { readonly type: 'move' }>, 'range' | 'to'>;
 
 /** Splits, merges and moves ranges of keys. `ShardAdmin` describes the calls. */
@@ -64,7 +64,7 @@ export class RangeMoves {
     return this.#moveBy(options, () => ({ range, to }));
   }
 
-  /** Asks `wishOf` anew whenever others have changed the map. If it returns undefined, nothing has to move. */
+  /** Calls `wishOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move. */
   async #moveBy(
     options: AdminCallOptions,
     wishOf: (map: ShardMap) => MaybePromise<Wish | undefined>,

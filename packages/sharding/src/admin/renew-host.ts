@@ -7,9 +7,9 @@ import type { ServiceView } from '../survey/service-view.js';
 
 /** Milliseconds between two surveys. */
 const INTERVAL = 250;
-/** Groups that an error names. */
+/** The maximum number of groups that an error names. */
 const SHOWN = 5;
-/** Groups without a majority may be electing a leader. After so many milliseconds they count as lost. */
+/** Groups without a majority may be electing a leader. After this many milliseconds they count as lost. */
 const UNAVAILABLE_AFTER = 15_000;
 
 export interface RenewalSite extends ReconcilerClients {
@@ -20,7 +20,7 @@ export interface RenewalSite extends ReconcilerClients {
   readonly signal: AbortSignal | undefined;
 }
 
-/** See `ShardAdmin.renew`. It takes the same steps as the reconciling loop, so both may work at a time. */
+/** See `ShardAdmin.renew`. It takes the same steps as the reconciling loop, so both may run concurrently. */
 export async function renewHost(host: string, site: RenewalSite): Promise<boolean> {
   const { clock, timeout, signal } = site;
   const start = clock.now();
@@ -37,7 +37,7 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
       failures.delete(id);
     } catch (error) {
       if (!isRemoteFailure(error)) throw error;
-      // The end of the waiting says nothing about the group.
+      // An abort is not a failure of the group.
       if (!end.signal.aborted) failures.set(id, error.message);
     }
   };
@@ -63,7 +63,7 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
         await forEach(repairable, maxChanges, end.signal, (id) =>
           attempt(id, (ended) => reconcileGroup(view, id, site, isOwn, ended)),
         );
-      // Later, a host that is down may have its new directory already.
+      // Only in the first round: later, a host that is down may already have its new directory.
       else if (round === 0)
         await forEach(repairable, Infinity, end.signal, (id) =>
           attempt(id, (ended) => unbind(view, id, host, site, ended)),
@@ -94,7 +94,9 @@ function hasStoppedWithData(view: ServiceView, group: string, host: string): boo
   return replica?.failure !== undefined && replica.lastIndex > 0;
 }
 
-/** The caller says that the directory is lost. So the member loses its vote now, and gets it back with its new one. */
+/**
+ * The caller has declared the data directory lost. The member loses its vote now, and regains it with a new directory.
+ */
 async function unbind(
   view: ServiceView,
   id: string,

@@ -58,7 +58,7 @@ export class ReplicaPlans {
     }
   }
 
-  /** Makes a change of `planLearners`, by the steps of the reconciling loop. So both may work at a time. */
+  /** Makes a change from `planLearners`. It takes the steps of the reconciling loop, so both may run concurrently. */
   async #removeLearner({ group, from, to }: PlannedChange, options: AdminCallOptions): Promise<void> {
     if (from === undefined || to !== undefined) return;
     const clients = { groups: this.#client.groups, directory: this.#client.directory };
@@ -104,7 +104,7 @@ function isOvertaken(error: unknown): boolean {
   return error instanceof RaftError && ['CHANGE_IN_PROGRESS', 'CONFIGURATION_CHANGED'].includes(error.code);
 }
 
-/** @throws {AppError} if the group is neither where it was when the change was planned, nor where it is to be. */
+/** @throws {AppError} if the group's hosts match neither the start nor the goal of the planned change. */
 function checkDue({ group, from, to, hosts }: PlannedChange, present: readonly string[]): void {
   const before = [...hosts.filter((id) => id !== to), ...(from === undefined ? [] : [from])];
   if (sameIds(before, present) || sameIds(hosts, present)) return;

@@ -15,8 +15,8 @@ import { renewHost } from './renew-host.js';
 import { ReplicaPlans } from './replica-plans.js';
 
 /**
- * Changes how a service is split, while it serves. The hosts do the work. Each call waits for its end, and can be made again if the waiting was
- * interrupted.
+ * Changes the shards of a running service. The hosts do the work. Each call waits for completion, and can be repeated
+ * if the wait was interrupted.
  */
 export class ShardAdmin implements AsyncDisposable {
   readonly #options: DirectoryClientOptions;
@@ -39,7 +39,7 @@ export class ShardAdmin implements AsyncDisposable {
     return this.#client.map();
   }
 
-  /** The map, once the service has one: its hosts see to that as soon as a majority of them runs. */
+  /** Waits until the map exists, and returns it. The hosts create it as soon as a majority of them runs. */
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.#client.founded(options);
   }
@@ -56,7 +56,7 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * Changes what the service does by itself, and how many replicas a group is to have. What is not named stays.
+   * Changes the automation policy and the number of replicas per group. Omitted settings stay unchanged.
    * @throws {ClusterVersionError} if the directory does not have cluster version 5.
    */
   async configure(
@@ -86,8 +86,8 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * Unsafe: lets each group go on that has lost its majority to hosts that are lost for good, the directory too.
-   * Acknowledged writes may be lost. See docs/runbooks/losing-a-majority.md. It can be called again after any failure.
+   * Unsafe: revives each group, including the directory, whose majority was on permanently lost hosts. Acknowledged
+   * writes may be lost. See docs/runbooks/losing-a-majority.md. It can be called again after any failure.
    * @throws {AppError} with `appCode` `REFUSED` if the hosts do not look lost. Nothing was changed then.
    */
   recover(options: RecoveryOptions): Promise<RecoveryResult> {
@@ -95,36 +95,36 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * The keys from `at` on, up to the end of the shard that has them, go to a new group. By default its hosts are those
-   * with the fewest replicas, of those that are up and have room.
+   * Moves the keys from `at` to the end of their shard to a new group. By default it is placed on the hosts with the
+   * fewest replicas, among those that are up and have capacity.
    */
   split(at: Key, options: AdminCallOptions & { readonly hosts?: readonly string[] } = {}): Promise<ShardMap> {
     return this.#moves.split(at, options);
   }
 
-  /** The shard that begins at `at` goes to the group of the one before it. A group without keys is removed after a while. */
+  /** Merges the shard that begins at `at` into the previous one. A group without keys is removed after a while. */
   merge(at: Key, options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.#moves.merge(at, options);
   }
 
   /**
-   * Moves a range that is in one shard to another group, or to a new one on these hosts. If the range is moving
-   * elsewhere, it waits for the end of that move first.
-   * @throws {AppError} `appCode` says why it cannot be.
+   * Moves a range within one shard to another group, or to a new group on the listed hosts. If the range is moving
+   * elsewhere, it waits for that move first.
+   * @throws {AppError} with the reason in `appCode`.
    */
   move(range: KeyRange, to: string | readonly string[], options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.#moves.move(range, to, options);
   }
 
   /**
-   * Gives up a move, if its keys are still copied.
-   * @throws {AppError} with `appCode` `REFUSED` if the move has passed its switch. It goes on then.
+   * Cancels a move that is still copying keys.
+   * @throws {AppError} with `appCode` `REFUSED` if the move has already switched. It then continues.
    */
   cancel(move: number, options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.#moves.cancel(move, options);
   }
 
-  /** Everything leaves a host with the next plan, and nothing comes to it; or it takes its share again. */
+  /** Drains a host: the next plan moves its replicas away, and it gets no new ones. Pass false to undo that. */
   async drain(host: string, isLeaving = true): Promise<void> {
     await this.#client.directory.change({ type: 'drain', id: host, isLeaving });
   }
@@ -136,12 +136,12 @@ export class ShardAdmin implements AsyncDisposable {
     await this.#client.directory.change({ type: 'forget', id: host });
   }
 
-  /** What has to change so that replicas are where they should be. See `plan`. It uses no host that is down or full. */
+  /** Plans the changes that put the replicas on the right hosts. See `plan`. It uses no host that is down or full. */
   plan(weights?: GroupWeights): Promise<PlannedChange[]> {
     return this.#replicas.plan(weights);
   }
 
-  /** What would still be wrong after the plan, and why, for people. Empty if the plan reaches its goal. */
+  /** Describes what would still be wrong after the plan. Empty if the plan reaches its goal. */
   obstacles(): Promise<string[]> {
     return this.#replicas.obstacles();
   }
@@ -155,9 +155,9 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * Makes planned changes, one after the other. It leaves out groups that are gone by then.
-   * @throws {UnfinishedPlanError} at the first change that does not fit the service any more, because others have changed it: the rest is not what
-   * would be planned now. Plan anew.
+   * Makes planned changes one by one, and skips groups that no longer exist.
+   * @throws {UnfinishedPlanError} at the first change that a concurrent change has invalidated. The rest of the plan
+   * is then stale too, so plan again.
    */
   apply(changes: readonly PlannedChange[], options: AdminCallOptions = {}): Promise<void> {
     return this.#replicas.apply(changes, options);
@@ -168,14 +168,14 @@ export class ShardAdmin implements AsyncDisposable {
     return this.#replicas.placed(options);
   }
 
-  /** Which groups should get another leader, so that hosts lead alike many. */
+  /** Plans leadership transfers, so that all hosts lead about the same number of groups. */
   planLeaders(): Promise<PlannedLeader[]> {
     return this.#leaders.plan();
   }
 
   /**
-   * Makes planned changes, one after the other. It leaves out groups that have another leader by then, or have left the host.
-   * @throws {UnfinishedPlanError} at the end, if some leaders could not be handed over.
+   * Makes planned transfers one by one. Skips groups whose leader has changed, or that have left the target host.
+   * @throws {UnfinishedPlanError} at the end, if some transfers failed.
    */
   applyLeaders(changes: readonly PlannedLeader[]): Promise<void> {
     return this.#leaders.apply(changes);

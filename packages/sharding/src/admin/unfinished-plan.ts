@@ -7,7 +7,7 @@ export interface LeftChange<T extends PlannedChange | PlannedLeader = PlannedCha
   readonly error: Error;
 }
 
-/** Reasons that the message has. */
+/** The maximum number of reasons in the message. */
 const SHOWN = 5;
 
 /** Some changes of a plan could not be made. All others are made. */
