@@ -9,7 +9,7 @@ import type { ShardSnapshot } from './read-shards.js';
  * does not count: its transfer has failed, and it follows again.
  */
 
-/** The snapshot of one shard has version 1, so no build takes a backup for that. */
+/** The snapshot of one shard has version 1, so no build mistakes a backup for one. */
 export const BACKUP_HEAD = encodeFrame({ version: 2 });
 
 type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
@@ -29,7 +29,7 @@ export async function* encodeShard({ header, range, state }: ShardSnapshot): Asy
 }
 
 export interface SavedShard {
-  /** The keys that count. The snapshot may have others too. */
+  /** The shard's range. Ignore keys of the snapshot outside it. */
   readonly range: KeyRange;
   readonly snapshot: StoredSnapshot;
 }

@@ -15,7 +15,7 @@ import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { BackupReader, type SavedShard } from './backup-format.js';
 
-/** The name with which the factory is asked for apps that belong to no group. */
+/** The group name that the factory gets for temporary apps that belong to no group. */
 const NO_GROUP = 'restore';
 const PIECE_BYTES = 256 * 1024;
 
@@ -23,8 +23,8 @@ type NewApp = (group: string) => PartedApp;
 type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 /**
- * Turns a backup of all shards into the snapshot of one group that has all keys. The keys take the way of a move, so
- * the app needs nothing more, and every host computes the same state.
+ * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
+ * does, so the app needs no extra methods, and every host computes the same state.
  * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
 export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource {

@@ -19,7 +19,7 @@ export interface ReadShardsOptions {
   /** Milliseconds for each shard. */
   readonly timeout: number;
   readonly signal: AbortSignal;
-  /** Called before each shard with the number of those that are done, and of all. */
+  /** Called before each shard, with the number of finished shards and the total. */
   readonly onProgress: (done: number, shards: number) => void;
   /** Called if a snapshot comes from a replica that differs from the others of its group. */
   readonly onDivergence?: (message: string) => void;
@@ -28,7 +28,7 @@ export interface ReadShardsOptions {
 /** The snapshot of a group, for one of its shards. */
 export interface ShardSnapshot {
   readonly header: ResourceHeader;
-  /** The keys that count. The state may have others too. */
+  /** The shard's range. Ignore keys of the state outside it. */
   readonly range: KeyRange;
   /** The state of the app. */
   readonly state: AsyncIterable<Uint8Array>;
@@ -88,7 +88,10 @@ async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Pr
   return index;
 }
 
-/** @throws {AppError} `NOT_HERE` if the group does not serve the key; {UnavailableError} if it is worth another try. */
+/**
+ * @throws {AppError} `NOT_HERE` if the group does not serve the key.
+ * @throws {UnavailableError} if a retry may help.
+ */
 async function readShard(
   group: RaftClient,
   key: Key,
@@ -115,7 +118,7 @@ async function readShard(
       await close();
     }
   } catch (error) {
-    // Nothing was changed, whatever has become of the connection.
+    // A backup changes nothing, so it is safe to retry after any connection failure.
     if (error instanceof RaftError && error.code === 'UNAVAILABLE')
       throw new UnavailableError(error.message, 'not_applied', error);
     throw error;

@@ -3,7 +3,7 @@ import { encodeOrder, type Order, type Standing } from '../group/orders.js';
 import type { Key } from '../keys/key-range.js';
 import type { GroupOrders } from './group-orders.js';
 
-/** Bytes of a piece, about. A single key may make it larger. */
+/** The approximate size of a piece. A single key may exceed it. */
 const PIECE_BYTES = 256 * 1024;
 /** If a fragment of this size is refused, an entry cannot hold any order. */
 const MIN_FRAGMENT_BYTES = 256;
@@ -19,9 +19,9 @@ export interface PieceRequest {
 type Orders = Pick<GroupOrders, 'give' | 'copy'>;
 
 /**
- * Copies the next piece of a move, in entries that the target accepts. Only the target knows its limit. So a piece that
- * it refuses is made smaller, and a single key that is too large goes in fragments.
- * @returns the target's standing; undefined if the source is in another round.
+ * Copies the next piece of a move, in entries that the target accepts. Only the target knows its size limit. So a
+ * rejected piece is made smaller, and a single key that is too large is sent in fragments.
+ * @returns the target's move status, or undefined if the source is in another round.
  * @throws {RaftError}
  */
 export async function copyPiece(

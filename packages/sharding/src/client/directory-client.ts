@@ -11,15 +11,15 @@ export interface DirectoryClientOptions {
   readonly transport: ClientTransport;
   /** Addresses of hosts of the service. */
   readonly endpoints: readonly string[];
-  /** Its group: `directory`. */
+  /** The directory's group. Default: `directory`. */
   readonly directory?: string | undefined;
-  /** Milliseconds that a call may take: 10,000. */
+  /** Timeout of a call, in milliseconds. Default: 10,000. */
   readonly timeout?: number | undefined;
   readonly credential?: string | undefined;
   readonly clock?: Clock | undefined;
 }
 
-/** Milliseconds that a call waits for the directory before hosts are asked for their maps, and between two rounds. */
+/** How long a call waits for the directory before it polls hosts for their maps, and the polling interval. In ms. */
 const ASK_HOSTS = { after: 300, interval: 1_000 };
 
 /**
@@ -33,9 +33,9 @@ export class DirectoryClient implements AsyncDisposable {
   readonly #clock: Clock;
   readonly #hosts: HostMaps;
   #map = EMPTY_MAP;
-  /** The newest map that a host has given since the directory last responded. It only says where to send requests. */
+  /** The newest map received from a host since the directory last responded. It is used only for routing. */
   #hint = EMPTY_MAP;
-  /** As `#hint`, of the inferred maps. */
+  /** Like `#hint`, for inferred maps. */
   #inferred = EMPTY_MAP;
   readonly #hintListeners = new Set<() => void>();
   #reading: Promise<ShardMap> | undefined;
@@ -103,7 +103,7 @@ export class DirectoryClient implements AsyncDisposable {
     });
   }
 
-  /** @internal As `known`, or a newer map from a host. Good for routing, since groups refuse keys that they lack. */
+  /** @internal Like `known`, or a newer map from a host. Safe for routing, since groups reject keys they lack. */
   get recent(): ShardMap {
     return this.#inferred.epoch > this.committed.epoch ? this.#inferred : this.committed;
   }
@@ -144,7 +144,7 @@ export class DirectoryClient implements AsyncDisposable {
     return this.learn(map);
   }
 
-  /** As `read`, but all who ask at a time share one answer. So the last changes may be missing. */
+  /** Like `read`, but concurrent callers share one request. So the latest changes may be missing. */
   refresh(): Promise<ShardMap> {
     this.#reading ??= this.read().finally(() => {
       this.#reading = undefined;
@@ -159,7 +159,10 @@ export class DirectoryClient implements AsyncDisposable {
     return this.#map;
   }
 
-  /** @throws {AppError} with `appCode` `REFUSED`, `BUSY` or `STALE`; {RaftError} if the directory cannot be reached. */
+  /**
+   * @throws {AppError} with `appCode` `REFUSED`, `BUSY` or `STALE`.
+   * @throws {RaftError} if the directory cannot be reached.
+   */
   async change(change: MapChange): Promise<MapChanged> {
     const command = directoryCodec.command.encode(change);
     const { value } = await this.#call((client) => client.write(command));

@@ -5,7 +5,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 
 /** The keys of a command or query are in more than one shard. There are no transactions over several shards. */
 export class CrossShardError extends InvalidArgumentError {
-  /** Those that have any of the keys, whole, in order of keys, as of the newest map. */
+  /** The shards that have any of the keys, with their full ranges, in key order, by the newest map. */
   readonly shards: readonly ShardRange[];
 
   constructor(shards: readonly ShardRange[]) {

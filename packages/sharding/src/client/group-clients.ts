@@ -20,22 +20,22 @@ interface Entry {
   readonly client: RaftClient;
   /** The map that the client has its endpoints from. Two inferred maps may differ in one epoch. */
   map: ShardMap;
-  /** Calls that are under way. */
+  /** The number of calls in flight. */
   calls: number;
-  /** The keys of those that were routed by key. */
+  /** The keys of the calls in flight that were routed by key. */
   readonly routed: Set<KeyRange>;
 }
 
-/** Nobody at the addresses that the client knows runs the group. */
+/** Errors which mean that no known address runs the group. */
 const GONE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
 
-/** A client for each group that is called, made when it is needed. Each keeps a session of its own with its group. */
+/** Creates one client per group on demand. Each client has its own session. */
 export class GroupClients {
   readonly #options: GroupClientOptions;
   readonly #endpoints: readonly string[];
   readonly #onLeaderless: (() => void) | undefined;
   readonly #entries = new Map<string, Entry>();
-  /** They still have calls. */
+  /** Clients that will be closed when their last call ends. */
   readonly #retired = new Set<Entry>();
   readonly #ends = new Set<Promise<void>>();
   #isClosed = false;
@@ -52,7 +52,7 @@ export class GroupClients {
 
   /**
    * Calls a group of the map.
-   * @param keys An object of this call alone. See `withdrawMisrouted`.
+   * @param keys Must not be shared with another call, since it is tracked by identity. See `withdrawMisrouted`.
    * @throws {UnavailableError} if the map has no such group.
    */
   async call<T>(group: string, map: ShardMap, run: (client: RaftClient) => Promise<T>, keys?: KeyRange): Promise<T> {
@@ -62,7 +62,7 @@ export class GroupClients {
     try {
       return await run(entry.client);
     } catch (error) {
-      // The group may have left all hosts that it was on while nobody called it: the next call begins with those of the map.
+      // The group may have left all its hosts while the client was idle. The next call starts from the map's hosts.
       if (error instanceof RaftError && GONE.has(error.code)) this.#retire(group, entry);
       throw error;
     } finally {

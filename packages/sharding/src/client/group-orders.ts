@@ -18,7 +18,7 @@ export interface FetchedPiece {
   readonly bytes: Uint8Array;
 }
 
-/** Tells groups their parts in moves. */
+/** Sends the orders and queries of shard moves to groups. */
 export class GroupOrders {
   readonly #groups: Pick<GroupClients, 'call'>;
   readonly #map: ShardMap;
@@ -29,7 +29,7 @@ export class GroupOrders {
     this.#map = map;
   }
 
-  /** Resolves once the group has applied the order. @throws {RaftError} It may come again: see `Order`. */
+  /** Resolves once the group has applied the order. @throws {RaftError} A retry is safe: see `Order`. */
   async give(group: string, order: Order, bytes?: Uint8Array): Promise<Standing> {
     const payload = encodeOrder(order, bytes);
     const { value } = await this.#groups.call(group, this.#map, async (client) => {
@@ -37,7 +37,7 @@ export class GroupOrders {
         return await client.write(payload, { idempotent: true });
       } catch (error) {
         if (order.type !== 'fragment' || !(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
-        // The key cannot move in any other way, and the source may have stopped to serve it.
+        // The key cannot move in any other way, and the source may have stopped serving it.
         await client.raiseClusterVersion(FRAGMENTS_SINCE);
         return client.write(payload, { idempotent: true });
       }

@@ -3,11 +3,11 @@ import { RaftError } from '@lolraft/raft-core';
 import { askForRoutes } from '../directory/map-service.js';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 
-/** Hosts that are asked at once. The next round asks the next ones. */
+/** The number of hosts that one round polls. The next round polls the next ones. */
 const HOSTS_PER_ROUND = 8;
 const TIMEOUT_MS = 2_000;
 
-/** Asks hosts for the maps that they know. That needs no majority of any group, and the maps may be old. */
+/** Polls hosts for their cached maps. That needs no majority of any group, but the maps may be stale. */
 export class HostMaps {
   readonly #options: RaftClientOptions;
   readonly #onMap: (map: ShardMap) => void;
@@ -23,7 +23,7 @@ export class HostMaps {
     this.#onMap = onMap;
   }
 
-  /** Asks the endpoints and the hosts of `known`, or joins the round that is under way. */
+  /** Polls the endpoints and the hosts of `known`, or joins the round in progress. */
   ask(known: ShardMap): Promise<void> {
     if (this.#isClosed) return Promise.resolve();
     this.#round ??= this.#ask(known).finally(() => {
@@ -57,7 +57,7 @@ export class HostMaps {
   }
 }
 
-/** The map that one host knows. Undefined if it has none or does not respond: the caller's own request reports why. */
+/** One host's cached map. Undefined if it has none or does not respond: the caller's own request reports why. */
 export async function mapAt(client: Pick<RaftClient, 'call'>, address: string): Promise<ShardMap | undefined> {
   try {
     const map = await askForRoutes(client, address);

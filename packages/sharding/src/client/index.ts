@@ -1,4 +1,4 @@
-/** What the clients of a sharded service need, without what its hosts are made of. */
+/** The client side of a sharded service, without the code of its hosts. */
 export * from '../keys/key-range.js';
 export { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 export { CrossShardError } from './errors.js';

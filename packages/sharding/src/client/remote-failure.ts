@@ -1,6 +1,6 @@
 import { RaftError } from '@lolraft/raft-core';
 
-/** Whether a request to one host or group has failed, so that others may still respond. All refuse a wrong token. */
+/** Whether an error concerns one host or group, so that others may still respond. Auth errors apply to all. */
 export function isRemoteFailure(error: unknown): error is RaftError {
   return error instanceof RaftError && error.code !== 'UNAUTHENTICATED' && error.code !== 'PERMISSION_DENIED';
 }

@@ -27,13 +27,13 @@ export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryCl
 }
 
 export interface ShardCallOptions {
-  /** Milliseconds to wait, with all attempts: 10,000. */
+  /** Timeout of the call with all its attempts, in milliseconds. Default: 10,000. */
   readonly timeout?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface ShardWriteOptions extends ShardCallOptions {
-  /** As of `RaftClient.write`. */
+  /** See `RaftClient.write`. */
   readonly idempotent?: boolean | undefined;
 }
 
@@ -41,18 +41,18 @@ export interface ShardReadOptions extends ShardCallOptions {
   readonly level?: ReadOptions['level'];
 }
 
-/** The answer for the part of a range that one shard has. */
+/** One shard's response for its part of a range. */
 export interface PartAnswer extends Answer {
   readonly range: KeyRange;
-  /** The group that has answered. */
+  /** The group that responded. */
   readonly group: string;
 }
 
-/** How long to wait before a group is asked again that does not serve the keys yet, in milliseconds: longer each time. */
+/** Bounds of the backoff while a group does not serve the keys yet, in milliseconds. */
 const PAUSE = { first: 2, last: 100 };
-/** Milliseconds after which the map is read again beside the calls. So clients of groups that are gone end. */
+/** Milliseconds after which the map is refreshed in the background, so that clients of removed groups are closed. */
 const STALE_AFTER = 30_000;
-/** Milliseconds between two readings of the map beside the calls: it is old, or a host cannot be reached. */
+/** Minimum milliseconds between background refreshes, which a stale map or an unreachable host triggers. */
 const BACKGROUND_INTERVAL = 1_000;
 
 /** The group is not where the map had it. */
@@ -66,11 +66,11 @@ interface Pending {
 }
 
 /**
- * Calls an app whose state is split over groups. It keeps the map of shards, and follows keys that move: callers notice nothing but a short wait.
+ * A client of a sharded app. It caches the shard map and follows keys that move, so callers notice only a short wait.
  *
- * A command is applied once, also if its keys move while it is under way. It stays with the group that it was sent to until that group has answered:
- * with the answer of the app, or that it does not serve the keys. The latter stands in its log, behind everything that it has applied, so no
- * attempt has had an effect there, nor will. Only then is it sent to another group.
+ * A command is applied once, even if its keys move while it is in flight. It stays with one group until that group
+ * returns the app's response or `NOT_HERE`. `NOT_HERE` is decided in the log, after everything that the group has
+ * applied, so no attempt has taken effect there, and none will. Only then is the command sent to another group.
  */
 export class ShardClient implements AsyncDisposable {
   readonly #directory: DirectoryClient;
@@ -105,7 +105,7 @@ export class ShardClient implements AsyncDisposable {
   }
 
   /**
-   * Writes a command, and resolves with the answer of the app. `keys` are what the command is about.
+   * Writes a command, and resolves with the app's response. `keys` are the keys that the command touches.
    * @throws {CrossShardError} if they are in several shards.
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
@@ -120,7 +120,7 @@ export class ShardClient implements AsyncDisposable {
     return answer;
   }
 
-  /** Asks about keys of one shard. @throws as `write` */
+  /** Queries keys of one shard. @throws as `write` */
   async read(keys: Keys, query: Uint8Array, options: ShardReadOptions = {}): Promise<Answer> {
     const call = this.#begin(keys, options);
     const [answer] = await this.#follow(call, true, (client, _, timeout) =>
@@ -130,9 +130,9 @@ export class ShardClient implements AsyncDisposable {
   }
 
   /**
-   * Asks about a range that may be in several shards: one after the other, in order of keys. Each answer is as of its own moment. `timeout`
-   * is for each of them.
-   * @param queryOf makes the query for a part of the range.
+   * Queries a range that may span shards, one shard at a time in key order. The responses are not a consistent
+   * snapshot. `timeout` applies to each shard.
+   * @param queryOf Builds the query for a part of the range.
    * @throws {RaftError} from the iteration.
    */
   async *readRange(
@@ -147,7 +147,7 @@ export class ShardClient implements AsyncDisposable {
     }
   }
 
-  /** As `readRange`, of the first shard that has a part of the range. */
+  /** Like `readRange`, but reads only the first shard that overlaps the range. */
   async readFirst(
     range: KeyRange,
     queryOf: (part: KeyRange) => Uint8Array,
@@ -161,7 +161,7 @@ export class ShardClient implements AsyncDisposable {
   }
 
   /**
-   * Calls something else than the app at the group that serves the keys, until one says that it does: it fails with `NOT_HERE` as long as it does not.
+   * Runs a custom call at the group that serves the keys. If `run` throws `NOT_HERE`, it is routed and run again.
    * @throws as `write`
    */
   async callAt<T>(
@@ -176,8 +176,8 @@ export class ShardClient implements AsyncDisposable {
   }
 
   /**
-   * Runs something with the client of a group: for what belongs to the group as it is, and not to keys that may move. The client is closed some time
-   * after the end, if the map has the group no more.
+   * Runs a call with the client of a specific group, without routing by key. If the group leaves the map, its client
+   * is closed some time after the call ends.
    * @throws {GroupNotFoundError} if the service has no such group now.
    */
   async inGroup<T>(group: string, run: (client: RaftClient) => Promise<T>): Promise<T> {
@@ -192,7 +192,7 @@ export class ShardClient implements AsyncDisposable {
     return { keys: rangesOf(keys), deadline: this.#clock.now() + timeout, signal };
   }
 
-  /** Asks whoever serves the keys, or the first part of them, until somebody does. */
+  /** Calls the group that serves the keys, or their first part, and retries until a group accepts the call. */
   async #follow<T>(
     call: Pending,
     isWhole: boolean,
@@ -213,7 +213,7 @@ export class ShardClient implements AsyncDisposable {
           if (!isElsewhere(error)) throw error;
         }
       } else if (part !== undefined && attempt > 0) throw new CrossShardError(shardsWith(map, call.keys));
-      // A group that begins to serve the keys needs a moment; so does a map that is not founded yet.
+      // A group needs a moment to start serving the keys, and a new service to create its map.
       const { epoch } = map;
       map = await this.#refresh(call);
       if (map.epoch === epoch && (isOne || !isWhole)) await this.#pause(call, attempt);
@@ -258,7 +258,7 @@ export class ShardClient implements AsyncDisposable {
     return waitFor(this.#clock, full * (0.5 + this.#clock.random() / 2), call.signal);
   }
 
-  /** Waits no longer than the caller. Until here, the call had no effect. */
+  /** Races a promise against the call's deadline and signal. The call has had no effect so far. */
   #unlessOver<T>(call: Pending, promise: Promise<T>): Promise<T> {
     const { signal } = call;
     return new Promise((resolve, reject) => {
@@ -288,7 +288,7 @@ export class ShardClient implements AsyncDisposable {
 }
 
 function ignore(): void {
-  // The next call that needs the map reads it again, and tells its caller.
+  // The next call that needs the map reads it again, and reports the error.
 }
 
 function signalOf({ signal }: Pending): { readonly signal?: AbortSignal } {
@@ -299,7 +299,7 @@ function levelOf({ level }: ShardReadOptions): Pick<ReadOptions, 'level'> {
   return level === undefined ? {} : { level };
 }
 
-/** An answer of the app is for its caller to read, errors too. @throws {AppError} */
+/** Throws only `NOT_HERE`. Other app errors stay encoded for the caller. @throws {AppError} */
 function throwNotHere(value: Uint8Array): void {
   try {
     readAnswer(value);
@@ -308,7 +308,7 @@ function throwNotHere(value: Uint8Array): void {
   }
 }
 
-/** Whether the call has had no effect, and may be answered elsewhere, or later. */
+/** Whether the call has had no effect, and may succeed elsewhere or later. */
 function isElsewhere(error: unknown): boolean {
   if (error instanceof AppError) return error.appCode === NOT_HERE;
   return error instanceof RaftError && error.outcome === 'not_applied' && ELSEWHERE.has(error.code);

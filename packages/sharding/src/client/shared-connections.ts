@@ -12,14 +12,14 @@ import {
 /** A connection, or one that is being made. */
 interface Shared {
   readonly connection: Promise<ClientConnection>;
-  /** Gives up the dial. */
+  /** Aborts the dial. */
   readonly abort: AbortController;
   users: number;
 }
 
 /**
- * Lets many clients use one connection to each address: a client of shards has a client for each group, and all groups are on the same few hosts.
- * A connection that one of them has left gets no new users, since it may have been left for a fault. It ends with its last user.
+ * Shares one connection per address among the clients of all groups, which run on the same few hosts. Once a client
+ * releases a connection, it gets no new users, since it may be faulty. It closes when its last user releases it.
  */
 export class SharedConnections implements ClientTransport {
   readonly #transport: ClientTransport;
@@ -64,7 +64,7 @@ export class SharedConnections implements ClientTransport {
     this.#forget(address, shared);
     if (--shared.users > 0) return;
     shared.abort.abort();
-    // One that was never made needs no end; its users know why.
+    // A failed dial needs no close, and its users already have the error.
     const connection = await shared.connection.catch(() => undefined);
     await connection?.close();
   }
@@ -103,7 +103,7 @@ class Lease implements ClientConnection {
     if (connection.duplex !== undefined) this.duplex = connection.duplex.bind(connection);
   }
 
-  /** Undefined too if the transport does not know. */
+  /** Despite its type, undefined if the transport does not count. */
   get received(): number {
     return this.#connection.received as number;
   }

@@ -34,11 +34,11 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
   readonly commands: Calls<A['commands'], A['input'], ShardCallOptions>;
-  /** A method for each query. Its result includes all writes acknowledged before, unless `level` asks less. */
+  /** A method for each query. Its result includes all writes acknowledged before, unless `level` is weaker. */
   readonly queries: Calls<A['queries'], A['input'], ShardReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */
   readonly watch: Watches<A['queries'], A['input']>;
-  /** The client below, for the map of shards. */
+  /** The underlying client, for the shard map. */
   readonly shards: ShardClient;
   readonly #caller: Caller<string>;
 
