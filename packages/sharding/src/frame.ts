@@ -5,8 +5,8 @@ const decoder = new TextDecoder('utf-8', { fatal: true });
 const LENGTH_BYTES = 4;
 
 /**
- * What marks bytes of this library among those of the app: no UTF-8, so no JSON, and no protobuf message either. So a group that kept an app's
- * commands and snapshots before it was sharded goes on from them.
+ * The prefix that distinguishes this library's bytes from the app's. It is not valid UTF-8, JSON or protobuf. So a
+ * group can keep the commands and snapshots from before it was sharded.
  */
 const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol shards\n')]);
 export const HEAD_BYTES = MARK.length + LENGTH_BYTES;
@@ -17,7 +17,7 @@ export interface Frame {
   readonly bytes: Uint8Array;
 }
 
-/** The mark, the length of the value, the value as JSON, and the bytes. */
+/** Encodes the magic prefix, the length of the value, the value as JSON, and the bytes. */
 export function encodeFrame(value: unknown, bytes: Uint8Array = new Uint8Array()): Uint8Array {
   const text = encoder.encode(JSON.stringify(value));
   const frame = new Uint8Array(HEAD_BYTES + text.length + bytes.length);
@@ -28,7 +28,7 @@ export function encodeFrame(value: unknown, bytes: Uint8Array = new Uint8Array()
   return frame;
 }
 
-/** Whether the bytes begin as a frame does, as far as there are any. */
+/** Whether the bytes begin with the complete magic prefix. */
 export function beginsFrame(bytes: Uint8Array): boolean {
   return bytes.length >= MARK.length && MARK.every((byte, i) => bytes[i] === byte);
 }

@@ -21,7 +21,7 @@ import {
 
 /** `appCode` of a change that cannot be made to this map. */
 export const REFUSED = 'SHARD_CHANGE_REFUSED';
-/** `appCode` of a change that has to wait. A group takes part in one move at a time, and changes its members once at a time. */
+/** `appCode` of a change that must wait. A group takes part in one move and one membership change at a time. */
 export const BUSY = 'SHARD_BUSY';
 /** `appCode` of a change that expected another epoch. */
 export const STALE = 'SHARD_MAP_CHANGED';
@@ -30,15 +30,15 @@ function refuse(why: string): never {
   throw new AppError(REFUSED, why);
 }
 
-/** What a change makes of a map. The epoch grows by one if the map changes. */
+/** The result of a change. The epoch increases if the map changes. */
 export interface ChangedMap {
   readonly map: ShardMap;
   readonly result: MapChanged;
 }
 
 /**
- * The map after a change. It is a function of both alone.
- * @throws {AppError} with `appCode` `REFUSED`, `BUSY` or `STALE`. The map is as it was.
+ * Applies a change to the map. This is a pure function.
+ * @throws {AppError} with `appCode` `REFUSED`, `BUSY` or `STALE`. The map is then unchanged.
  */
 export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   if ('expected' in change && change.expected !== undefined && change.expected !== map.epoch)
@@ -93,7 +93,7 @@ function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' | 'ame
     case 'keepSplit':
       return keepSplit(map, change.at);
     default:
-      // Of a newer build. To skip it would make members differ (rule 20).
+      // A change from a newer build. Skipping it would make replicas diverge (rule 20).
       throw new UnknownEntryError(`this build does not know the change ${JSON.stringify(change satisfies never)}`);
   }
 }
@@ -114,7 +114,7 @@ function checkReplicas(replicas: number): void {
 
 function found(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): ShardMap {
   const { group, directory, hosts, replicas, cuts = [] } = change;
-  // All hosts that begin together say the same.
+  // All initial hosts propose the same change, and the first one wins.
   if (map.epoch > 0) return map;
   checked(() => groupId(group));
   if (isLaterGroup(group)) refuse(`${group} is a name for later groups: choose another one for the first`);
@@ -133,7 +133,7 @@ function found(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): Sh
   return { ...all, directory, groups: { ...groups, [directory]: newGroup(all, ids) } };
 }
 
-/** Each shard gets a group of its own, beside the first one and that of the map. */
+/** Each split key adds a group, in addition to the first group and the directory. */
 function checkCuts(cuts: readonly Key[]): void {
   if (cuts.length + 2 > MAX_GROUPS) refuse(`there can be ${MAX_GROUPS - 1} shards at the beginning`);
   cuts.forEach((key, i) => {
@@ -235,7 +235,7 @@ function withTombstone(map: ShardMap, { group: id, host }: Extract<MapChange, { 
   return { ...map, groups: { ...map.groups, [id]: { ...group, left: [...group.left, host] } } };
 }
 
-/** Steps that come late, or twice, find that it is not their turn. */
+/** A late or duplicate step has no effect. */
 function step(map: ShardMap, change: StepChange): ShardMap {
   if (change.type === 'step') return stepMove(map, change.move, change.phase);
   const group = groupOf(map, change.group);
@@ -286,7 +286,7 @@ function beginMove(map: ShardMap, range: KeyRange, to: string | readonly string[
         throw new AppError(BUSY, `group ${group} takes part in another move: wait for its end`, { retryable: true });
   if (withRangeIn(map.shards, range, target).length > MAX_SHARDS) refuse(`there are ${MAX_SHARDS} shards already`);
   const move: Move = { id, range, source, target, phase: 'copy' };
-  // Whatever becomes of the move: somebody who gives it up does not want it back.
+  // Drop the initial split key now, so that a cancelled split does not start again.
   const cuts = map.cuts?.filter((key) => key !== range.from);
   return { ...map, groups, moves: [...map.moves, move], ...(cuts === undefined ? undefined : { cuts }) };
 }
@@ -304,7 +304,7 @@ function stepMove(map: ShardMap, id: number, phase: Extract<StepChange, { type: 
     const isOver = move.phase === 'clean' || move.phase === 'cancel';
     return isOver ? withAutomaticSplits({ ...map, moves: map.moves.filter((each) => each !== move) }) : map;
   }
-  // The one decision: after it a move is never given up, and before it nothing is released.
+  // The switch is the commit point: after it a move is never cancelled, and before it the source releases nothing.
   if (move.phase !== BEFORE[phase]) return map;
   return {
     ...map,
@@ -326,7 +326,7 @@ function keepSplit(map: ShardMap, at: Key): ShardMap {
   return automaticSplits.includes(at) ? { ...map, automaticSplits: automaticSplits.filter((key) => key !== at) } : map;
 }
 
-// ---- aids ----
+// ---- helpers ----
 
 function without<T>(record: Readonly<Record<string, T>>, key: string): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(record).filter(([each]) => each !== key));

@@ -2,7 +2,7 @@ import type { Key, KeyRange } from '../keys/key-range.js';
 import type { ShardPolicy } from './policy.js';
 import type { MovePhase, ShardGroup, ShardHostRecord, ShardMap } from './shard-map.js';
 
-/** A wish about the map. One that is fulfilled already changes nothing, so a wish can be told again. */
+/** A requested change of the map. One that is already in effect changes nothing, so it is safe to retry. */
 export type MapChange =
   | HostsChange
   /**
@@ -10,7 +10,7 @@ export type MapChange =
    * because older builds refuse a type that they do not know, but would ignore a field.
    */
   | { readonly type: 'withStores'; readonly change: HostsChange; readonly stores: Readonly<Record<string, string>> }
-  /** Everything is to leave the host, or may come to it again. */
+  /** Drains the host, or ends its drain. */
   | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
   /** The host is gone for good. No group is on it. */
   | { readonly type: 'forget'; readonly id: string }
@@ -46,11 +46,11 @@ export type ReconcilerChange =
   | { readonly type: 'keepSplit'; readonly at: Key }
   /** Replaces the map of a recovered directory. Its epoch may jump. */
   | ({ readonly type: 'recover'; readonly map: ShardMap } & Expecting)
-  /** Corrects the map after a recovery of shards. The whole map may be larger than an entry. */
+  /** Corrects the map after a recovery of shards. It has only edits, because the full map may not fit in an entry. */
   | {
       readonly type: 'amend';
       readonly expected: number;
-      /** The least epoch from now on. */
+      /** The minimum epoch of the new map. */
       readonly epoch: number;
       readonly fields: Pick<ShardMap, 'id' | 'first' | 'directory' | 'replicas' | 'moves'>;
       readonly edits: readonly MapEdit[];
@@ -67,7 +67,7 @@ export type MapEdit = { readonly key: string } & (
 );
 
 export interface SeenMember {
-  /** Of the replica, such as `n1` or `n1.17`. */
+  /** The replica id, such as `n1` or `n1.17`. */
   readonly id: string;
   readonly address: string;
   readonly isVoter: boolean;
@@ -75,25 +75,25 @@ export interface SeenMember {
 
 /** Changes that bring hosts into the map. */
 export type HostsChange =
-  /** Begins the map: one group on these hosts has all keys, and the directory is on them too. */
+  /** Bootstraps the map: one group on these hosts has all keys, and the directory is on them too. */
   | {
       readonly type: 'found';
       readonly group: string;
       readonly directory?: string | undefined;
       readonly hosts: readonly HostPlace[];
       readonly replicas: number;
-      /** Keys at which shards are to begin, in order. */
+      /** The initial split keys, in order. */
       readonly cuts?: readonly Key[] | undefined;
     }
-  /** A host has come, or has another address or zone. */
+  /** Registers a host, or updates its address or zone. */
   | ({ readonly type: 'host' } & HostPlace);
 
-/** Steps of what the map has decided: only who carries them out says so. */
+/** Progress of a change that is already in the map. Only the code that carries it out sends these. */
 export type StepChange =
   | { readonly type: 'step'; readonly move: number; readonly phase: Exclude<MovePhase, 'copy'> | 'done' }
-  /** The members of the group are those that were wanted. */
+  /** The group's members now match its placement. */
   | { readonly type: 'placed'; readonly group: string; readonly hosts: readonly string[] }
-  /** A group that has no keys any more goes. */
+  /** Removes a group that has no keys. */
   | { readonly type: 'remove'; readonly group: string };
 
 export interface HostPlace {
@@ -103,12 +103,12 @@ export interface HostPlace {
 }
 
 export interface Expecting {
-  /** Refuse it if the map is of another epoch: somebody has changed it since it was looked at. */
+  /** Reject the change unless the map still has this epoch. */
   readonly expected?: number | undefined;
 }
 
 export interface MapChanged {
-  /** Of the map from now on. */
+  /** The map's epoch after the change. */
   readonly epoch: number;
   /** Number of the move that has begun, or is under way already. */
   readonly move?: number;

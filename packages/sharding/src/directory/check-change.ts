@@ -4,7 +4,7 @@ import { checkPolicy } from './policy.js';
 
 /** The cluster version of the directory since which the map has the stores of hosts. */
 export const STORES_SINCE = 4;
-/** The one since which it has an id, a policy, and numbers of replicas. */
+/** The cluster version since which the map has an id, a policy, and replica numbers. */
 export const MAP_ID_SINCE = 5;
 
 type Check = (value: unknown) => boolean;

@@ -4,10 +4,10 @@ import { type ChangedMap, changeMap, REFUSED } from './change-map.js';
 import { checkChange } from './check-change.js';
 import { EMPTY_MAP, type ShardMap } from './shard-map.js';
 
-/** Group of the map of shards, by default. */
+/** The default name of the group that stores the shard map. */
 export const DIRECTORY = 'directory';
 
-/** Asks for the map. If it is of this epoch still, the answer is undefined. */
+/** A query for the map. The response is undefined if the map's epoch equals `unless`. */
 export interface MapQuery {
   readonly unless?: number;
 }
@@ -15,8 +15,8 @@ export interface MapQuery {
 export const directoryCodec = jsonCodec<MapChange, MapChanged, MapQuery, ShardMap | undefined>();
 
 /**
- * The state machine of the directory: the map of shards, changed by one command at a time.
- * @param beginning what a new directory has; the same on each replica.
+ * The state machine of the directory, whose state is the shard map.
+ * @param beginning The map of a new directory. It must be the same on each replica.
  */
 export function directoryApp(
   beginning: ShardMap = EMPTY_MAP,

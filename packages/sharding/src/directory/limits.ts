@@ -1,11 +1,11 @@
 /** Bounds of the map of shards. The whole map travels in one message. */
 export const MAX_HOSTS = 1_024;
 export const MAX_GROUPS = 4_096;
-/** Ranges of keys with an owner of their own. */
+/** The maximum number of key ranges. */
 export const MAX_SHARDS = 4_096;
-/** Characters of a key at which the map is cut. */
+/** The maximum length of a shard boundary, in characters. */
 export const MAX_BOUNDARY = 256;
-/** Characters of the name of a zone. */
+/** The maximum length of a zone name, in characters. */
 export const MAX_ZONE = 63;
-/** Stores of forgotten hosts that the map remembers. */
+/** The maximum number of store ids of forgotten hosts that the map keeps. */
 export const MAX_FORGOTTEN = 64;

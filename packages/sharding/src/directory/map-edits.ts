@@ -22,7 +22,7 @@ export function amended(map: ShardMap, { epoch, fields, edits }: Amendment): Sha
   };
 }
 
-/** The edits that make `after` of `before`. */
+/** The edits that turn `before` into `after`. */
 export function editsBetween(before: ShardMap, after: ShardMap): MapEdit[] {
   const changed = <T>(tableOf: (map: ShardMap) => Iterable<readonly [string, T]>): { key: string; value?: T }[] => {
     const [old, next] = [new Map(tableOf(before)), new Map(tableOf(after))];

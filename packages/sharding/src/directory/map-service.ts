@@ -5,24 +5,24 @@ import type { HostReport, Reports } from '../survey/reports.js';
 import type { SplitBy } from '../survey/split-key.js';
 import type { ShardMap } from './shard-map.js';
 
-/** The service by which every host says what it knows of the map: also one that has no replica of the directory. */
+/** The service through which every host serves its cached map, even without a replica of the directory. */
 const MAP_SERVICE = 'lol.sharding.v1.Map';
 const NOTHING = new Uint8Array();
-/** A request for the map that accepts an inferred one. Older builds would take that for the map of the directory. */
+/** Marks a request that accepts an inferred map. Older builds would mistake one for the directory's map. */
 const ACCEPTS_INFERRED = Uint8Array.of(1);
-/** Milliseconds in which a host reads a shard through, to find its middle. */
+/** Milliseconds that a host may take to scan a shard for its split key. */
 const SPLIT_KEY_TIMEOUT = 120_000;
 
-/** What a host leads now. */
+/** The groups that a host currently leads. */
 export interface Leads {
   readonly groups: readonly string[];
-  /** Those of them whose members have priorities, which say who is to lead. */
+  /** The subset whose leader is determined by member priorities. */
   readonly prioritized: readonly string[];
 }
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 
-/** The map that a host has, and what all hosts of that map have told it. */
+/** A host's map, and the reports that it has collected from all hosts of that map. */
 export interface Survey {
   readonly map: ShardMap;
   readonly reports: Reports;
@@ -33,7 +33,7 @@ export interface MapServiceSite {
   known(): Promise<ShardMap>;
   /** As `known`, or an inferred map if that is newer. */
   routes(): Promise<ShardMap>;
-  /** Leaders of a directory with an older build ask for it. */
+  /** Only for directory leaders that run an older build. */
   leads(): Leads;
   report(): Promise<HostReport>;
   survey(): Promise<Survey>;
@@ -64,9 +64,9 @@ export function mapService(site: MapServiceSite): MountedService {
 }
 
 /**
- * The map as a host knows it, which may be an old one.
- * @param address the host to ask; undefined: any that the client knows.
- * @throws {MethodNotFoundError} if the host does not take part in a sharded service.
+ * Fetches a host's cached map, which may be stale.
+ * @param address The host. Default: any that the client knows.
+ * @throws {MethodNotFoundError} if the host is not part of a sharded service.
  */
 export function askForMap(client: Pick<RaftClient, 'call'>, address?: string): Promise<ShardMap> {
   return ask<ShardMap>(client, 'Known', address);
@@ -82,7 +82,7 @@ export function askForReport(client: Caller, address: string, timeout: number): 
   return ask<HostReport>(client, 'Report', address, { timeout });
 }
 
-/** Asks a host to ask all others: the caller may not be able to reach them. @throws as `askForReport` */
+/** Has one host survey all others, which the caller may be unable to reach. @throws as `askForReport` */
 export function askForSurvey(client: Caller, address: string): Promise<Survey> {
   return ask<Survey>(client, 'Survey', address);
 }
@@ -111,6 +111,6 @@ async function ask<T>(
   try {
     return JSON.parse(new TextDecoder().decode(answer)) as T;
   } catch {
-    throw new ProtocolError('a host has answered with something that says nothing of shards');
+    throw new ProtocolError('the map service of a host has responded with invalid JSON');
   }
 }

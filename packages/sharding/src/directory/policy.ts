@@ -1,20 +1,23 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
-/** What a service does by itself. Times are in milliseconds. */
+/** The automation policy of a service. Times are in milliseconds. */
 export interface ShardPolicy {
-  /** Whether it repairs, balances, splits and merges at all. Changes that have begun go on if this is turned off. */
+  /** Whether the service repairs, balances, splits and merges. Started changes continue if this is turned off. */
   readonly automatic: boolean;
-  /** A host that is down for so long is dead, and its replicas are rebuilt on other hosts: 300,000. */
+  /** If a host is down for this long, its replicas are rebuilt on other hosts. Default: 300,000. */
   readonly replaceAfter: number;
-  /** Replicas move for other reasons only after the hosts and the map have not changed for so long: 30,000. */
+  /** Replicas move for other reasons only after the hosts and the map are stable for this long. Default: 30,000. */
   readonly balanceAfter: number;
-  /** How many groups and ranges may move at a time: 4. */
+  /** How many groups and ranges may move at a time. Default: 4. */
   readonly maxChanges: number;
-  /** A shard with more bytes is split: 128 MiB. 0: never. */
+  /** A shard with more bytes is split. Default: 128 MiB. 0: never. */
   readonly splitBytes: number;
-  /** A shard with more calls per second is split, if that lasts for `balanceAfter`: 10,000. 0: never. */
+  /** A shard with more calls per second is split, if that lasts for `balanceAfter`. Default: 10,000. 0: never. */
   readonly splitRate: number;
-  /** An automatic split is undone if both parts together stay below a quarter of both limits for so long: 600,000. */
+  /**
+   * An automatic split is undone if both parts together stay below a quarter of both limits for this long. Default:
+   * 600,000.
+   */
   readonly mergeAfter: number;
 }
 

@@ -7,9 +7,9 @@ import type { ShardPolicy } from './policy.js';
 export interface ShardHostRecord {
   /** Where other hosts and clients reach it. */
   readonly address: string;
-  /** Its failure domain, such as a rack or a zone: what may fail as one. By default each host is one. */
+  /** Its failure domain, such as a rack or availability zone. By default each host is its own. */
   readonly zone?: string | undefined;
-  /** Nothing new is placed on it, and what it has moves away. */
+  /** The host is drained: it gets no new replicas, and its replicas move away. */
   readonly isLeaving?: boolean | undefined;
   /** A recovery has set `isLeaving`. That ends when the host joins with another data directory. */
   readonly isLost?: boolean | undefined;
@@ -26,7 +26,7 @@ export interface ShardGroup {
   readonly founders: readonly MemberOption[];
   /** Its members, as far as the directory knows. */
   readonly hosts: readonly string[];
-  /** Who are to be its members. Absent: those that are. */
+  /** The target hosts of a placement in progress. Absent if there is none. */
   readonly wanted?: readonly string[] | undefined;
   /** Hosts that it has left: the tombstones of their replicas. It can return to them only if the map has an id. */
   readonly left: readonly string[];
@@ -42,15 +42,15 @@ export interface Shard {
 
 /**
  * - `copy`: the source serves the range, and the target gets a copy.
- * - `switch`: decided. The source stops to serve it, and then the target begins.
+ * - `switch`: the move is committed. The source stops serving the range, and then the target starts.
  * - `clean`: the target serves it. The source deletes its copy.
- * - `cancel`: given up. The source serves it, and the target deletes its copy.
+ * - `cancel`: the move is cancelled. The source serves the range, and the target deletes its copy.
  */
 export type MovePhase = 'copy' | 'switch' | 'clean' | 'cancel';
 
 /** A range on its way from one group to another. */
 export interface Move {
-  /** Epoch in which it was decided on: each has another, and later ones have greater ones. */
+  /** The epoch in which the move began. So ids are unique and increasing. */
   readonly id: number;
   readonly range: KeyRange;
   readonly source: string;
@@ -59,16 +59,17 @@ export interface Move {
 }
 
 /**
- * Who serves what, and where: the state of the directory. It is a plain value that is replaced, never changed.
+ * The state of the directory: which group serves which keys, on which hosts. It is an immutable plain value.
  *
- * `shards` says where callers are to go. In a switch, that is the target already, which takes them as soon as it may.
+ * Clients route by `shards`. During a switch it already names the target, which accepts calls as soon as it safely
+ * can.
  */
 export interface ShardMap {
-  /** Grows with each change. 0: nothing is founded yet. */
+  /** Increases with each change. 0 before the bootstrap. */
   readonly epoch: number;
   /** Random. A host follows only the map whose id it has stored. Absent until the directory has cluster version 5. */
   readonly id?: string | undefined;
-  /** What the service does by itself, as far as that differs from the defaults. Absent: nothing. */
+  /** The settings that override `DEFAULT_POLICY`. Without a policy, nothing is automatic. */
   readonly policy?: Partial<ShardPolicy> | undefined;
   /** The stores of the last hosts that were forgotten. A host with one of them does not join again. */
   readonly forgotten?: readonly string[] | undefined;
@@ -76,11 +77,11 @@ export interface ShardMap {
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
-  /** The epoch at which the map was last made of one data directory. */
+  /** The epoch at which the map was last recovered from a single data directory. */
   readonly forked?: number | undefined;
   /** Grows with each recovery of the directory. Absent before the first one. See `HostGenerations`. */
   readonly generation?: number | undefined;
-  /** Of the last recovery of the directory itself. */
+  /** The last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;
   /**
    * A host has made this map from the reports of the shards, because the directory is unavailable. It may lack groups
@@ -89,13 +90,13 @@ export interface ShardMap {
   readonly isInferred?: true | undefined;
   readonly hosts: Readonly<Record<string, ShardHostRecord>>;
   readonly groups: Readonly<Record<string, ShardGroup>>;
-  /** The group that everything began with. */
+  /** The group that initially had all keys. */
   readonly first: string;
   /** The group of this map itself, if it is placed like the others. It has no keys. */
   readonly directory?: string | undefined;
-  /** In order of keys. The first one begins with the first key. */
+  /** In key order. The first shard begins at the empty key. */
   readonly shards: readonly Shard[];
-  /** Keys at which shards are still to begin: those that the service was founded with. Hosts see to it, one move after the other. */
+  /** The initial split keys that are still pending. The hosts split at them, move by move. */
   readonly cuts?: readonly Key[] | undefined;
   readonly moves: readonly Move[];
   /** How many replicas a group is to have. */
@@ -133,7 +134,7 @@ export function shardsOf({ shards }: Pick<ShardMap, 'shards'>, range: KeyRange):
   return parts;
 }
 
-/** The shards that have any of the keys, whole, in order of keys. */
+/** The shards that have any of the keys, with their full ranges, in key order. */
 export function shardsWith(map: Pick<ShardMap, 'shards'>, keys: readonly KeyRange[]): ShardRange[] {
   return shardsOf(map, ALL_KEYS).filter((shard) => keys.some((range) => commonRange(shard, range) !== undefined));
 }
@@ -168,12 +169,12 @@ export function groupOfEpoch(epoch: number): string {
   return `shard-${epoch}`;
 }
 
-/** Whether such a group is created by a move. Those begin without keys, and the first one with all of them. */
+/** Whether a move created the group. Such groups start without keys, while the first group starts with all. */
 export function isLaterGroup(group: string): boolean {
   return LATER_GROUP.test(group);
 }
 
-/** Whether there was such a group, and there never will be again. */
+/** Whether the group has been removed permanently. */
 export function isRetired(map: ShardMap, group: string): boolean {
   if (map.epoch === 0 || Object.hasOwn(map.groups, group)) return false;
   const epoch = LATER_GROUP.exec(group)?.[1];
@@ -191,7 +192,7 @@ export function hostWithStore(host: ShardHostRecord, store: string): ShardHostRe
   return isLost === true && host.store !== store ? { ...record, isLeaving: false, store } : { ...host, store };
 }
 
-/** Whom a group may be on, now or soon. */
+/** The group's current hosts and the target hosts of its placement. */
 export function hostsOf({ hosts, wanted = [] }: ShardGroup): string[] {
   return [...new Set([...hosts, ...wanted])];
 }

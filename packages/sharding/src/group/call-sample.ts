@@ -1,12 +1,12 @@
 import { type Key, type Keys, rangesOf } from '../keys/key-range.js';
 
-/** One of so many calls is sampled. It is prime, so that a client that goes round its keys is sampled evenly. */
+/** One in this many calls is sampled. It is prime, so that a client that cycles through its keys is sampled evenly. */
 const EVERY = 31;
 const SIZE = 128;
-/** Characters that are kept of a key: as many as a boundary of shards may have. */
+/** Sampled keys are truncated to the maximum length of a shard boundary. */
 const MAX_KEY = 256;
 
-/** Counts the calls of a replica, and keeps some of their last keys: a busy shard is split in the middle of those. */
+/** Counts a replica's calls, and samples their recent keys. A busy shard is split at the sample's median. */
 export class CallSample {
   #count = 0;
   readonly #keys: Key[] = [];

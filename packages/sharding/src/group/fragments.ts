@@ -14,7 +14,7 @@ export interface Fragments {
   readonly chunks: readonly string[];
 }
 
-/** The fragments with one more. Undefined if it neither begins an order, nor is the next one of the present order. */
+/** Appends a fragment. Returns undefined if it neither begins an order nor continues the current one. */
 export function withFragment(
   present: Fragments | undefined,
   { id, offset }: FragmentOrder,

@@ -22,9 +22,11 @@ import {
 } from './orders.js';
 import { type Serving, type Stay, withArrival, withDeparture, withoutOld } from './stays.js';
 
-/** What a group remembers of keys that were written to while they are copied. Beyond it, it copies more than it has to. */
+/**
+ * Limits of the set of keys that are written during a copy. Beyond them, ranges are merged and more is copied again.
+ */
 const TOUCHED: KeySetLimits = { maxRanges: 8_192, maxCharacters: 1024 * 1024 };
-/** Bytes that one order deletes, about: it holds up the commands behind it. */
+/** About how many bytes one order deletes. It blocks the commands after it. */
 const SWEEP_BYTES = 256 * 1024;
 
 interface Leaving {
@@ -40,11 +42,11 @@ interface Coming {
   readonly round: number;
   /** Where the next piece begins; undefined if the round is complete. */
   readonly next: Key | undefined;
-  /** Of a piece that has not come completely. */
+  /** The fragments of an incomplete piece. */
   readonly fragments?: Fragments | undefined;
 }
 
-/** Holdings as JSON. */
+/** The JSON form of `Holdings`. */
 export interface StoredHoldings {
   readonly held: readonly KeyRange[];
   readonly last: number;
@@ -59,14 +61,14 @@ export interface StoredHoldings {
   readonly recovery?: RecoveryRecord | undefined;
 }
 
-/** Where an order stands in the log. */
+/** The log position of an order. */
 export type OrderContext = Omit<ImportContext, 'exportTime'>;
 
 /**
- * What keys a group serves, and its part in the move that it takes part in: a function of its log.
+ * The keys that a group serves, and its state in the current move. Both are a function of its log.
  *
- * It takes part in one move at a time, since the directory sees to that. So the number of the last move is all that it has to remember of
- * former ones: orders of those, which may come late, have no effect (`#isDue`).
+ * The directory ensures that a group is in one move at a time. So the id of the last move is enough to ignore late
+ * orders of earlier moves (`#isDue`).
  */
 export class Holdings {
   readonly #held: KeySet;
@@ -138,7 +140,7 @@ export class Holdings {
     return rangesOf(keys).every((range) => !this.#isForced && this.#held.covers(range));
   }
 
-  /** A command for these keys is applied: if they are being copied, they are copied again. */
+  /** Records a write to these keys. If they are being copied, the next round copies them again. */
   touch(keys: Keys): void {
     if (this.#leaving === undefined) return;
     for (const range of rangesOf(keys)) {
@@ -147,7 +149,7 @@ export class Holdings {
     }
   }
 
-  /** Does what an order says, if it is its turn. */
+  /** Applies an order, unless it is stale or out of sequence. */
   obey(order: Order, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
     if (!this.#isDue(order)) return;
     switch (order.type) {
@@ -212,8 +214,8 @@ export class Holdings {
   }
 
   /**
-   * Whether the order belongs to the present move, or begins the next one. Those that end a move count also if it never began here: what is
-   * under way to begin it has no effect any more.
+   * Whether the order belongs to the current move, or begins the next one. An order that ends a move is accepted even
+   * if the move never began here, so that a delayed order to begin it has no effect.
    */
   #isDue({ type, move }: Order): boolean {
     if (type === 'halt') return move > this.#last;
@@ -225,17 +227,20 @@ export class Holdings {
     );
   }
 
-  /** By its number, since whoever asks for it has seen that the target has all of the last one: what that copied is forgotten. */
+  /**
+   * Starts only the round with the next number. Its sender has seen that the target has all of the previous round,
+   * whose ranges are forgotten here.
+   */
   #beginRound({ move, round, isLast, to }: Extract<Order, { type: 'round' }>, parts: Parts): void {
     const leaving = this.#leaving;
     if (leaving?.isReleased !== false || round !== leaving.round + 1) return;
-    // So that the app is asked once more: it may have to hand over something that is not about single keys, such as a counter.
+    // Force one more export: the app may need to transfer state that belongs to no single key, such as a counter.
     if (isLast) this.#touched.add(rangeOf(leaving.range.from));
     this.#leaving = { range: leaving.range, round, copied: this.#touched.ranges, isReleased: isLast };
     this.#touched = new KeySet([], TOUCHED);
     if (isLast) this.#held.delete(leaving.range);
     const marks = isLast ? parts.marks?.() : undefined;
-    // Nobody can be told where the keys are if the order was written by a build that did not say it.
+    // Orders from older builds lack `to`, so watches cannot be redirected.
     if (marks !== undefined)
       this.#stays = withDeparture(this.#stays, leaving.range, { at: marks.now, move, group: to ?? '' });
   }
@@ -246,7 +251,7 @@ export class Holdings {
     if (marks !== undefined) this.#stays = withArrival(withoutOld(this.#stays, marks.oldest), range, move, marks.now);
   }
 
-  /** Two that copy at a time do no harm: of two pieces that begin at one key, the second has no effect. */
+  /** Concurrent coordinators are safe: of two pieces that begin at the same key, the second has no effect. */
   #put(piece: Extract<Order, { type: 'put' }>, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
     const coming = this.#coming;
     if (coming === undefined) return;
@@ -301,8 +306,8 @@ export class Holdings {
   }
 
   /**
-   * The piece of a round that begins at `from`; undefined if the group is in another round. Every replica that is in this round can
-   * give it: what is written to the keys later is copied in the next one.
+   * The piece of a round that begins at `from`, or undefined if the group is in another round. Any replica in this
+   * round can serve it, because later writes are copied in the next round.
    */
   copy(
     { move, round, from, maxBytes }: { move: number; round: number; from: Key; maxBytes: number },
@@ -328,7 +333,7 @@ export class Holdings {
       if (exported.next !== undefined) return { piece: { ranges, next: exported.next, time }, bytes };
     }
     if (!leaving.isReleased || parts.exportCommon === undefined) return { piece: { ranges, time }, bytes };
-    // From here on, nothing is seen for these keys any more that the target would have to know.
+    // The range is released, so the common state can no longer change in a way that affects its keys.
     if (room <= 0) return { piece: { ranges, next: COMMON, time }, bytes };
     const common = parts.exportCommon(isBehindKeys ? from.slice(COMMON.length) : '', room);
     if (common.bytes.length > 0) {
@@ -340,5 +345,5 @@ export class Holdings {
   }
 }
 
-/** Where what belongs to no key begins: behind all keys. A piece has it as a range without any. */
+/** The cursor prefix of state that belongs to no key. It follows the keys, as an empty range in a piece. */
 const COMMON = '\uffff';
