@@ -298,7 +298,7 @@ describe('commands against a cluster', function () {
         await cluster.stop(lost);
         const first = await cluster.ctl([command, lost]);
         expect(first.code).to.equal(1);
-        expect(first.err).to.include('has not been met: start it, then ask again').and.to.include('with --voter');
+        expect(first.err).to.include('has not connected: start it, then retry').and.to.include('with --voter');
         expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
         await cluster.join(lost);
         if (command === 'replace')

@@ -4,21 +4,18 @@ import type { ConsensusMessage } from '../model/messages.js';
 import { RESTORE_TERM_GAP } from './first-entries.js';
 import type { ConsensusState, Leadership } from './state.js';
 
-/**
- * A configuration without `id` is committed, whatever may follow it, and `id` was a member once. Ids are never reused, so this is
- * for ever.
- */
+/** Whether the removal of `id` is committed. This is permanent, because ids are never reused. */
 function isRemoved(s: ConsensusState, id: NodeId): boolean {
   const { index, removed } = s.configurations.at(s.commitIndex);
   return index <= s.commitIndex && removed.has(id);
 }
 
 /**
- * A member that missed its removal comes back: it is told, and nothing else that it says counts, so that its term, however
- * high, disturbs nobody. Returns whether it is one.
+ * Notifies a returning member that missed its removal. Returns true if the sender is such a member. Its message must
+ * then be ignored, so that its term cannot disrupt the cluster.
  */
 export function dismissRemoved(s: ConsensusState, l: Leadership, from: NodeId): boolean {
-  // One that is served yet hears of it by the log.
+  // A member that is still replicated to learns of its removal from the log.
   if (l.peers.has(from) || !isRemoved(s, from)) return false;
   l.told.add(from);
   s.send(from, { type: 'memberRemoved', term: s.term });
@@ -27,7 +24,7 @@ export function dismissRemoved(s: ConsensusState, l: Leadership, from: NodeId): 
 
 /**
  * The members that a recovery has removed may be a majority of their old configuration, and may not know the leader.
- * So every member tells them, and takes nothing from them. Returns whether the sender is one of them.
+ * So every member notifies them and ignores their messages. Returns whether the sender is one of them.
  */
 export function dismissLost(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
   // A candidate may have learnt the new term, but its log ends before the gap. Lost members may have had later terms.
@@ -37,18 +34,21 @@ export function dismissLost(s: ConsensusState, from: NodeId, m: ConsensusMessage
   return true;
 }
 
-/** Who was connected before this node led, a learner say, does not speak up by itself. */
+/**
+ * Notifies removed members that connected before this node became leader. A learner, for one, sends nothing
+ * unprompted.
+ */
 export function tellRemoved(s: ConsensusState, l: Leadership): void {
   for (const peer of s.peerStores.keys()) if (!l.told.has(peer)) dismissRemoved(s, l, peer);
 }
 
-/** A member stops when the configuration without it is committed; a leader has handed over before. */
+/** Stops this node once its removal is committed. A leader transfers leadership first. */
 export function considerRemoval(s: ConsensusState): void {
   if (s.stopped || s.leadership !== undefined || !isRemoved(s, s.identity.node)) return;
   onMemberRemoved(s);
 }
 
-/** Where a snapshot is to take the place of the app's state there is nothing that would apply what is committed before the end. */
+/** Applies the committed entries before stopping, unless the applier is waiting for a snapshot. */
 export function onMemberRemoved(s: ConsensusState): void {
   const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
   s.stop(new RemovedError(s.identity.node), replacing ? s.appliedIndex : s.commitIndex);

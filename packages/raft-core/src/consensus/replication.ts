@@ -11,10 +11,10 @@ import { offerSnapshot } from './snapshot-offers.js';
 import type { ConsensusState, Leadership } from './state.js';
 import { holdBack } from './thrift.js';
 
-/** What part of a heartbeat interval those have who are asked first. */
+/** A read contacts the fastest quorum first, and all voters after the heartbeat interval divided by this. */
 const PATIENCE = 16;
 
-/** Sends to one follower what it lacks, as far as the in-flight bounds allow. */
+/** Sends a follower its missing entries, up to the in-flight limits. */
 export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (p.state === 'replicate' && p.nextIndex <= s.log.baseIndex) p.toProbe(p.nextIndex);
   if (p.state === 'probe') {
@@ -30,7 +30,7 @@ export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progr
   }
 }
 
-/** Sends at once what was held back for a follower. */
+/** Immediately sends the entries that were delayed for a follower. */
 export function hurryEntries(s: ConsensusState, l: Leadership, to: NodeId): void {
   const p = l.peers.get(to);
   if (p?.state !== 'replicate' || !p.isSpare) return;
@@ -38,7 +38,7 @@ export function hurryEntries(s: ConsensusState, l: Leadership, to: NodeId): void
   replicate(s, l, to, p);
 }
 
-/** One message at a time, until the follower answers where it stands. */
+/** Sends one message at a time until the match index is found. */
 function probe(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (p.probeOut || p.reading) return;
   if (p.nextIndex <= s.log.baseIndex) {
@@ -56,8 +56,8 @@ function probe(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void 
 }
 
 /**
- * Whether a message can bring these entries. A single one may be too large for that, which was written while the limits were higher: then
- * a snapshot brings it that covers it; if there is none yet, one is taken.
+ * Returns whether the batch fits in a message. An entry written under higher limits may not. The follower is then
+ * offered a snapshot that covers the entry, and one is requested if none exists.
  */
 function isCarried(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, batch: EntryBatch): boolean {
   const { firstIndex, byteLength } = batch;
@@ -82,8 +82,8 @@ function noteAsked(s: ConsensusState, l: Leadership, p: Progress): void {
 }
 
 /**
- * No answer has come, and what was sent may be lost, or on its way still: over a slow link, or to a slow disk. So the entries are not
- * repeated. A question without any follows them: on an ordered connection it arrives behind them, and whoever lacks them then says so.
+ * Sends an empty append after a missing response. The entries are not resent, because a slow link or disk may only
+ * have delayed them. The connection is ordered, so the follower rejects this append if they were lost.
  */
 function askWhere(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (p.nextIndex <= s.log.baseIndex) offerSnapshot(s, l, to, p);
@@ -91,12 +91,12 @@ function askWhere(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): vo
   noteAsked(s, l, p);
 }
 
-/** The next entries from the cache, if a message can bring them; otherwise asks the driver for them. */
+/** Returns the next entries if they are cached and fit in a message. Emits `readLog` if they are not cached. */
 function fetch(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): EntryBatch | undefined {
   const { maxAppendBytes } = s.options;
   const batch = s.log.cached(p.nextIndex, s.log.lastIndex, maxAppendBytes);
   if (batch !== undefined) return isCarried(s, l, to, p, batch) ? batch : undefined;
-  // What is not cached is durable, so that storage has it.
+  // Uncached entries are durable, so storage has them.
   p.reading = true;
   s.emit({ type: 'readLog', peer: to, from: p.nextIndex, to: s.log.durableIndex, maxBytes: maxAppendBytes });
   return undefined;
@@ -113,7 +113,7 @@ function sendAppend(s: ConsensusState, to: NodeId, p: Progress, entries: EntryBa
   s.send(to, seat === undefined || (seat === 'taken' && p.state === 'replicate') ? message : { ...message, seat });
 }
 
-/** Everything up to here has been sent to all who follow closely; those that are behind are served from storage anyway. */
+/** The highest index sent to all followers in `replicate`. Lagging followers are served from storage anyway. */
 export function sentToAll(l: Leadership | undefined): number {
   let index = Infinity;
   for (const p of l?.peers.values() ?? []) if (p.state === 'replicate') index = Math.min(index, p.nextIndex - 1);
@@ -125,12 +125,12 @@ export function replicateAll(s: ConsensusState, l: Leadership): void {
   for (const [id, progress] of l.peers) replicate(s, l, id, progress);
 }
 
-/** Entries that were fetched from storage have come. */
+/** Handles the result of a `readLog` effect. */
 export function onLogRead(s: ConsensusState, l: Leadership, peer: NodeId, batch: EntryBatch): void {
   const p = l.peers.get(peer);
   if (p === undefined || !p.reading) return;
   p.reading = false;
-  // The peer may have moved on meanwhile, or the leadership be another one: use the batch only where it still fits.
+  // The peer's progress or the term may have changed during the read. Use the batch only if it still fits.
   const isNext =
     batch.firstIndex === p.nextIndex &&
     batch.firstIndex > s.log.baseIndex &&
@@ -145,11 +145,11 @@ export function onLogRead(s: ConsensusState, l: Leadership, peer: NodeId, batch:
   replicate(s, l, peer, p);
 }
 
-/** What heartbeats have to say of rest: see `rest.ts`. */
+/** The quiescence flags of a heartbeat round. See `rest.ts`. */
 export interface RestNotice {
-  /** Who gets one may rest. */
+  /** Whether the receivers may rest. */
   readonly mayRest: boolean;
-  /** Everybody has everything: who knows that needs none. */
+  /** Whether all followers are up to date. Settled followers then get no heartbeat. */
   readonly isQuiet: boolean;
 }
 
@@ -175,8 +175,8 @@ export function sendHeartbeats(s: ConsensusState, l: Leadership, { mayRest, isQu
 }
 
 /**
- * Begins a round that only those voters hear who have answered soonest, and no more of them than it takes. The others are asked at
- * `askAllAt` if that is not answered by then.
+ * Begins a round with only the fastest voters that form a quorum. If they have not responded by `askAllAt`, a round
+ * goes to all peers.
  */
 export function askQuorum(s: ConsensusState, l: Leadership): void {
   beginRound(s, l);
@@ -188,7 +188,7 @@ export function askQuorum(s: ConsensusState, l: Leadership): void {
   l.askAllAt = s.now + s.options.heartbeatInterval / PATIENCE;
 }
 
-/** Carries no commit index beyond what the receiver is known to hold (rule 5). */
+/** The commit index is capped at the receiver's match index (rule 5). */
 function sendHeartbeat(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, mayRest: boolean): void {
   const commit = Math.min(p.matchIndex, s.commitIndex);
   p.commitSent = Math.max(p.commitSent, commit);
@@ -204,11 +204,11 @@ function sendHeartbeat(s: ConsensusState, l: Leadership, to: NodeId, p: Progress
   s.send(to, seat === undefined || seat === 'taken' ? message : { ...message, seat });
 }
 
-/** Tells the followers that have not heard it that more is committed. */
+/** Sends the new commit index to the followers that lack it. */
 export function sendCommitNotices(s: ConsensusState, l: Leadership, mayRest: boolean): void {
   l.commitNoticeAt = undefined;
   for (const [id, p] of l.peers) {
-    // The entries that are held back for it will say so.
+    // The delayed append will carry the commit index.
     if (holdBack(s, l, p)) continue;
     if (p.commitSent < Math.min(s.commitIndex, p.matchIndex)) sendHeartbeat(s, l, id, p, mayRest);
   }
@@ -230,20 +230,21 @@ export function onAppendReply(s: ConsensusState, l: Leadership, from: NodeId, m:
       peer: from,
       why: `acknowledged entry ${m.matchIndex}, but the log ends at ${s.log.lastIndex}`,
     });
-    // It can only be what was committed before this term, and then a true leader has it.
+    // Such an entry must have been committed before this term, so a legitimate leader would have it.
     stopForLoss(s, from, m.matchIndex);
     return false;
   }
   const news = p.matched(m.matchIndex);
-  // An answer to something older does not say that the logs agree where they are compared now.
+  // A response to an older message does not prove a match at the current probe position.
   if (p.state === 'probe' && m.matchIndex >= p.nextIndex - 1) p.toReplicate();
   replicate(s, l, from, p);
   return news;
 }
 
 /**
- * The logs differ at or before `prevIndex`. The follower has named its last entry there whose term is not above ours; the last
- * entry of our own whose term is not above that one's is the next guess: one round trip for each divergent term.
+ * The logs differ at or before `prevIndex`. The hint is the follower's last entry there with a term of at most
+ * `prevTerm`. The next guess is the leader's last entry with a term of at most the hint's, so each divergent term
+ * costs one round trip.
  */
 function onRejected(
   s: ConsensusState,
@@ -256,10 +257,10 @@ function onRejected(
     p.state === 'probe'
       ? p.probeOut && m.prevIndex === p.nextIndex - 1
       : m.prevIndex > p.matchIndex && m.prevIndex < p.nextIndex;
-  // An answer to something older says nothing about where we are now.
+  // Ignore responses to older messages.
   if (!current) return;
   if (m.prevIndex <= p.matchIndex) {
-    // Its disk was rolled back. It must not count for entries that it lacks, and gets them again.
+    // The follower's disk was rolled back. It must not count for the lost entries, which are sent again.
     s.emit({ type: 'peerFault', peer: from, why: `has lost entry ${m.prevIndex}, which it had acknowledged` });
     p.matchIndex = 0;
   }
@@ -276,7 +277,10 @@ function onRejected(
   replicate(s, l, from, p);
 }
 
-/** Also the remedy for lost messages: whoever answers heartbeats, but not what was sent before, is asked again where it stands. */
+/**
+ * Also recovers from lost messages: a follower that responds to heartbeats but not to earlier appends is probed again.
+ * Returns whether a newer round was acknowledged.
+ */
 export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId, m: HeartbeatReply): boolean {
   const p = l.peers.get(from);
   if (p === undefined || m.round > l.round) return false;
@@ -308,8 +312,8 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
 }
 
 /**
- * A new connection: what was on its way over the old one may have come, or not. The search begins at the log's end, by a question without
- * entries: the answer names where to go on, and nothing that the peer has is sent again.
+ * After a reconnect, it is unknown which messages arrived. Probes from the end of the log with an empty append, so
+ * that no entry that the peer has is sent again.
  */
 export function onPeerUp(s: ConsensusState, l: Leadership, peer: NodeId): void {
   const p = l.peers.get(peer);
@@ -320,7 +324,7 @@ export function onPeerUp(s: ConsensusState, l: Leadership, peer: NodeId): void {
   replicate(s, l, peer, p);
 }
 
-/** Nothing can be sent until the peer is back: an outstanding probe holds the rest. */
+/** Marks a probe as in flight, which pauses replication until the peer reconnects. */
 export function onPeerDown(s: ConsensusState, l: Leadership, peer: NodeId): void {
   const p = l.peers.get(peer);
   if (p === undefined) return;

@@ -8,45 +8,47 @@ import type { ConsensusState, Leadership } from './state.js';
 import { prefersAnother } from './transfer.js';
 
 /**
- * Groups that count on their hosts. Hosts tell each other that they live, once for all groups (`HostLiveness`). So a follower at rest waits for no
- * heartbeats, and its leader not for its answers, however busy both are: thousands of groups cannot make each other late.
+ * Quiescence ("rest"). Hosts exchange keep-alives once for all groups (`HostLiveness`). A resting follower does not
+ * wait for heartbeats, nor its leader for responses, however busy both are. So thousands of groups cannot cause each
+ * other's timeouts.
  *
- * While there is something to do, a few heartbeats remain, for the sake of messages that are lost. If there is nothing, there are none: no timer, no
- * message, no write.
+ * An active group keeps a few heartbeats to recover from lost messages. An idle group has no timers, messages or
+ * writes.
  *
- * Why that is safe: only two things rest on time, and neither of them on what hosts say.
+ * This is safe because only two things depend on heartbeats, and neither uses host keep-alives:
  *
- * - Leases (rules 9, 12 and 13) count from rounds of heartbeats that voters have answered. A beat of a host is none. So the lease of a leader at
- *   rest runs out as if its followers were cut off, and the next read begins a round, which wakes them. A voter at rest is loyal to its leader for
- *   longer than it has promised, never for less.
- * - Commits (rules 4 and 5) are told by heartbeats. None is missed: they end only when all who are connected have the whole log, and have answered
- *   a round that has told them that it is committed. With the next entry they begin again.
+ * - Leases (rules 9, 12 and 13) count only from heartbeat rounds that voters have acknowledged. So a resting leader's
+ *   lease expires as in a partition, and the next read begins a round that wakes the followers. A resting voter stays
+ *   sticky for longer than it promised, never shorter.
+ * - Heartbeats carry the commit index (rules 4 and 5). They stop only when all connected followers have the entire log
+ *   and have acknowledged a round that commits it. They resume with the next entry.
  *
- * Whatever else is decided is decided by votes and logs, as ever. At stake is only that a group finds out that it has lost its leader. A follower
- * rests because of one leader, in one term, in one life of its host. It wakes when
+ * Votes and logs decide everything else, so only the detection of a failed leader is affected. A follower rests for
+ * one leader, in one term and one incarnation of the leader's host. It wakes when:
  *
- * - its leader sends a heartbeat that does not allow it to rest, or anybody shows it a higher term;
- * - the connection with that host closes, as it does when the host ends or starts anew;
- * - that host is not heard any more;
- * - that host says that its copy of the group does not lead that term any more, or fails to say something.
+ * - the leader sends a heartbeat that does not allow rest, or any peer shows a higher term;
+ * - the connection to that host closes, as on a shutdown or restart;
+ * - that host goes silent;
+ * - that host reports that its replica no longer leads that term, or one of its reports is lost.
  *
- * Then it stands for election as if a leader were silent. If the leader lives all the same, it refuses, sees who asks, and sends heartbeats again.
+ * The follower then starts an election as usual. A leader that is still alive rejects the request and resumes
+ * heartbeats to that follower.
  */
 
-/** Who is not there hears from the leader when it comes back. */
+/** Whether the follower is connected and its host responds. The leader contacts the others when they return. */
 function isThere(s: ConsensusState, id: NodeId, p: Progress): boolean {
   return s.peerStores.has(id) && !p.isSilent;
 }
 
-/** Whether nothing is open that needs the rhythm of heartbeats: then they let those who get them rest. */
+/** Whether nothing in progress needs regular heartbeats, so that followers may rest. */
 export function mayRest(s: ConsensusState, l: Leadership): boolean {
   if (!s.options.rest || s.diskFull || s.lacksState || isJoint(s.configuration)) return false;
   if (l.change !== undefined || l.transfer !== undefined || l.retiredAt !== Infinity) return false;
-  // A lease that is used is kept; and who is to lead instead is waited for.
+  // Stay awake to renew a lease that is in use, or to transfer leadership to a preferred voter.
   return s.now >= l.leaseUsedAt + 2 * s.options.electionTimeoutMax && !prefersAnother(s, l);
 }
 
-/** Whether everybody who is there has everything, and there is nothing else to do either. */
+/** Whether all reachable followers have the entire log and no other work is pending. */
 export function isQuiet(s: ConsensusState, l: Leadership): boolean {
   const { lastIndex, durableIndex } = s.log;
   const isDone =
@@ -62,8 +64,8 @@ export function isQuiet(s: ConsensusState, l: Leadership): boolean {
 }
 
 /**
- * Whether hosts are heard in the stead of followers: all who are there rest, and make a majority with the leader. Without one, it has to find out that
- * it can decide nothing (rule 10).
+ * Whether host keep-alives can replace the followers' responses: all reachable followers rest, and form a majority
+ * with the leader. Without a majority, check-quorum must keep running (rule 10).
  */
 function countsOnHosts(s: ConsensusState, l: Leadership): boolean {
   for (const [id, p] of l.peers) if (!p.resting && isThere(s, id, p)) return false;
@@ -72,7 +74,7 @@ function countsOnHosts(s: ConsensusState, l: Leadership): boolean {
   return isVoter(s.configuration, node) && quorumValue(s.configuration, resting) > 0;
 }
 
-/** Whether all who are there were told what lets them rest, and nothing else needs heartbeats. */
+/** Whether all reachable followers have been allowed to rest, and nothing else needs heartbeats. */
 function isRestful(s: ConsensusState, l: Leadership): boolean {
   if (!s.options.rest || l.reads.length + l.waitingReads.length > 0) return false;
   for (const [id, p] of l.peers) {
@@ -82,7 +84,7 @@ function isRestful(s: ConsensusState, l: Leadership): boolean {
   return mayRest(s, l);
 }
 
-/** Whether all who are there know that everything is committed; or were told, and have not answered yet. */
+/** Whether all reachable followers have acknowledged the final commit index. With `orTold`, sending it is enough. */
 function isKnownToAll(s: ConsensusState, l: Leadership, orTold = false): boolean {
   for (const [id, p] of l.peers)
     if (!p.isSettled && !(orTold && p.settledRound !== undefined) && isThere(s, id, p)) return false;
@@ -90,13 +92,14 @@ function isKnownToAll(s: ConsensusState, l: Leadership, orTold = false): boolean
 }
 
 /**
- * How many intervals the next round of heartbeats is away; Infinity if none is needed. Those that remain while hosts are heard only find out what was
- * lost, which has time. So has a question that is not answered yet: if thousands of groups begin at once, asking again only makes the answers later.
+ * The number of heartbeat intervals between rounds, or `Infinity` if none is needed. While hosts vouch, rounds only
+ * detect lost messages, which is not urgent. Neither is a missing response: if thousands of groups start at once,
+ * retries only delay the responses.
  */
 export function roundsApart(s: ConsensusState, l: Leadership): number {
   if (!isRestful(s, l)) return 1;
   const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval } = s.options;
-  // Early enough that nobody takes the other for dead if something was lost.
+  // Often enough that a lost message causes no timeout.
   if (!countsOnHosts(s, l)) return Math.max(1, Math.floor(electionTimeoutMin / 2 / heartbeatInterval));
   // One more round, and the group is at rest.
   if (isQuiet(s, l)) {
@@ -106,7 +109,10 @@ export function roundsApart(s: ConsensusState, l: Leadership): number {
   return Math.floor(electionTimeoutMax / heartbeatInterval);
 }
 
-/** A follower is allowed to rest; returns whether it does. Who waits for something of the leader asks again at its heartbeats. */
+/**
+ * Lets the follower rest if the heartbeat allows it, and returns whether it does. A follower with pending requests
+ * stays awake, because heartbeats trigger its retries.
+ */
 export function considerRest(s: ConsensusState, leader: NodeId, m: Heartbeat): boolean {
   const mayRest = m.rest !== undefined && s.options.rest && s.commitIndex >= m.commit;
   if (!mayRest || s.lacksState || s.askedReads.size > 0) return false;

@@ -5,27 +5,27 @@ import { isVoter, tally } from './quorum.js';
 import { VOTES, type ConsensusState } from './state.js';
 
 /**
- * A cluster that is started as a whole, again or for the first time, elects a leader as soon as a majority is connected. It needs not
- * wait for a leader that nobody has: who asks for a pre-vote knows of none, so a majority that asks proves that none can decide
- * anything. If leases are on, a lease may rest on a promise that was forgotten by the restart, and that is waited for.
+ * When all nodes start together, they elect a leader as soon as a majority is connected, without an election timeout.
+ * A node that requests a pre-vote knows no leader, so requests from a majority prove that no leader has a quorum. If
+ * leases are on, the nodes still wait, because a lease may depend on a promise lost in the restart.
  */
 
-/** `from` looks for a leader. */
+/** Records that `from` knows no leader. */
 export function noteSeeker(s: ConsensusState, from: NodeId): void {
   const store = s.peerStores.get(from);
-  // A store that the cluster does not know says nothing of what the member with this id sees.
+  // A foreign store is no evidence about the member with this id.
   if (s.leaderContact === undefined && store !== undefined && !isForeignStore(s, from, store))
     s.seekers = VOTES.with(s.seekers, from, true);
 }
 
-/** Whether a majority, this node among it, has found no leader since this node was started. */
+/** Whether a majority that includes this node has found no leader since this node started. */
 export function isLeaderless(s: ConsensusState): boolean {
   return !s.settings.leases && hasMajority(s, s.seekers.keys());
 }
 
 /**
- * Somebody is connected. A leader among them says so at once, and gets half a heartbeat interval for it. Then the voters ask one after
- * the other, in the order of the configuration, so that they do not split their votes.
+ * Schedules the first election once a majority is connected. An existing leader gets half a heartbeat interval to
+ * announce itself. Then the voters start in configuration order, to avoid a split vote.
  */
 export function lookForLeader(s: ConsensusState, delay = 0): void {
   const isNew = s.leaderContact === undefined && (s.role === 'follower' || s.role === 'preCandidate');
@@ -35,8 +35,8 @@ export function lookForLeader(s: ConsensusState, delay = 0): void {
 }
 
 /**
- * How many voters come before this one. One that is not connected may be about to be, and counts for half: who waits for nobody goes first, and who is needed only
- * if another one stays away, next.
+ * The number of voters that precede this one. A disconnected voter counts as half: it may be about to connect, but
+ * should not delay the others by a full turn.
  */
 function votersBefore(s: ConsensusState): number {
   const { voters } = s.configuration;
@@ -51,8 +51,9 @@ function votersBefore(s: ConsensusState): number {
 }
 
 /**
- * Whether this node looks for a leader before all others that are connected, so that hosts share the groups that have lost theirs. Of the groups that have the
- * same first voter, half go on forwards from there and half backwards: if it dies, the others have as many each.
+ * Whether this node campaigns before all other connected voters. The order spreads leaders across hosts. Of the groups
+ * with the same first voter, half continue forwards and half backwards, so that its groups are split evenly if it
+ * fails.
  */
 export function goesFirst(s: Readonly<ConsensusState>): boolean {
   const { node } = s.identity;

@@ -1,11 +1,11 @@
 import type { ConsensusOptions } from './options.js';
 
-/** Rounds may follow each other much faster than their times need to be told apart. */
+/** Rounds can be far more frequent than the resolution that leases need. */
 const PARTS = 16;
 
 /**
- * When a leader's rounds of heartbeats were begun, for as long as a lease can rest on them. Kept for a few rounds in each heartbeat
- * interval only: of the others it says the time of an earlier one, which is never too late.
+ * The start times of a leader's heartbeat rounds, kept as long as a lease can depend on them. Only a few are recorded
+ * per interval. Other rounds get the time of an earlier one, which is conservative.
  */
 export class RoundTimes {
   readonly #times: { readonly round: number; readonly at: number }[] = [];
@@ -19,7 +19,7 @@ export class RoundTimes {
     if (old > 0) times.splice(0, old);
   }
 
-  /** Not after the moment at which `round` was begun; `-Infinity` where that is too long ago to matter. */
+  /** A lower bound on the start time of `round`. `-Infinity` if it is too old to matter. */
   of(round: number): number {
     return this.#times.findLast((each) => each.round <= round)?.at ?? -Infinity;
   }

@@ -7,10 +7,10 @@ import type { Offer, Progress } from './progress.js';
 import { seatFor } from './seats.js';
 import type { ConsensusState, Leadership } from './state.js';
 
-/** Two to this power is the number of heartbeat rounds between two offers to a follower that fails again and again, at most. */
+/** Offers to a follower that keeps failing are at most 2 to this power heartbeat rounds apart. */
 const MAX_BACKOFF = 6;
 
-/** Offers what the follower is fetching already, as long as it gets on with it; otherwise the newest. */
+/** Repeats the current offer while the follower makes progress. Otherwise offers the newest snapshot. */
 export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (l.round < p.offerRound || s.divergence !== undefined) return;
   p.offer = currentOffer(s, p.offer);
@@ -21,7 +21,7 @@ function currentOffer(s: ConsensusState, offer: Offer | undefined): Offer {
   const { snapshotPatience } = s.options;
   if (offer !== undefined && s.now - offer.progressAt < snapshotPatience) return offer;
   const record = tagged(s.snapshot);
-  invariant(record !== undefined, 'the founding record is offered');
+  invariant(record !== undefined, 'the initial record is offered');
   return { record, received: 0, progressAt: s.now };
 }
 

@@ -11,10 +11,10 @@ import { checkVersion } from '../model/versions.js';
 import { hurryEntries } from './replication.js';
 import type { ConsensusState, Fetching, Leadership } from './state.js';
 
-/** Two to this power is the number of heartbeats between two questions for a snapshot that fails again and again, at most. */
+/** After repeated failures, snapshot requests are at most 2 to this power heartbeat intervals apart. */
 const MAX_BACKOFF = 6;
 
-/** The applied state is recorded: forget what it covers, but for what followers may still ask for. */
+/** Compacts the log after a snapshot, but retains entries that followers may still need. */
 export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trailing: Trailing): void {
   invariant(
     isSuccessor(s.snapshot, record) && record.index <= s.appliedIndex && record.index <= s.log.durableIndex,
@@ -24,7 +24,7 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
   const { log } = s;
   let to = Math.min(record.index, Math.max(record.index - trailing.entries, log.lowestWithin(trailing.bytes)));
   for (const { offer } of s.leadership?.peers.values() ?? []) {
-    // Who fetches a snapshot goes on from its index: it must not find that gone too, unless that takes too much.
+    // A follower continues from the snapshot that it is fetching. Retain those entries, up to `fetchingBytes`.
     if (offer !== undefined && log.bytesAfter(offer.record.index) <= trailing.fetchingBytes)
       to = Math.min(to, offer.record.index);
   }
@@ -36,8 +36,8 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
 }
 
 /**
- * Entries that were held back for a follower must not cost it a snapshot. Those outside the cache leave only after a
- * read from disk, so up to one message of them stays in the log.
+ * Sends delayed entries, so that the delay does not cost the follower a snapshot. Uncached entries need a disk read
+ * first, so up to one message of them stays in the log.
  * @returns The index up to which the log may be compacted.
  */
 function sendHeldEntries(s: ConsensusState, l: Leadership): number {
@@ -52,7 +52,7 @@ function sendHeldEntries(s: ConsensusState, l: Leadership): number {
   return limit;
 }
 
-/** A later one or, where the resource of the former is damaged, another one of the same state: never an older one (rule 14). */
+/** Whether `record` is newer, or has the same state and replaces a damaged resource. Never an older one (rule 14). */
 function isSuccessor(former: SnapshotRecord, record: TaggedRecord): boolean {
   if (record.index > former.index) return true;
   return record.index === former.index && record.term === former.term && former.tag !== undefined;
@@ -64,7 +64,7 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
   const { record } = m;
   const { installing } = s;
   if (installing !== undefined) {
-    // What is durable counts for the quorum, however long the app needs to take it over: said again until the leader knows.
+    // A durable snapshot counts for the quorum while the app loads it. Acknowledge each repeated offer.
     if (installing.begun && record.index <= installing.record.index) acknowledge(s, from);
     else if (record.index >= installing.record.index) reply(s, from, record, record.size);
     return;
@@ -84,15 +84,15 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
 }
 
 /**
- * Whether what is on its way is fetched to its end. What another leader offers is no reason to begin anew: both are committed, and
- * any holder may serve what it holds. But not when that holder is gone.
+ * Whether the current fetch continues. A new leader's offer does not restart it, because both snapshots are committed
+ * and any node may serve its own. It restarts if the source has disconnected.
  */
 function goesOn(s: ConsensusState, fetching: Fetching, from: NodeId, offered: TaggedRecord): boolean {
   if (fetching.from === from) return sameResource(fetching.record, offered);
   return s.peerStores.has(fetching.from) && isWanted(s, fetching.record);
 }
 
-/** An older snapshot never replaces newer state (rule 14). Where there is no state at all, one as old as the record will do. */
+/** An older snapshot never replaces newer state (rule 14). An unreadable one may be replaced at the same index. */
 function isWanted(s: ConsensusState, record: SnapshotRecord): boolean {
   if (s.divergence !== undefined) return record.index >= neededIndex(s);
   return s.unreadable ? record.index >= s.snapshot.index : record.index > s.commitIndex;
@@ -117,7 +117,10 @@ export function onSnapshotFailed(s: ConsensusState): void {
     s.send(s.leader, { type: 'snapshotReply', term: s.term, index, status: 'failed', received: 0 });
 }
 
-/** Takes the fetched snapshot where it is still news. A leader has every committed entry, and needs none of it. */
+/**
+ * Installs the fetched snapshot if it is still needed. A leader accepts none beyond its commit index, because it
+ * already has every committed entry.
+ */
 export function onSnapshotFetched(s: ConsensusState, record: TaggedRecord): void {
   s.fetching = undefined;
   invariant(s.installing === undefined, 'a snapshot was fetched while another one is installed');
@@ -134,13 +137,13 @@ export function onSnapshotFetched(s: ConsensusState, record: TaggedRecord): void
   if (record.index > s.commitIndex) setCommit(s, record.index);
 }
 
-/** The record may be durable now: then the app follows. */
+/** Starts the installation in the app once the record is durable. */
 export function onSnapshotWritten(s: ConsensusState): void {
   const { installing } = s;
   if (installing === undefined || installing.begun || installing.write > s.durableWrite) return;
   installing.begun = true;
   s.emit({ type: 'installSnapshot', record: installing.record });
-  // Nothing of it can be lost any more: a crash installs it again from its tag.
+  // Safe to acknowledge: after a crash, the snapshot is installed again from its tag.
   if (s.role === 'follower' && s.leader !== undefined) acknowledge(s, s.leader);
 }
 
@@ -158,8 +161,8 @@ export function onSnapshotInstalled(s: ConsensusState): void {
 }
 
 /**
- * Asks the leader, as often as it is heard, for a snapshot in place of the own one that cannot be read; more and more seldom
- * where what comes of it cannot be had either.
+ * Requests a snapshot to replace an unreadable or diverged state. Repeated at each heartbeat, with exponential backoff
+ * after failed fetches.
  */
 export function askForSnapshot(s: ConsensusState, leader: NodeId): void {
   const isNeeded = s.unreadable || s.divergence?.isAsking === true;

@@ -27,27 +27,27 @@ import { isVoter } from './quorum.js';
 import { Random } from './random.js';
 import { UncommittedTail } from './uncommitted-tail.js';
 
-/** Messages that may wait for a write. */
+/** Maximum number of messages waiting for a write. */
 const MAX_HELD = 1024;
-/** Bytes that the slowest disk still writes in a second. */
+/** The lowest throughput expected of a working disk. */
 const SLOWEST_DISK = 16 * 1024 * 1024;
 
-/** Of all groups: each has the same peers as the others on its host. */
+/** Shared, because the groups of a host usually have the same peers. */
 export const VOTES = new SharedMaps<NodeId, boolean>();
 export const STORES = new SharedMaps<NodeId, StoreId>();
 export const BUILDS = new SharedMaps<NodeId, PeerBuild>();
 const NO_NODES: readonly NodeId[] = [];
 const NO_STORES: ReadonlySet<StoreId> = new Set();
-/** Of all groups that have asked nothing: whoever asks takes a map of its own. */
+/** Shared by all groups without pending ReadIndex requests. Replace it before adding one. */
 export const NO_READS = new Map<number, { readonly at: number; readonly lease: boolean }>();
 
 /** What a group starts from, as loaded from storage. */
 export interface Recovered {
   readonly hardState: HardState;
   readonly snapshot: SnapshotRecord;
-  /** Where the log begins; the snapshot itself where it has kept nothing of what the snapshot covers. */
+  /** The base of the log. Default: the snapshot, if no entries that it covers are retained. */
   readonly base?: LogBase | undefined;
-  /** A lower bound of what is committed; the log holds all of it. */
+  /** A lower bound on the commit index. The log reaches at least this far. */
   readonly commitIndex?: number | undefined;
   readonly notes?: Notes;
 }
@@ -55,13 +55,13 @@ export interface Recovered {
 export interface Identity {
   readonly node: NodeId;
   readonly store: StoreId;
-  /** Where the tags of this node's snapshots can be read by others; undefined where only here. */
+  /** The realm in which other nodes can read this node's snapshot tags. `undefined` if they are local. */
   readonly realm?: string | undefined;
-  /** The cluster versions that its build knows; absent: those of this build. */
+  /** The supported cluster versions. Default: those of this build. */
   readonly build?: VersionRange;
   /**
-   * Equal on all nodes, and another one in each group of a host: which of the voters is the first to look for a leader, so that they share the
-   * groups. Absent: 0, the first one of the configuration.
+   * Selects the voter that campaigns first. Equal on all nodes and different per group, to spread leaders across
+   * hosts. Default: 0, the first voter of the configuration.
    */
   readonly precedence?: number;
   /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
@@ -70,20 +70,20 @@ export interface Identity {
   readonly commandAfterRestore?: (() => RestoreCommand) | undefined;
 }
 
-/** A snapshot on its way to this node. */
+/** A snapshot that this node is fetching. */
 export interface Fetching {
   readonly from: NodeId;
-  /** As offered: its tag is the sender's. */
+  /** The record as offered, with the sender's tag. */
   readonly record: TaggedRecord;
   received: number;
 }
 
-/** A snapshot that takes the place of the app's state. */
+/** A snapshot that is replacing the app's state. */
 export interface Installing {
   readonly record: TaggedRecord;
   /** The write that makes it durable. */
   readonly write: number;
-  /** The app has been told. */
+  /** Whether `installSnapshot` has been emitted. */
   begun: boolean;
 }
 
@@ -91,68 +91,68 @@ export interface Installing {
 export interface Divergence {
   /** The first index at which it may differ. */
   readonly index: number;
-  /** A snapshot for the repair has at least this index, so its maker has applied the report that showed the difference. */
+  /** The minimum index of a repair snapshot, so that its source has applied the report of the divergence. */
   needed: number;
   /** The mark at which the replica was outvoted. */
   readonly mark: number;
   /** The fingerprint of the majority's digest at that mark. */
   readonly expected: number;
   isAsking: boolean;
-  /** The recorded snapshot is a leader's by now. */
+  /** Whether a leader's snapshot has replaced the recorded one. */
   isReplaced: boolean;
 }
 
-/** How far somebody is on the way to a vote. A round brings it to where the log ended when the round began. */
+/** A learner's progress towards promotion. Each round targets the last log index at the start of that round. */
 export interface CatchUp {
   round: number;
   target: number;
   since: number;
-  /** When it last got on: a learner that fetches a large snapshot needs one long round. */
+  /** When the learner last made progress. Fetching a large snapshot takes one long round. */
   progressAt: number;
   seen: number;
   ready: boolean;
 }
 
-/** A change of membership under way at the leader. */
+/** A configuration change in progress on the leader. */
 export interface Change {
-  /** The driver's. */
+  /** Assigned by the driver. */
   readonly id: number;
   readonly goal: MembershipGoal;
   readonly force: boolean;
   readonly since: number;
-  /** The configuration that was in effect when it was asked for. */
+  /** Index of the configuration at the time of the request. */
   readonly from: number;
   readonly catchUps: Map<NodeId, CatchUp>;
-  /** Under way before voters change. */
+  /** The pending reachability check before the voters change. */
   rollCall: RollCall | undefined;
 }
 
-/** Asks the voters that there would be whether they are there: by a round of heartbeats of its own. */
+/** A dedicated heartbeat round that checks whether the resulting voters are reachable. */
 export interface RollCall {
   readonly round: number;
   readonly since: number;
 }
 
-/** Leadership on its way to another node. */
+/** A leadership transfer in progress. */
 export interface Transfer {
-  /** The driver's; undefined where nobody asked. */
+  /** Assigned by the driver. `undefined` for an automatic transfer. */
   readonly id: number | undefined;
   readonly target: NodeId;
   readonly since: number;
-  /** TimeoutNow has left. */
+  /** Whether TimeoutNow has been sent. */
   sent: boolean;
 }
 
-/** A read at the leader: an own caller's, or asked for by another node. */
+/** A read on the leader, from a local caller or another node. */
 export interface WaitingRead {
   readonly id: number;
   readonly index: number;
   readonly from: { readonly node: NodeId; readonly asker: number } | undefined;
 }
 
-/** What only a leader has. */
+/** Leader-only state. */
 export interface Leadership {
-  /** Index of the first entry of this term, the no-op; nothing older is committed by counting (Raft §5.4.2). */
+  /** Index of the first entry of this term. Older entries are never committed by counting replicas (Raft §5.4.2). */
   readonly termStart: number;
   readonly since: number;
   /** Log time when the leadership began (rule 15). */
@@ -160,50 +160,52 @@ export interface Leadership {
   readonly peers: Map<NodeId, Progress>;
   /** Number of the newest round of heartbeats. */
   round: number;
-  /** When the newest rounds were begun. */
+  /** Start times of recent rounds. */
   readonly roundTimes: RoundTimes;
-  /** When the newest one of them was begun that everybody has heard. */
+  /** When the last round for all peers began. */
   roundBeganAt: number;
   heartbeatAt: number;
-  /** When all are asked to confirm the reads, since those that were asked have not answered; Infinity if all were. */
+  /** When read confirmation falls back to all voters. `Infinity` if the last round went to all. */
   askAllAt: number;
-  /** When the judgement of a silence was last put off, because this node itself had been away. */
+  /** When a step-down was last postponed because of a local stall. */
   excusedAt: number;
-  /** When a new commit index is told to followers that have not heard it otherwise; undefined while all know. */
+  /** When to send the new commit index to followers that still lack it. `undefined` if none is pending. */
   commitNoticeAt: number | undefined;
-  /** When entries that are held back for a follower are due; Infinity if there are none. */
+  /** When delayed entries are due. `Infinity` if there are none. */
   appendAt: number;
-  /** When the commit index last grew, and how often in a row it did so soon after the time before: see `thrift.ts`. */
+  /** When the commit index last advanced, and the number of rapid commits in a row. See `append-delay.ts`. */
   committedAt: number;
   closeCommits: number;
-  /** Reads that wait for round `round` to be answered by a quorum; then for `index`. */
+  /** Reads that wait for a quorum to acknowledge `round`, and for `index` to commit. */
   readonly reads: (WaitingRead & { readonly round: number })[];
-  /** Reads that arrived while a confirmation was under way; they share the next one. */
+  /** Reads that arrived during a confirmation. They share the next one. */
   waitingReads: WaitingRead[];
-  /** The change of membership that is under way; an inherited joint configuration ends without one. */
+  /** The configuration change in progress. An inherited joint configuration is completed without one. */
   change: Change | undefined;
   transfer: Transfer | undefined;
-  /** A TimeoutNow has left in this term: another leader may come at any time, so that no lease holds any more (rule 12). */
+  /**
+   * Whether TimeoutNow was sent in this term. A new leader may then appear at any time, so no lease holds (rule 12).
+   */
   abdicated: boolean;
-  /** When a read last rested on the lease. */
+  /** When a read last tried to use the lease. */
   leaseUsedAt: number;
-  /** Before this, no transfer for the sake of priority. */
+  /** The earliest time for a priority transfer. */
   priorityAt: number;
-  /** When this node lost its vote; Infinity while it has one. */
+  /** When this node ceased to be a voter. `Infinity` while it is one. */
   retiredAt: number;
-  /** Who was told that it is removed. */
+  /** Removed members that have been notified. */
   readonly told: Set<NodeId>;
 }
 
 /**
- * The state of one group's consensus, with the few operations that every concern needs. The concerns (election,
- * replication, ...) are modules of functions over it.
+ * The consensus state of one group, with a few shared operations. Election, replication and the other parts of the
+ * protocol are modules of functions over this state.
  */
 export class ConsensusState {
   readonly identity: Identity;
   readonly build: VersionRange;
   options: ConsensusOptions;
-  /** Bytes of entries that a message to every peer may have. */
+  /** Maximum bytes of entries per message that all peers accept. */
   maxMessageBytes = Infinity;
   readonly log: RaftLog;
   readonly uncommitted = new UncommittedTail();
@@ -212,7 +214,7 @@ export class ConsensusState {
   readonly phi: PhiDetector;
 
   now: number;
-  /** When this node started; a voter keeps its forgotten promises for one electionTimeoutMin (rule 9). */
+  /** When this node started. A voter assumes a lost promise for one `electionTimeoutMin` after that (rule 9). */
   readonly startedAt: number;
 
   term: number;
@@ -233,30 +235,30 @@ export class ConsensusState {
   /** @internal */
   idleCountedAt: number;
 
-  /** When a live leader was last heard, and which one; outlives the term, since the promise of rule 9 does. */
+  /** The time of the last leader contact, and that leader. Both outlive the term, as the promise of rule 9 does. */
   leaderContact: number | undefined;
   contactLeader: NodeId | undefined;
-  /** The own connection to that leader has closed since. */
+  /** Whether the connection to that leader has closed since. */
   leaderLost = false;
-  /** Who has looked for a leader before this node heard one for the first time. */
+  /** Peers that requested a pre-vote before this node's first leader contact. */
   seekers = VOTES.empty;
   electionAt = Infinity;
   /** This follower waits for no heartbeats: see `rest.ts`. */
   atRest = false;
-  /** The leader that has let it rest, if that leads it still: see `companions.ts`. */
+  /** The current leader, if it has allowed this follower to rest. See `companions.ts`. */
   companion: NodeId | undefined;
-  /** The election deadline was already put off once, because this node itself had been away. */
+  /** Whether the election deadline was already postponed once because of a local stall. */
   excused = false;
-  /** Answers in the current election or pre-election. */
+  /** Responses in the current election or pre-vote. */
   votes = VOTES.empty;
   /** @internal The bootstrap record that this candidate appends if it wins, if its log has none. */
   proposedRecord: Configuration | undefined;
-  /** The vote for itself counts once this write is durable (rule 1, 2). */
+  /** The self-vote counts once this write is durable (rule 1, 2). */
   ownVoteAfter: number | undefined;
 
-  /** Reads of own callers that the leader was asked about, when last, and whether its lease is good enough. */
+  /** Pending ReadIndex requests by read id: when each was last sent, and whether it may use the lease. */
   askedReads = NO_READS;
-  /** Tells this run's questions from those of former ones: its seed, drawn at random by the driver. */
+  /** Distinguishes this process's ReadIndex requests from those before a restart. It is the driver's random seed. */
   readonly asker: number;
 
   peerStores = STORES.empty;
@@ -264,15 +266,15 @@ export class ConsensusState {
   seated: boolean;
   late: boolean;
   readonly #starts: PeerStarts;
-  /** Some of them are not on their way to the disk: see `noteStart`. */
+  /** Whether the notes have changes that no write includes yet. See `noteStart`. */
   #owesNotes = false;
   /** See `Notes.outdated`. */
   isOldCopy: boolean;
   /** @internal */
   refusal: Notes['refusal'];
-  /** The group ends for this reason as soon as write number `after` is durable. */
+  /** The group stops with this error once write number `after` is durable. */
   endsAfter: { readonly after: number; readonly error: RaftError } | undefined;
-  /** Stores that had gone back to an earlier start when they were connected at last: nothing that they say counts. */
+  /** Stores found to be old copies when they last connected. Their messages are ignored. */
   outdated: ReadonlySet<StoreId> = NO_STORES;
   /** @internal No automatic bootstrap begins before this time, so that an older cluster can reach the node. */
   listenUntil = 0;
@@ -280,43 +282,43 @@ export class ConsensusState {
   majoritySince = Infinity;
   /** @internal Members at whose addresses an automatic bootstrap has found another cluster. */
   inOtherCluster = NO_NODES;
-  /** What the builds of those know that are connected, and of those that were, as they said at last. */
+  /** The last reported build of each peer, including disconnected ones. */
   peerBuilds = BUILDS.empty;
 
-  /** The newest that is recorded, or about to be. */
+  /** The newest snapshot that is recorded or being recorded. */
   snapshot: SnapshotRecord;
-  /** The app has not got yet what the node started from. */
+  /** Whether the app is still loading the startup snapshot. */
   loading: boolean;
-  /** What this node knew to be committed when it started. */
+  /** The commit index at startup. */
   readonly #recoveredCommit: number;
-  /** It cannot be read: the app has no state, and nothing is applied, until another one is installed. */
+  /** Whether the snapshot is unreadable. The app then has no state and applies nothing until another is installed. */
   unreadable = false;
   /** @internal */
   divergence: Divergence | undefined;
   /** @internal See `Notes.copiedAt`. */
   copiedAt: number | undefined;
   fetching: Fetching | undefined;
-  /** Fetches in a row that came to nothing, and when one may be asked for again. */
+  /** The number of consecutive failed fetches, and the earliest time for the next request. */
   failedFetches = 0;
   askAt = -Infinity;
   installing: Installing | undefined;
 
-  /** Since when a hard state is on its way to the disk; undefined while the newest one is durable. */
+  /** When the pending hard-state write began. `undefined` if the newest hard state is durable. */
   hardStateSince: number | undefined;
-  /** What the last one took, in milliseconds: what votes are likely to need. */
+  /** Duration of the last hard-state write in milliseconds. Estimates the time to persist a vote. */
   voteTime = 0;
-  /** Candidacies in a row that ended without an answer of the majority that had promised its votes. */
+  /** Consecutive candidacies that timed out although a majority had granted the pre-vote. */
   silentCandidacies = 0;
 
   /** Number of the last write that was emitted, of the last that is durable, and of the last that changed the hard state. */
   lastWrite = 0;
   durableWrite = 0;
   hardStateWrite = 0;
-  /** The hard states of writes up to this number are durable: that runs ahead of `durableWrite` while entries wait for room. */
+  /** The last write whose hard state is durable. Exceeds `durableWrite` while entries await disk space. */
   durableHardState = 0;
-  /** The disk refuses entries for want of room, as far as is known. */
+  /** Whether the disk was last reported to reject entries for lack of space. */
   diskFull = false;
-  /** When each write that is not durable yet was emitted, and the bytes of its entries; oldest first. */
+  /** The start time and entry bytes of each pending write, oldest first. */
   openWrites: { write: number; since: number; bytes: number }[] = [];
   #openBytes = 0;
   /** When the disk last finished anything. */
@@ -384,14 +386,15 @@ export class ConsensusState {
     return this.configurations.current.configuration;
   }
 
-  /** What the members have agreed on, as far as this node knows. */
+  /** The group settings of the current configuration. */
   get settings(): GroupSettings {
     return this.configurations.current.settings;
   }
 
   /**
-   * Whether this node may become a leader: one that the newest configuration has left out still has to, until that is known to be
-   * committed, since nobody else may have that entry and its vote be needed for any other (thesis §4.2.2).
+   * Whether this node may become leader. A voter that the newest configuration removes stays electable until that is
+   * known to be committed: it may be the only node with that entry, and no other may be able to win without its vote
+   * (thesis §4.2.2).
    */
   isElectable(): boolean {
     const { node, store } = this.identity;
@@ -403,7 +406,7 @@ export class ConsensusState {
       .some(({ configuration }) => isVoter(configuration, node) && !bindsAnother(configuration, node, store));
   }
 
-  /** The app has no state: it can answer nobody, until it has loaded one. */
+  /** Whether the app has no usable state, and so cannot serve requests. */
   get lacksState(): boolean {
     return this.loading || this.needsSnapshot || this.installing !== undefined;
   }
@@ -419,12 +422,12 @@ export class ConsensusState {
     this.writeNotes();
   }
 
-  /** The app is still busy with what was committed before this node started. */
+  /** Whether the app is still applying entries that were committed before this node started. */
   get isReplaying(): boolean {
     return this.appliedIndex < this.#recoveredCommit;
   }
 
-  /** This node is the only voter: it has nobody to wait for. */
+  /** Whether this node is the only voter. */
   get isAlone(): boolean {
     const { voters, outgoing } = this.configuration;
     return outgoing.length === 0 && voters.length === 1 && voters[0]?.id === this.identity.node;
@@ -445,12 +448,12 @@ export class ConsensusState {
     return others;
   }
 
-  /** It has joined and knows nobody yet: it is not even sure to be a member. */
+  /** Whether this node is joining and has no configuration yet. */
   get blank(): boolean {
     return isBlank(this.configuration);
   }
 
-  /** Where another node leads, as far as is known: what a caller is told that this node cannot serve. */
+  /** The leader hint for callers, if another node is known to lead. */
   get leaderElsewhere(): LeaderHint | undefined {
     const { leader } = this;
     if (leader === undefined || leader === this.identity.node) return undefined;
@@ -483,8 +486,8 @@ export class ConsensusState {
   }
 
   /**
-   * The hard state of write `write` is durable, while writes of entries before it may be open. The promises that rest on it hold:
-   * a vote was given with the whole log in view, and what is lost of the log in a crash was acknowledged to nobody.
+   * Marks the hard state of `write` as durable, although earlier writes of entries may be pending. This is safe: the
+   * vote considered the entire log, and entries lost in a crash were never acknowledged.
    */
   closeHardState(write: number): void {
     invariant(write <= this.lastWrite, () => `hard state ${write} of ${this.lastWrite}`);
@@ -492,15 +495,15 @@ export class ConsensusState {
     this.#diskAliveAt = this.now;
   }
 
-  /** A disk that refuses for want of room has not stalled. */
+  /** Records whether the disk is full. A disk that rejects writes has not stalled. */
   noteRoom(full: boolean): void {
     this.diskFull = full;
     this.#diskAliveAt = this.now;
   }
 
   /**
-   * When the disk has to be taken for stalled unless it finishes something before (rule 10): after `patience` milliseconds;
-   * `Infinity` while nothing is open. Much to write takes its time: that alone is no stall.
+   * When the disk counts as stalled unless it completes a write (rule 10): after `patience` milliseconds, plus an
+   * allowance for the pending bytes. `Infinity` if no write is pending.
    */
   diskStallsAt(patience: number): number {
     const [oldest] = this.openWrites;
@@ -509,7 +512,7 @@ export class ConsensusState {
     return Math.max(oldest.since, this.#diskAliveAt) + patience + writing;
   }
 
-  /** Emits the atomic write of (term, votedFor); nothing of this term leaves before it is durable (rules 1, 3). */
+  /** Emits the atomic write of (term, votedFor). No message is sent before it is durable (rules 1, 3). */
   persistHardState(): number {
     const write = this.#open(0);
     this.hardStateWrite = write;
@@ -542,12 +545,12 @@ export class ConsensusState {
     });
   }
 
-  /** Writes what waits for the first promise, if that takes longer than an election. */
+  /** Writes notes that were deferred to the first hard state. Called if an election round passes without one. */
   writeOwedNotes(): void {
     if (this.#owesNotes) this.writeNotes();
   }
 
-  /** Makes durable what the store remembers of the cluster. Nothing waits for it. */
+  /** Persists the notes. No message waits for this write. */
   writeNotes(): number {
     const write = this.#open(0);
     this.emit({
@@ -563,8 +566,9 @@ export class ConsensusState {
   }
 
   /**
-   * A peer has connected; returns whether its store has gone back to an earlier start. A founder that has promised nothing yet writes this down with
-   * its first vote, or term, which is about to come: of thousands of new groups, each has one write less for each peer.
+   * Records the start of a connecting peer, and returns whether its store is an old copy. An initial member in term 0
+   * defers the write to its imminent first hard state. That saves one write per peer in each of thousands of new
+   * groups.
    */
   noteStart(store: StoreId, incarnation: number, history?: readonly number[]): boolean {
     if (this.#starts.isOldCopy(store, incarnation, history)) return true;
@@ -580,7 +584,7 @@ export class ConsensusState {
     this.outdated = new Set(isOutdated ? [...others, store] : others);
   }
 
-  /** Takes stored entries, which follow each other from the base on. What of them is committed, a leader will have to say. */
+  /** Loads stored entries, consecutive from the base on. Does not advance the commit index. */
   recover(batch: EntryBatch): void {
     this.log.recover(batch);
     this.configurations.append(batch);
@@ -615,7 +619,7 @@ export class ConsensusState {
     if (this.configurations.append(entries) || rolledBack) this.emitConfiguration();
   }
 
-  /** Puts a snapshot in the place of everything that it covers, in one write: the record and the log that is left (rule 14). */
+  /** Replaces the entries that a snapshot covers. One write has both the record and the log change (rule 14). */
   replaceBySnapshot(record: SnapshotRecord): number {
     const { log, commitIndex } = this;
     const agrees = log.termAt(record.index) === record.term;
@@ -624,7 +628,7 @@ export class ConsensusState {
       () => `a snapshot at ${record.index} of term ${record.term} contradicts the committed log`,
     );
     const write = this.#open(0);
-    // What is not committed may be anybody's: where the snapshot contradicts it, the whole tail goes.
+    // Uncommitted entries may be from any leader. If the snapshot conflicts with them, drop them all.
     const truncateFrom = agrees || log.lastIndex <= commitIndex ? undefined : commitIndex + 1;
     log.restartAt(record, write, commitIndex);
     if (!agrees) this.uncommitted.committed(Infinity);
@@ -665,7 +669,7 @@ export class ConsensusState {
     this.emit({ type: 'contacts', members });
   }
 
-  /** Ends this group here, for good; what is committed is applied before. */
+  /** Stops the group on this node, once entries up to `after` are applied. */
   stop(error: RaftError, after: number): void {
     this.stopped = true;
     this.emit({ type: 'stop', error, after });
@@ -677,7 +681,7 @@ export class ConsensusState {
     else this.endsAfter ??= { after: this.lastWrite, error };
   }
 
-  /** Sends once everything that the current term rests on is durable. */
+  /** Sends a message once the newest hard state is durable. */
   send(to: NodeId, message: ConsensusMessage): void {
     invariant(
       SINCE.messages[message.type] <= this.configuration.clusterVersion,
@@ -689,7 +693,7 @@ export class ConsensusState {
       this.emit({ type: 'send', to, message, after });
       return;
     }
-    // A disk that hangs must not fill the memory: like any transport, this queue may lose the oldest.
+    // A stalled disk must not exhaust memory. Like a transport, this queue may drop its oldest message.
     if (this.held.length >= MAX_HELD) this.held.shift();
     this.held = joined(this.held, { after, term: this.term, to, message });
   }
