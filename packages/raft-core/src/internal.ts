@@ -1,4 +1,4 @@
-// For other packages of lol only. Nothing here is promised to stay.
+// Only for other packages of lol. These exports are not stable.
 export { areComparable, checkAt, decodeCheck, type Digest } from './node/comparison/check-entry.js';
 export { hashBytes } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';

@@ -11,12 +11,12 @@ import type { Input } from './effects.js';
 import { hurryEntries, sendHeartbeats } from './replication.js';
 import type { ConsensusState, Leadership, Transfer } from './state.js';
 
-/** A wish of priority that came to nothing is tried again after so many of the longest election timeouts. */
+/** The delay before a failed priority transfer is retried, in units of `electionTimeoutMax`. */
 const PRIORITY_TIMEOUTS = 10;
 
 /**
- * Hands leadership over (thesis §3.10, rule 12): nothing new is appended, the target gets all of the log, and then one
- * message that lets it campaign at once.
+ * Transfers leadership (thesis §3.10, rule 12): stops appending, brings the target up to date, then sends it
+ * TimeoutNow.
  */
 export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'transfer' }>): void {
   try {
@@ -30,7 +30,7 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
       throw new InvalidArgumentError(`${target} is not a voter, and cannot lead`);
     if (input.target !== undefined && l.peers.get(target)?.hasState === false && !s.lacksState)
       throw new TransferFailedError(
-        `${target} is loading its state, and could answer nobody: ask again when it is done, or name another voter`,
+        `${target} is loading its state, and could not serve requests: retry when it is done, or name another voter`,
       );
     s.emit({ type: 'transferBegun', id: input.id, target });
     begin(s, l, target, input.id);
@@ -45,12 +45,12 @@ function begin(s: ConsensusState, l: Leadership, target: NodeId, id: number | un
   hurryEntries(s, l, target);
 }
 
-/** How gladly somebody is seen as the leader: by priority, but below everybody else if the app has no state, or is not known to have one. */
+/** A member's priority as leader, or -1 unless its app is known to have state. */
 function standing(hasState: boolean | undefined, member: Member | undefined): number {
   return hasState === true ? (member?.priority ?? 0) : -1;
 }
 
-/** The voter that is fittest to lead: of those that were just heard the one of the best standing, then with the most of the log; of those that hold more than `above`. */
+/** The best transfer target by `Rank`, among recently responsive voters whose match index exceeds `above`. */
 function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; rank: Rank } | undefined {
   let best: { id: NodeId; rank: Rank } | undefined;
   for (const member of s.configuration.voters) {
@@ -64,7 +64,7 @@ function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; 
   return best;
 }
 
-/** Standing, match index, last contact. */
+/** Effective priority, match index, last contact. */
 type Rank = readonly [number, number, number];
 
 function isAbove(a: Rank, b: Rank): boolean {
@@ -76,8 +76,8 @@ function isAbove(a: Rank, b: Rank): boolean {
 }
 
 /**
- * Brings a transfer on. A leader that was removed or demoted has done its last task and hands over by itself (rule 11).
- * Returns false where it has to step down.
+ * Advances a transfer. A removed or demoted leader starts one automatically (rule 11). Returns false if the leader
+ * must step down.
  */
 export function advanceTransfer(s: ConsensusState, l: Leadership): boolean {
   const { electionTimeoutMin } = s.options;
@@ -95,18 +95,18 @@ export function advanceTransfer(s: ConsensusState, l: Leadership): boolean {
     return true;
   }
   if (transfer.sent || p.matchIndex !== s.log.lastIndex) return true;
-  // What was taken on is answered first, where that does not take too long: afterwards its outcome is nobody's to tell.
+  // Wait briefly for pending proposals to be applied, because their outcome is unknown after the transfer.
   const answered = s.appliedIndex === s.log.lastIndex;
   if (!answered && s.now < answerBy(s, transfer)) return true;
   transfer.sent = true;
   l.abdicated = true;
-  // The notice that the removal is committed goes first: afterwards nothing is sent any more.
+  // Announce the commit of the removal first, because this node sends nothing afterwards.
   if (retired) sendHeartbeats(s, l);
   s.send(transfer.target, { type: 'timeoutNow', term: s.term });
   return !retired;
 }
 
-/** Whoever was to take over is gone: nothing waits for it any longer. If it takes over all the same, it does so in its right. */
+/** Fails the transfer if its target disconnects. The target may still win a valid election. */
 export function onTargetDown(s: ConsensusState, l: Leadership, peer: NodeId): void {
   if (l.transfer?.target === peer) fail(s, l, l.transfer, 'has gone, or cannot be reached');
 }
@@ -116,7 +116,7 @@ function fail(s: ConsensusState, l: Leadership, { id, target }: Transfer, why: s
   if (id !== undefined) s.emit({ type: 'transferFailed', id, error: new TransferFailedError(`${target} ${why}`) });
 }
 
-/** The target says that it stands for election once its vote for itself is on the disk. */
+/** The transfer's timeout. Includes the time that the target needs to persist its self-vote. */
 function takeoverBy(s: ConsensusState, transfer: Transfer): number {
   return transfer.since + s.options.electionTimeoutMin + s.voteTime;
 }
@@ -125,12 +125,12 @@ function answerBy(s: ConsensusState, transfer: Transfer): number {
   return transfer.since + s.options.electionTimeoutMin / 2;
 }
 
-/** Nothing is appended meanwhile: leadership is on its way to another node, or about to be. */
+/** Whether a transfer is in progress or imminent. Nothing is appended meanwhile. */
 export function isHandingOver({ transfer, retiredAt }: Leadership): boolean {
   return transfer !== undefined || retiredAt !== Infinity;
 }
 
-/** When the leader has to look at its transfer again. */
+/** When `advanceTransfer` must run next. */
 export function transferDeadline(s: ConsensusState, l: Leadership): number {
   const { electionTimeoutMin } = s.options;
   const retire = l.retiredAt + electionTimeoutMin;
@@ -141,8 +141,8 @@ export function transferDeadline(s: ConsensusState, l: Leadership): number {
 }
 
 /**
- * A leader whose disk is full takes no writes, and leads on for the sake of reads: elsewhere things may stand no better (rule 17).
- * But where what it cannot store is committed all the same, a majority has room, and one of it takes over.
+ * A leader with a full disk rejects writes but keeps serving reads, because the other disks may be full too (rule 17).
+ * If entries commit that it could not store, a majority has space, and it transfers leadership to one of them.
  */
 export function considerFullDisk(s: ConsensusState, l: Leadership): void {
   const { durableIndex } = s.log;
@@ -152,8 +152,8 @@ export function considerFullDisk(s: ConsensusState, l: Leadership): void {
 }
 
 /**
- * Priority acts by transfer only, so that no election is ever decided by it (rule 12). A leader whose app has no state is the
- * least fit of all: it commits, and can answer nobody.
+ * Priority acts only through transfers, and never decides an election (rule 12). A leader whose app has no state ranks
+ * lowest, because it can commit but not serve requests.
  */
 export function considerPriority(s: ConsensusState, l: Leadership): void {
   if (s.now < l.priorityAt || l.transfer !== undefined || l.change !== undefined) return;
@@ -163,14 +163,14 @@ export function considerPriority(s: ConsensusState, l: Leadership): void {
   begin(s, l, best.id, undefined);
 }
 
-/** Who would lead more gladly than this node, of those who could; undefined where there is nobody. */
+/** The best eligible voter, if its effective priority exceeds this node's. */
 function preferred(s: ConsensusState, l: Leadership): { readonly id: NodeId } | undefined {
   const own = standing(!s.lacksState, findMember(s.configuration, s.identity.node));
   const best = bestVoter(s, l);
   return best === undefined || best.rank[0] <= own ? undefined : best;
 }
 
-/** Whether leadership will be handed over for the sake of priority, as soon as that may be tried. */
+/** Whether a priority transfer will start as soon as one is allowed. */
 export function prefersAnother(s: ConsensusState, l: Leadership): boolean {
   return preferred(s, l) !== undefined;
 }

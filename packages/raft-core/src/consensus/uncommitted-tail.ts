@@ -3,11 +3,10 @@ import { joined } from './joined.js';
 import { pieces } from './log-size.js';
 
 /**
- * How much of a log is not known to be committed: what a leader's appends are bounded by (rule 18). Every node keeps it,
- * because a new leader inherits the tail of former ones, and that counts as much as its own.
+ * The size of the uncommitted part of the log, which limits a leader's appends (rule 18). Every node tracks it,
+ * because a new leader inherits the tail of earlier leaders.
  *
- * Never too little. Too much by less than a piece where a batch is committed, or was cut off, in its middle; that ends when the
- * rest of it is committed.
+ * Never underestimates. A partly committed or truncated piece counts in full until its remainder is committed.
  */
 export class UncommittedTail {
   #parts: { readonly first: number; last: number; readonly bytes: number }[] = [];

@@ -2,24 +2,23 @@ import { findDuplex, type MethodDescription, type MethodRole, type ServiceDescri
 import type { AnyRequest, ServiceRequest } from './service.js';
 
 /**
- * What a caller may do; each includes those before it:
- * - `read`: look at what the app keeps, and at the state of the nodes.
- * - `write`: change what the app keeps.
- * - `admin`: change how the cluster runs, and take copies of everything that it keeps.
+ * A caller's permissions. Each role includes the previous ones:
+ * - `read`: read the app's data and the status of nodes.
+ * - `write`: change the app's data.
+ * - `admin`: reconfigure the cluster and copy all its data.
  */
 export type AccessRole = MethodRole;
 
 export const ACCESS_ROLES: readonly AccessRole[] = ['read', 'write', 'admin'];
 
-/** Whether who has `role` may do what needs `needed`. */
+/** Whether `role` includes `needed`. */
 export function grants(role: AccessRole, needed: AccessRole): boolean {
   return ACCESS_ROLES.indexOf(role) >= ACCESS_ROLES.indexOf(needed);
 }
 
 /**
- * The role that a request needs. This is the one place that says so: a kind of request that is not named here does not
- * compile.
- * @param services Those of the app, whose methods say for themselves what they need; of one that is not among them, nothing is known.
+ * The role that a request requires. The switch is exhaustive, so a new request type must be added here.
+ * @param services The app's services, whose methods declare their roles. An unknown method requires `admin`.
  */
 export function roleOf(request: AnyRequest, services: readonly ServiceDescription[] = []): AccessRole {
   switch (request.type) {
@@ -37,7 +36,7 @@ export function roleOf(request: AnyRequest, services: readonly ServiceDescriptio
     case 'raiseClusterVersion':
       return 'admin';
     case 'tune':
-      // Without settings it changes nothing, and is answered with what there are.
+      // Without settings, the request only reads the current values.
       return request.settings.size === 0 ? 'read' : 'admin';
     case 'invoke':
       return roleIn(services, request, 'unary');
@@ -58,7 +57,7 @@ function roleIn(
   return found?.kind === kind ? found.role : 'admin';
 }
 
-/** What a node passes on to the leader for one of its callers, whose role it has checked. */
+/** The requests that a node forwards to the leader, after checking the caller's role. */
 const PASSED_ON: ReadonlySet<string> = new Set<ServiceRequest['type']>([
   'write',
   'session',
@@ -66,7 +65,7 @@ const PASSED_ON: ReadonlySet<string> = new Set<ServiceRequest['type']>([
   'transferLeadership',
 ]);
 
-/** Whether a node may ask this of another in the name of a caller. */
+/** Whether a node may forward this request on behalf of a caller. */
 export function isPassedOn({ type }: AnyRequest): boolean {
   return PASSED_ON.has(type);
 }

@@ -10,19 +10,19 @@ export interface Member {
   /** Where peers and clients reach it, in its transport's notation. */
   readonly address: string;
   /**
-   * The data directory that this id stands for (rule 19). Undefined until the first leader of the cluster has met the
-   * node; from then on messages from another store under this id are refused.
+   * The data directory bound to this id (rule 19). Undefined until a leader first reaches the node. After that,
+   * messages from another store under this id are rejected.
    */
   readonly store?: StoreId;
-  /** Leadership goes to the voter with the highest one that is fit for it, by transfer only; absent: 0. */
+  /** Leadership is transferred to the eligible voter with the highest priority. Default: 0. */
   readonly priority?: number;
 }
 
 /**
- * Who takes part. Takes effect when appended, is rolled back when truncated (Raft §6).
+ * The membership of a group. Takes effect when appended, and is rolled back when truncated (Raft §6).
  *
- * `outgoing` holds the voters of the old half while a change is joint and is empty otherwise: a majority of `voters`
- * and, where it is not empty, a majority of `outgoing` must agree.
+ * `outgoing` holds the old voters during joint consensus and is empty otherwise. A decision needs a majority of
+ * `voters`, and of `outgoing` if that is not empty.
  */
 export interface Configuration {
   readonly voters: readonly Member[];
@@ -32,22 +32,22 @@ export interface Configuration {
   readonly removed?: readonly NodeId[];
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
-  /** What differs from `DEFAULT_GROUP_SETTINGS`. Absent: nothing. */
+  /** Overrides of `DEFAULT_GROUP_SETTINGS`. */
   readonly settings?: Partial<GroupSettings>;
 }
 
-/** What the members have agreed on. */
+/** The group settings, with defaults filled in. */
 export function settingsOf({ settings }: Configuration): GroupSettings {
   return settings === undefined ? DEFAULT_GROUP_SETTINGS : { ...DEFAULT_GROUP_SETTINGS, ...settings };
 }
 
 const FORMAT = 1;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
-/** Members of a configuration; one that is in several of its lists counts once. */
+/** Maximum number of distinct members in a configuration. */
 export const MAX_MEMBERS = 1024;
-/** Characters of an address. */
+/** Maximum length of an address, in characters. */
 export const MAX_ADDRESS = 512;
-/** Removed ids that a configuration remembers. */
+/** Maximum number of removed ids that a configuration retains. */
 export const MAX_REMOVED = 1024;
 /** The largest priority of a member. */
 export const MAX_PRIORITY = 1_000_000;
@@ -67,13 +67,13 @@ export function findMember(configuration: Configuration, id: NodeId): Member | u
   );
 }
 
-/** One of a list; asked at every message, so that it makes nothing. */
+/** Finds a member without allocating, because this runs for every message. */
 export function memberIn(list: readonly Member[], id: NodeId): Member | undefined {
   for (const member of list) if (member.id === id) return member;
   return undefined;
 }
 
-/** What a node that joins begins with: it knows nobody, until a leader sends it the log. */
+/** The configuration of a joining node, until a leader sends it the log. */
 export const BLANK_CONFIGURATION: Configuration = {
   voters: [],
   outgoing: [],
@@ -101,8 +101,8 @@ export function bindStore(configuration: Configuration, id: NodeId, store: Store
 }
 
 /**
- * Checks what no later step can: unique ids within a list, at least one voter, a voter that is no learner, one address
- * for one id.
+ * Checks that ids are unique within each list, there is a voter, no voter is also a learner, and each id has one
+ * address.
  * @throws {InvalidArgumentError}
  */
 export function validateConfiguration(configuration: Configuration): Configuration {
@@ -157,7 +157,7 @@ function plainMember({ id, address, store, priority }: Member): Member {
   };
 }
 
-/** As a value that JSON can hold, with a fixed order of fields. */
+/** Converts to a JSON value with a fixed field order. */
 export function plainConfiguration(configuration: Configuration): object {
   return {
     clusterVersion: configuration.clusterVersion,
@@ -170,10 +170,10 @@ export function plainConfiguration(configuration: Configuration): object {
 }
 
 /**
- * From what `plainConfiguration` made; only a node's founding record may have a blank one. Whether its cluster version is one that
- * a node may take part in is for that node's consensus to say.
- * @throws {UnknownEntryError} where a newer build wrote it, and this one cannot read it.
- * @throws {CorruptionError} where it is no configuration.
+ * The inverse of `plainConfiguration`. Only a node's initial record may be blank. The consensus checks later whether
+ * the build supports the cluster version.
+ * @throws {UnknownEntryError} if a newer build wrote it and this one cannot read it.
+ * @throws {CorruptionError} if it is not a valid configuration.
  */
 export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' = 'refused'): Configuration {
   let configuration: Configuration;
@@ -196,7 +196,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       ...(removed === undefined ? undefined : { removed: removed as NodeId[] }),
       ...(settings === undefined ? undefined : { settings }),
     };
-    // Reserved: a member that votes and keeps no state. Counting majorities without it would be another cluster.
+    // Reserved for members that vote but keep no state. Ignoring them would give wrong majorities.
     if (parsed['witnesses'] !== undefined)
       throw new UnknownEntryError('the cluster has witnesses, which this build does not know: run a newer build');
     checkKnownSettings(settings);
@@ -209,7 +209,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
   return configuration;
 }
 
-/** Of a newer version it may be as it should be, all the same. @throws {UnknownEntryError} */
+/** An unparsable configuration of a newer cluster version may still be valid. @throws {UnknownEntryError} */
 function checkReadable(value: unknown): void {
   const version = typeof value === 'object' && value !== null && 'clusterVersion' in value ? value.clusterVersion : 0;
   if (Number.isSafeInteger(version) && Number(version) > CLUSTER_VERSION_MAX)
@@ -218,7 +218,7 @@ function checkReadable(value: unknown): void {
     );
 }
 
-/** A setting of a newer build changes what replicas do: it stops an older one, as an unknown entry does (rule 20). */
+/** An unknown setting could change replica behaviour, so it stops the node like an unknown entry (rule 20). */
 function checkKnownSettings(settings: object | undefined): void {
   for (const name of Object.keys(settings ?? {}))
     if (!Object.hasOwn(DEFAULT_GROUP_SETTINGS, name))
@@ -237,8 +237,8 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 }
 
 /**
- * @throws {UnknownEntryError} on a format that this build does not know; as `parseConfiguration`.
- * @throws {CorruptionError} where the bytes are no configuration.
+ * @throws {UnknownEntryError} on an unknown format, and as `parseConfiguration`.
+ * @throws {CorruptionError} if the bytes are not a valid configuration.
  */
 export function decodeConfiguration(bytes: Uint8Array, blank: 'allowed' | 'refused' = 'refused'): Configuration {
   if (bytes[0] !== FORMAT)

@@ -1,5 +1,5 @@
 const BLOCK_BYTES = 64 * 1024;
-/** Larger copies have memory of their own; smaller ones too, since engines keep so few bytes within the array itself. */
+/** Sizes outside this range get their own allocation. Engines store the smaller ones inline. */
 const LARGEST_IN_BLOCK = 4 * 1024;
 const SMALLEST_IN_BLOCK = 65;
 
@@ -7,9 +7,9 @@ let block = new ArrayBuffer(0);
 let used = 0;
 
 /**
- * A copy that lives about as long as a call: a part of a block that many share, since an array with memory of its own costs the engine
- * far more than its bytes do. For what stays in our hands: whoever keeps it keeps the whole block, and whoever transfers it to another
- * thread takes the block from everybody. Apps and callers are given copies of their own (`copyBytes`).
+ * Makes a short-lived copy in a shared block, because a separate `ArrayBuffer` costs far more than its bytes. For
+ * internal use only: retaining the copy pins the block, and transferring it to a thread detaches all other copies. Use
+ * `copyBytes` for apps and callers.
  */
 export function copyForCall(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const size = bytes.length;

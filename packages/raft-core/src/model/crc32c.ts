@@ -1,4 +1,4 @@
-/** CRC-32C (Castagnoli, RFC 3720 appendix B.4), sixteen bytes at a time ("slicing by 16"), which are read as four words. */
+/** CRC-32C (Castagnoli, RFC 3720 appendix B.4), using slicing-by-16 on four 32-bit words. */
 const POLYNOMIAL = 0x82f63b78;
 
 type Four<T> = [T, T, T, T];
@@ -35,8 +35,8 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, seed = 
 type Checksum = (view: DataView, start: number, end: number, seed?: number) => number;
 
 /**
- * In a closure of their own, the tables are constants for the compiler of V8 also if a bundler has made variables of all that a module has. That
- * makes it half as fast again.
+ * In a closure, V8 treats the tables as constants even if a bundler turns module constants into variables. That is
+ * about 1.5 times as fast.
  */
 function makeChecksum(): Checksum {
   const [T0, T1, T2, T3, T4, T5, T6, T7, T8, T9, T10, T11, T12, T13, T14, T15] = makeTables() as Tables;
@@ -73,15 +73,17 @@ function makeChecksum(): Checksum {
   };
 }
 
-/** The same of `view[start, end)`, for whoever has a view already. */
+/** Like `crc32c`, for callers that already have a `DataView`. */
 export const crc32cOf = makeChecksum();
 
-/** The polynomial 1: the lowest power is the highest bit. Below 0, as all others with that bit here: V8 keeps such numbers without an object. */
+/**
+ * The polynomial 1, with the lowest power in the highest bit. Values are signed here, so that V8 does not box them.
+ */
 const ONE = 1 << 31;
 
 const SIGNED_POLYNOMIAL = POLYNOMIAL | 0;
 
-/** The product of two polynomials with coefficients of one bit, modulo that of the checksum. */
+/** Multiplies two polynomials over GF(2), modulo the CRC polynomial. */
 function multiply(a: number, b: number): number {
   let product = 0;
   for (let bit = ONE; bit !== 0; bit >>>= 1) {
@@ -104,9 +106,9 @@ function makeShifts(): readonly number[] {
 }
 
 /**
- * The CRC-32C of two pieces behind each other, from that of each: zeros behind a piece multiply what its polynomial leaves by a power of x. It takes some
- * hundred nanoseconds, whatever they hold.
- * @param length of the second one, in bytes.
+ * The CRC-32C of two concatenated pieces, from their CRCs: appending zeros multiplies the remainder by a power of x.
+ * Takes a few hundred nanoseconds for any content.
+ * @param length The length of the second piece, in bytes.
  */
 export function combineCrc32c(first: number, second: number, length: number): number {
   let shifted = first;

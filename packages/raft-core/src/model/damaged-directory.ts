@@ -1,8 +1,8 @@
 import { CorruptionError } from './errors.js';
 
 /**
- * What to do about a data directory that is damaged or lost, beginning with what must not be done.
- * @param node Whose it is, where that is known.
+ * Recovery instructions for a damaged or lost data directory, with the warning first.
+ * @param node The id of the directory's node, if known.
  */
 export function damageAdvice(node = 'ID'): string {
   return (
@@ -15,9 +15,9 @@ export function damageAdvice(node = 'ID'): string {
   );
 }
 
-/** Something of a data directory is damaged or missing; the message says what to do. */
+/** Part of a data directory is damaged or missing. The message has recovery instructions. */
 export class DamagedDirectoryError extends CorruptionError {
-  /** Damaged or missing, as a sentence without its full stop. */
+  /** Describes the damage, as a sentence without a full stop. */
   readonly what: string;
 
   constructor(what: string, cause?: unknown, node?: string) {
@@ -25,7 +25,7 @@ export class DamagedDirectoryError extends CorruptionError {
     this.what = what;
   }
 
-  /** The same, with the commands for this node. */
+  /** A copy of this error whose instructions name `node`. */
   of(node: string): DamagedDirectoryError {
     return new DamagedDirectoryError(this.what, this.cause, node);
   }

@@ -5,17 +5,17 @@ import { CorruptionError, InternalError, invariant, UnknownEntryError } from './
 import { readU64, writeU64 } from './u64.js';
 
 /**
- * A packed run of consecutive entries: the unit of messages, writes and reads. Immutable.
+ * An immutable, packed run of consecutive entries: the unit of messages, writes and reads.
  *
- * The bytes belong to the batch and are never written to after its making; slices share them.
- * Entries are offsets into the bytes, so nothing is allocated per entry.
+ * The batch owns its bytes, and slices share them. Entries are offsets into the bytes, so nothing is allocated per
+ * entry.
  */
 export class EntryBatch {
   readonly firstIndex: number;
   readonly count: number;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  /** Absolute offsets of the entries `first`..., shared by all slices of one block; one more than there are entries. */
+  /** The offset of each entry in `#bytes`, then the end offset. Shared by slices, which start at `#first`. */
   readonly #offsets: Uint32Array;
   readonly #first: number;
 
@@ -55,8 +55,8 @@ export class EntryBatch {
   }
 
   /**
-   * Gives entries that are written already their place in the log, and with that their checksums. Takes ownership of both arrays:
-   * `offsets` says where each entry begins, and at last where they end.
+   * Fills in the index, term, time and checksum of entries that are already packed. Takes ownership of both arrays.
+   * `offsets` has the start of each entry, then the end of the last.
    */
   static seal(firstIndex: number, term: number, time: number, bytes: Uint8Array, offsets: Uint32Array): EntryBatch {
     const view = new DataView(bytes.buffer);
@@ -154,7 +154,7 @@ export class EntryBatch {
     return this.#offset(i);
   }
 
-  /** `firstIndex - 1` where the batch is empty. */
+  /** `firstIndex - 1` if the batch is empty. */
   get lastIndex(): number {
     return this.firstIndex + this.count - 1;
   }
@@ -243,7 +243,7 @@ export class EntryBatch {
     return this.slice(from, last);
   }
 
-  /** Verifies the checksums again: paired with the check at receive or load, it is done before apply (rule 16). */
+  /** Verifies the checksums again before apply. The first check is on receipt or load (rule 16). */
   verify(): void {
     for (let i = 0; i < this.count; i++) {
       const at = this.#offset(i);
@@ -253,9 +253,9 @@ export class EntryBatch {
     }
   }
 
-  /** A copy that owns its bytes: frees what a small slice would pin, and shares nothing across a border. */
+  /** A copy that owns its bytes, so that a small slice does not pin or share a larger buffer. */
   copy(): EntryBatch {
-    // Not slice(): that of a Buffer shares its bytes.
+    // `slice()` would share the bytes of a `Buffer`.
     const bytes = new Uint8Array(this.bytes);
     const offsets = new Uint32Array(this.count + 1);
     const base = this.#offset(0);

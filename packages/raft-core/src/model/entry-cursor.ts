@@ -1,10 +1,10 @@
 import type { EntryBatch } from './entry-batch.js';
 import type { Entry, EntryKind } from './entry.js';
 
-/** Shows the entries of a batch one at a time, where they lie: what is looked at costs no object for each of them. */
+/** A movable view of one entry in a batch. Avoids allocating an object per entry. */
 export class EntryCursor implements Entry {
   readonly #batch: EntryBatch;
-  /** Of the entry that is shown. */
+  /** Index of the current entry. */
   index: number;
 
   constructor(batch: EntryBatch) {

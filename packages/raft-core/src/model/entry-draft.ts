@@ -3,12 +3,12 @@ import { EntryBatch } from './entry-batch.js';
 import { ENTRY_HEADER_BYTES, type EntryKind, type Proposal } from './entry.js';
 import { writeProposal } from './entry-writer.js';
 
-/** What a turn proposes fits, mostly; more memory than this is given back after it. */
+/** Enough for the proposals of a typical turn. `clear` releases a larger buffer. */
 const KEPT_BYTES = 256 * 1024;
 
 /**
- * What is proposed, packed as entries that lack their place in the log. Whoever proposes may use the memory of a payload again at once, and
- * no command is an object of its own: a leader copies the bytes to the end of its log, all at once.
+ * Proposals packed as entries that have no index, term or time yet. The caller may reuse a payload's memory
+ * immediately. No object is kept per command, and the leader appends all of them with one copy.
  */
 export class EntryDraft {
   #bytes = new Uint8Array(0);
@@ -44,7 +44,7 @@ export class EntryDraft {
     this.#view = new DataView(grown.buffer);
   }
 
-  /** Of the entry at position `at`, from 0 on. */
+  /** The kind of the entry at the zero-based position `at`. */
   kind(at: number): EntryKind {
     return this.#bytes[(this.#offsets[at] as number) + 9] as EntryKind;
   }
@@ -56,13 +56,13 @@ export class EntryDraft {
     return count;
   }
 
-  /** The first `count` entries, in their place; they share no memory with this. `time` is the log time in milliseconds. */
+  /** Copies the first `count` entries into a batch at `firstIndex`. `time` is the log time in milliseconds. */
   place(count: number, firstIndex: number, term: number, time: number): EntryBatch {
     const offsets = new Uint32Array(count === this.count ? this.#offsets : this.#offsets.slice(0, count + 1));
     return EntryBatch.seal(firstIndex, term, time, copyBytes(this.#bytes.subarray(0, offsets[count])), offsets);
   }
 
-  /** Leaves only those whose position, from 0 on, is to stay. */
+  /** Keeps only the entries whose zero-based position passes `isToStay`. */
   filter(isToStay: (at: number) => boolean): void {
     const offsets = [0];
     let end = 0;

@@ -2,8 +2,8 @@ import { ENTRY_HEADER_BYTES, ENTRY_VERSION, type Proposal } from './entry.js';
 import { writeU64 } from './u64.js';
 
 /**
- * Writes an entry at `at`, as far as its proposer knows it: without its place in the log, and so without a checksum. Copies the payload;
- * returns where the next entry begins.
+ * Writes a proposal at offset `at`, without index, term, time or checksum. Copies the payload, and returns the offset
+ * of the next entry.
  */
 export function writeProposal(bytes: Uint8Array, view: DataView, at: number, proposal: Proposal): number {
   const { payload } = proposal;

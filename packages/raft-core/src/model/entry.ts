@@ -11,11 +11,11 @@
  * | 12 | 8 | index |
  * | 20 | 8 | term |
  * | 28 | 8 | log time, milliseconds of elapsed leadership |
- * | 36 | 8 | session, 0 where there is none |
+ * | 36 | 8 | session, 0 if there is none |
  * | 44 | 8 | sequence within the session |
  * | 52 | | payload |
  *
- * The checksum covers index and term, so an entry that a disk returns under another's name is found out.
+ * The checksum covers index and term, so a misdirected disk read or write is detected.
  */
 export const ENTRY_VERSION = 1;
 export const ENTRY_HEADER_BYTES = 52;
@@ -27,7 +27,7 @@ export const EntryKind = {
   Command: 2,
   /** A configuration, encoded by `encodeConfiguration`. Takes effect when appended. */
   Configuration: 3,
-  /** Opens, keeps or closes a session: see `sessionPayload`. */
+  /** Opens, renews or closes a session. See `sessionPayload`. */
   Session: 4,
 } as const;
 export type EntryKind = (typeof EntryKind)[keyof typeof EntryKind];
@@ -48,10 +48,10 @@ export interface Entry {
   readonly payload: Uint8Array;
 }
 
-/** The largest window that an entry has room for. */
+/** The largest window that fits in the entry header. */
 export const MAX_WINDOW = 0xffff;
 
-/** What a proposer gives; index, term and time are the leader's. */
+/** The proposer's part of an entry. The leader assigns index, term and time. */
 export interface Proposal {
   readonly kind: EntryKind;
   readonly session: number;

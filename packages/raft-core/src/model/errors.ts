@@ -7,7 +7,7 @@ import { copyBytes } from './copy-bytes.js';
  */
 export type Outcome = 'not_applied' | 'unknown';
 
-/** Stable, documented names of errors; the same over every wire. */
+/** Stable, documented error codes, the same on every transport. */
 export type ErrorCode =
   | 'INVALID_ARGUMENT'
   | 'ENTRY_TOO_LARGE'
@@ -55,14 +55,14 @@ export type ErrorCode =
 
 export interface RaftErrorOptions {
   readonly outcome?: Outcome;
-  /** Whether the same call can succeed later without anybody's doing. */
+  /** Whether the same call can succeed later without intervention. */
   readonly retryable?: boolean;
   readonly cause?: unknown;
 }
 
 /** The base of every error that lol raises on purpose. */
 export class RaftError extends Error {
-  // Refused calls are errors by the thousand: declared, so that each field is set once.
+  // `declare` avoids initializing each field twice. Under overload, thousands of errors are created.
   declare readonly code: ErrorCode;
   declare readonly outcome: Outcome;
   declare readonly retryable: boolean;
@@ -79,8 +79,8 @@ export class RaftError extends Error {
 /** An argument or option that can never work; the message says what was expected. */
 export class InvalidArgumentError extends RaftError {
   /**
-   * Where a command was too far ahead of what its session has acknowledged: how far it may be, by now. It can be sent
-   * again once the commands before it are settled.
+   * The current session window, if the command was too far ahead of its session's acknowledgements. The command can be
+   * resent once the earlier ones are settled.
    */
   declare readonly sessionWindow?: number;
 
@@ -92,7 +92,7 @@ export class InvalidArgumentError extends RaftError {
 
 /** A command over the limit of `maxEntryBytes`, or of what fits in a message between nodes. */
 export class EntryTooLargeError extends RaftError {
-  /** @param why the limit is what it is, for people. */
+  /** @param why A human-readable reason for the limit. */
   constructor(bytes: number, limit: number, why?: string) {
     const what = `a command of ${bytes} bytes is over the limit of ${limit} bytes`;
     super('ENTRY_TOO_LARGE', why === undefined ? what : `${what}: ${why}`);
@@ -105,7 +105,7 @@ export interface LeaderHint {
   readonly address: string;
 }
 
-/** The node asked is not the leader; `leader` is its best guess who is. */
+/** The node is not the leader. `leader` is the last leader that it knows of. */
 export class NotLeaderError extends RaftError {
   readonly leader: LeaderHint | undefined;
   constructor(leader: LeaderHint | undefined) {
@@ -122,7 +122,10 @@ export class NotLeaderError extends RaftError {
   }
 }
 
-/** A bounded queue is full. Try again after a moment. Nothing was done, unless the outcome is `unknown`: a call that streams may meet a bound half way. */
+/**
+ * A bounded queue is full. Retry shortly. The call had no effect unless the outcome is `unknown`: a streaming call may
+ * hit a limit midway.
+ */
 export class OverloadedError extends RaftError {
   constructor(what: string, outcome: Outcome = 'not_applied') {
     super('OVERLOADED', `overloaded: ${what}`, { outcome, retryable: true });
@@ -136,7 +139,7 @@ export class LeadershipLostError extends RaftError {
   }
 }
 
-/** The deadline passed. `unknown` where the command may have been appended. */
+/** The deadline passed. The outcome is `unknown` if the command may have been appended. */
 export class DeadlineExceededError extends RaftError {
   constructor(outcome: Outcome, message = 'the deadline has passed') {
     super('DEADLINE_EXCEEDED', message, { outcome, retryable: true });
@@ -144,8 +147,8 @@ export class DeadlineExceededError extends RaftError {
 }
 
 /**
- * There is no such session (any more): it was closed, or was quiet for longer than its time. This attempt of the command is not applied and never
- * will be; whether an earlier one was is not known any more.
+ * The session was closed or has expired. This attempt of the command will never be applied. Whether an earlier attempt
+ * was is no longer known.
  */
 export class SessionExpiredError extends RaftError {
   constructor(session: number, outcome: Outcome = 'unknown') {
@@ -153,7 +156,7 @@ export class SessionExpiredError extends RaftError {
   }
 }
 
-/** The session's client has said that it does not wait for this command any more. Never applied by this attempt. */
+/** The client has already acknowledged or abandoned this sequence number. This attempt is never applied. */
 export class SequenceForgottenError extends RaftError {
   constructor(session: number, sequence: number) {
     super('SEQUENCE_FORGOTTEN', `command ${sequence} of session ${session} was acknowledged or given up before`, {
@@ -162,7 +165,7 @@ export class SequenceForgottenError extends RaftError {
   }
 }
 
-/** The command was applied at `index`, once; its response is not kept any more, and no retry will bring it back. */
+/** The command was applied once, at `index`, but its response was evicted. A retry cannot recover it. */
 export class AppliedResponseEvictedError extends RaftError {
   readonly index: number;
   constructor(index: number) {
@@ -173,14 +176,14 @@ export class AppliedResponseEvictedError extends RaftError {
   }
 }
 
-/** The group has as many sessions as it may; some will expire. */
+/** The group has reached `maxSessions`. Retry after some have expired. */
 export class TooManySessionsError extends RaftError {
   constructor(limit: number) {
     super('TOO_MANY_SESSIONS', `${limit} sessions are open, which is the limit`, { retryable: true });
   }
 }
 
-/** The caller's `AbortSignal` fired. `unknown` where the command may have been appended. */
+/** The caller's `AbortSignal` fired. The outcome is `unknown` if the command may have been appended. */
 export class AbortedError extends RaftError {
   constructor(outcome: Outcome, cause?: unknown) {
     super('ABORTED', 'the call was aborted by its caller', { outcome, cause });
@@ -194,7 +197,7 @@ export class ClosedError extends RaftError {
   }
 }
 
-/** Nobody could be reached, or a connection broke; `unknown` where the request may have arrived. */
+/** No node was reachable, or a connection broke. The outcome is `unknown` if the request may have arrived. */
 export class UnavailableError extends RaftError {
   constructor(message: string, outcome: Outcome, cause?: unknown) {
     super('UNAVAILABLE', message, { outcome, retryable: true, cause });
@@ -214,7 +217,7 @@ export class GroupExistsError extends RaftError {
   }
 }
 
-/** The group was removed from this host, for ever: what its members have promised each other there is gone, and so the id is too. */
+/** The group was permanently removed from this host. Its votes and log are gone, so its id cannot be reused. */
 export class GroupRemovedError extends RaftError {
   constructor(group: string) {
     super(
@@ -226,14 +229,14 @@ export class GroupRemovedError extends RaftError {
 
 /** The node has no such service, or the service no such method of that kind. */
 export class MethodNotFoundError extends RaftError {
-  /** @param why For people, where more is known. */
+  /** @param why Human-readable details, if any. */
   constructor(service: string, method: string, why?: string) {
     const what = `this node has no method ${service}/${method} of that kind`;
     super('METHOD_NOT_FOUND', why === undefined ? what : `${what}: ${why}`);
   }
 }
 
-/** A peer or client sent what the protocol does not allow. */
+/** A peer or client violated the protocol. */
 export class ProtocolError extends RaftError {
   constructor(message: string, cause?: unknown) {
     super('PROTOCOL', message, { cause });
@@ -268,7 +271,7 @@ export class StorageLockedError extends RaftError {
   }
 }
 
-/** The data directory is of a newer format, or is none of ours. */
+/** The data directory has a newer format, or was not created by lol. */
 export class StorageFormatError extends RaftError {
   constructor(message: string, cause?: unknown) {
     super('STORAGE_FORMAT', message, { cause });
@@ -284,7 +287,7 @@ export class IdentityMismatchError extends RaftError {
 
 /** The cluster knows another store under this node's id: this data directory is not the one that it trusts. */
 export class StoreRefusedError extends RaftError {
-  /** There if the directory is an older copy of the one that the cluster trusts. Only the node itself learns that. */
+  /** Set if the directory is an old copy of the trusted one. Only present on the node itself. */
   declare readonly isOldCopy?: true;
 
   constructor(message: string, isOldCopy = false) {
@@ -294,8 +297,8 @@ export class StoreRefusedError extends RaftError {
 }
 
 /**
- * This node leads, and a member holds committed entries that it has not got: a majority of the data directories was lost, or put back from
- * old copies. It stops, so that no more is built upon the loss.
+ * This leader lacks entries that a member has committed: a majority of the data directories was lost or restored from
+ * old copies. The node stops to prevent further damage.
  */
 export class DataLossError extends RaftError {
   constructor(holder: string, index: number) {
@@ -309,35 +312,37 @@ export class DataLossError extends RaftError {
   }
 }
 
-/** The node was removed from the cluster, for ever: its id is never used again. */
+/** The node was permanently removed from the cluster. Its id is never reused. */
 export class RemovedError extends RaftError {
   constructor(id: string) {
     super('REMOVED', `${id} was removed from the cluster: it has stopped, and its data directory may be deleted`);
   }
 }
 
-/** One change of membership, or transfer of leadership, at a time: another one is under way, or the leader is too fresh. */
+/**
+ * Another membership change or leadership transfer is in progress, or the leader has not yet committed in its term.
+ */
 export class ChangeInProgressError extends RaftError {
   constructor(message: string) {
     super('CHANGE_IN_PROGRESS', message, { retryable: true });
   }
 }
 
-/** The caller has not shown who it is, or not so that it is believed. Nothing was done, and the message holds no secret. */
+/** The caller's credentials are missing or invalid. The call had no effect, and the message contains no secret. */
 export class UnauthenticatedError extends RaftError {
   constructor(message: string) {
     super('UNAUTHENTICATED', message);
   }
 }
 
-/** The caller is known, and may not do that. Nothing was done. */
+/** The caller is authenticated but lacks permission. The call had no effect. */
 export class PermissionDeniedError extends RaftError {
   constructor(message: string) {
     super('PERMISSION_DENIED', message);
   }
 }
 
-/** The membership is not the one that the change was decided on; look at it again. */
+/** The configuration is not the one that the change expected. Read it again. */
 export class ConfigurationChangedError extends RaftError {
   constructor(expected: number, index: number) {
     super('CONFIGURATION_CHANGED', `the configuration is that of index ${index}, not of ${expected}: look again`);
@@ -345,8 +350,8 @@ export class ConfigurationChangedError extends RaftError {
 }
 
 /**
- * The change would leave a cluster that cannot decide anything; `force` makes it all the same. `unknown` where it was found out half
- * way: who was to be a voter is a learner by then.
+ * The change would leave the cluster without a reachable quorum. `force` overrides this. The outcome is `unknown` if
+ * this was detected midway, when new voters have already been added as learners.
  */
 export class QuorumAtRiskError extends RaftError {
   constructor(reachable: number, voters: number, outcome: Outcome) {
@@ -358,7 +363,7 @@ export class QuorumAtRiskError extends RaftError {
   }
 }
 
-/** Who was to be a voter does not catch up; it stays a learner, and the same change may be asked for again. */
+/** A learner failed to catch up and was not promoted. The change may be retried. */
 export class LearnerBehindError extends RaftError {
   constructor(message: string) {
     super('LEARNER_BEHIND', message, { outcome: 'unknown', retryable: true });
@@ -366,8 +371,8 @@ export class LearnerBehindError extends RaftError {
 }
 
 /**
- * Some member's build does not support the cluster version that there is, or would be: run another one there, then ask again. `unknown`
- * where it was found out half way.
+ * A member's build does not support the current or requested cluster version. Change that build, then retry. The
+ * outcome is `unknown` if this was detected midway.
  */
 export class ClusterVersionError extends RaftError {
   constructor(message: string, outcome: Outcome = 'not_applied') {
@@ -375,21 +380,21 @@ export class ClusterVersionError extends RaftError {
   }
 }
 
-/** Leadership stays where it is, or went elsewhere. */
+/** The target did not become leader. The old leader remains, or another node was elected. */
 export class TransferFailedError extends RaftError {
   constructor(message: string) {
     super('TRANSFER_FAILED', message, { retryable: true });
   }
 }
 
-/** A snapshot store failed or cannot be reached; names the resource and, where there is one, the server's request id. */
+/** A snapshot store failed or is unreachable. The message names the resource and any server request id. */
 export class SnapshotStoreError extends RaftError {
   constructor(message: string, options: { readonly retryable: boolean; readonly cause?: unknown }) {
     super('SNAPSHOT_STORE', message, options);
   }
 }
 
-/** The resource that a tag names is not there (any more). */
+/** The resource that a tag names does not exist. */
 export class SnapshotNotFoundError extends RaftError {
   constructor(message: string, cause?: unknown) {
     super('SNAPSHOT_NOT_FOUND', message, { cause });
@@ -423,24 +428,24 @@ export class AppFailedError extends RaftError {
 }
 
 export interface AppErrorOptions extends RaftErrorOptions {
-  /** For programs: at most `MAX_APP_DETAILS` bytes, in a form that is the app's own. */
+  /** Machine-readable details in the app's own format, at most `MAX_APP_DETAILS` bytes. */
   readonly details?: Uint8Array;
 }
 
-/** Bytes of the details of an `AppError`. */
+/** Maximum size of an `AppError`'s details, in bytes. */
 export const MAX_APP_DETAILS = 4096;
 const APP_CODE = /^[A-Z0-9_]{1,64}$/;
 
 /**
- * What a method of a mounted service says on purpose, in words of its app: it travels as it is, over every transport. A client
- * tries again by itself only where it is `retryable`, and where `outcome` says that nothing was done or the call may be repeated.
+ * An app-defined error from a method of a mounted service. Every transport carries it unchanged. A client retries
+ * automatically only if it is `retryable`, and the call either had no effect or may be repeated.
  */
 export class AppError extends RaftError {
-  /** Such as `SESSION_GONE`: 1 to 64 upper-case letters, digits and `_`. It is the app's, and may be the same as one of ours. */
+  /** The app's code, such as `SESSION_GONE`: 1 to 64 upper-case letters, digits and `_`. May equal an `ErrorCode`. */
   readonly appCode: string;
   readonly details: Uint8Array;
 
-  /** @throws {InternalError} on a code or details that cannot travel: that is a bug of the app's. */
+  /** @throws {InternalError} on an invalid code or oversized details, which is a bug in the app. */
   constructor(appCode: string, message: string, options: AppErrorOptions = {}) {
     super('APP_ERROR', message, options);
     const { details = new Uint8Array() } = options;
@@ -451,7 +456,7 @@ export class AppError extends RaftError {
   }
 }
 
-/** A broken invariant: a bug of ours, or memory that lies. The group stops before data is lost. */
+/** A broken invariant, from a bug in lol or corrupt memory. The group stops before data is lost. */
 export class InternalError extends RaftError {
   constructor(message: string, cause?: unknown) {
     super('INTERNAL', message, { outcome: 'unknown', cause });
@@ -459,8 +464,8 @@ export class InternalError extends RaftError {
 }
 
 /**
- * Stays on in production: used where going on would lose data. A message that has to be put together is given as a
- * function, since nearly every call is on a hot path and nearly none fails.
+ * An assertion that stays on in production, for cases in which continuing would lose data. Pass a computed message as
+ * a function, because most calls are on hot paths.
  */
 export function invariant(condition: boolean, message: string | (() => string)): asserts condition {
   if (!condition) throw new InternalError(`invariant broken: ${typeof message === 'string' ? message : message()}`);

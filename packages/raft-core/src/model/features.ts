@@ -3,8 +3,8 @@ import type { GroupSettings } from './group-settings.js';
 import type { PeerMessage } from './messages.js';
 
 /**
- * The cluster version since which each thing may be written (rule 20). A build knows everything that is listed here, and writes
- * only what the version of its cluster has: until it is raised, an older build can take the place of a newer one.
+ * The first cluster version in which each feature may be written (rule 20). A build reads all of them, but writes only
+ * those of its cluster's version. So a downgrade is possible until the version is raised.
  */
 export const SINCE: {
   readonly entryKinds: Readonly<Record<EntryKind, number>>;
