@@ -2,31 +2,31 @@ import { InvalidArgumentError } from './errors.js';
 import { checkSettingValue, type SettingDefinitions } from './setting-definition.js';
 
 /**
- * What every member of a group has to agree on, and the log therefore carries: a part of the configuration, in effect when
- * appended and rolled back when truncated. What influences how an entry is applied counts from the entry that changes it on
- * (rules 9 and 15). Since which cluster version there is each of them: `features.ts`.
+ * Settings that all members must agree on. They are part of the configuration, so they take effect when appended and
+ * are rolled back when truncated. Those that affect apply hold from the entry that changes them (rules 9 and 15).
+ * `features.ts` has the cluster version of each.
  */
 export interface GroupSettings {
-  /** Whether reads may rest on a lease; where they may, a voter keeps its promise to a leader whatever its connection does (rule 9). */
+  /** Whether reads may use a leader lease. If so, a voter keeps its promise even if its connection closes (rule 9). */
   readonly leases: boolean;
   /**
-   * How far the clocks of two members may run apart, in thousandths: at 100, in the time in which one counts 1000 ms, no other
-   * counts more than 1100. Leases are shorter by that (thesis §6.4.1).
+   * Maximum clock drift between members, in thousandths. At 100, no clock advances more than 1100 ms while another
+   * advances 1000 ms. Leases are shortened accordingly (thesis §6.4.1).
    */
   readonly maxClockDrift: number;
-  /** A session of which nothing was heard for longer than this, in milliseconds of log time, is gone. */
+  /** A session expires after this much inactivity, in milliseconds of log time. */
   readonly sessionTtl: number;
-  /** Sessions that are open at once; with so many, no further one is opened. */
+  /** Maximum number of open sessions. */
   readonly maxSessions: number;
-  /** Sequence numbers that a session may have under way: how far a command may be ahead of the oldest one that its client still waits for. */
+  /** How far a command's sequence number may be ahead of the oldest one that its client still awaits. */
   readonly sessionWindow: number;
-  /** Sequence numbers that all sessions together may have applied and not acknowledged; with so many, further commands are refused. */
+  /** Maximum applied but unacknowledged commands across all sessions. Further commands are rejected. */
   readonly maxSessionSequences: number;
-  /** Responses that are kept for one session, by number... */
+  /** Maximum number of cached responses per session. */
   readonly maxSessionResponses: number;
-  /** ...and by bytes; each counts for 64 more than it has. The oldest go first. */
+  /** Maximum bytes of cached responses per session, with 64 bytes of overhead each. The oldest are evicted first. */
   readonly maxSessionResponseBytes: number;
-  /** The same for all sessions together. The oldest response of the session that has been quiet for longest goes first. */
+  /** The same limit across all sessions. Evicts the oldest response of the least recently active session first. */
   readonly maxResponseBytes: number;
 }
 
@@ -44,7 +44,7 @@ export const GROUP_SETTINGS: SettingDefinitions<GroupSettings> = {
   maxResponseBytes: { kind: 'number', unit: 'bytes', min: 0, max: 1024 * 1024 * 1024, whole: true },
 };
 
-/** In effect where a configuration says nothing. Part of cluster version 1: what changes them changes what replicas do. */
+/** The defaults are part of cluster version 1: changing them would change replica behaviour. */
 export const DEFAULT_GROUP_SETTINGS: GroupSettings = {
   leases: false,
   maxClockDrift: 100,
@@ -59,7 +59,7 @@ export const DEFAULT_GROUP_SETTINGS: GroupSettings = {
 
 export const GROUP_SETTING_NAMES: readonly Name[] = Object.keys(DEFAULT_GROUP_SETTINGS) as Name[];
 
-/** @throws {InvalidArgumentError} on a name that is not known, or a value that is not possible. */
+/** @throws {InvalidArgumentError} on an unknown name or an invalid value. */
 export function checkGroupSettings(given: Readonly<Record<string, unknown>>): Partial<GroupSettings> {
   for (const [name, value] of Object.entries(given)) {
     if (!Object.hasOwn(GROUP_SETTINGS, name))
@@ -70,8 +70,8 @@ export function checkGroupSettings(given: Readonly<Record<string, unknown>>): Pa
 }
 
 /**
- * What a group may be founded with: nothing that apply depends on. Founding is no entry of the log, so a member that joins later and
- * gets the log from its beginning would apply that beginning by other limits. Those are set by `tune`.
+ * The settings allowed at bootstrap, none of which affects apply. Initial settings do not come from a log entry, so a
+ * member that joins later could replay the start of the log under different limits. Set the others with `tune`.
  */
 export type FoundingSettings = Pick<GroupSettings, 'leases' | 'maxClockDrift'>;
 
@@ -81,12 +81,12 @@ const FOUNDING: Readonly<Record<keyof FoundingSettings, true>> = { leases: true,
 export function checkFoundingSettings(given: Partial<FoundingSettings>): Partial<FoundingSettings> {
   for (const name of Object.keys(given))
     if (Object.hasOwn(GROUP_SETTINGS, name) && !Object.hasOwn(FOUNDING, name))
-      throw new InvalidArgumentError(`no group is founded with a ${name} of its own: set group.${name} once it runs`);
+      throw new InvalidArgumentError(`a group cannot be bootstrapped with ${name}: set group.${name} once it runs`);
   checkGroupSettings(given);
   return given;
 }
 
-/** `before` with these changes: what differs from the defaults, undefined where nothing does. */
+/** Applies `changes` to `before`. Returns only the non-default settings, or `undefined` if there are none. */
 export function changedSettings(
   before: Partial<GroupSettings> | undefined,
   changes: Partial<GroupSettings>,

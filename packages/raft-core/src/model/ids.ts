@@ -2,7 +2,7 @@ import { InvalidArgumentError } from './errors.js';
 
 declare const brand: unique symbol;
 
-/** Names a node of the cluster. Unique for ever: the id of a removed node is never given to another. */
+/** Identifies a node of the cluster. The id of a removed node is never reused. */
 export type NodeId = string & { readonly [brand]: 'NodeId' };
 /** Names one Raft group; a host runs any number of them. */
 export type GroupId = string & { readonly [brand]: 'GroupId' };
@@ -14,7 +14,7 @@ export type StoreId = string & { readonly [brand]: 'StoreId' };
 /** The group of a host that runs only one. */
 export const DEFAULT_GROUP = 'main' as GroupId;
 
-/** Ids become paths and object keys, so their alphabet and length are those that every file system and bucket takes. */
+/** Ids become paths and object keys, so they must be valid in every file system and bucket. */
 const NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/;
 const HEX_128 = /^[0-9a-f]{32}$/;
 
@@ -32,7 +32,7 @@ export function nodeId(value: string): NodeId {
   return checked('node id', value, NAME, NAME_RULE) as NodeId;
 }
 
-/** Calls that follow each other mostly name the same group. */
+/** The last validated id. Consecutive calls usually name the same group. */
 let lastGroup = 'default';
 
 /** @throws {InvalidArgumentError} unless `value` is 1 to 63 letters, digits, `-` or `_`. */
@@ -61,7 +61,7 @@ export function drawHex128(random: () => number): string {
   return hex;
 }
 
-/** Draws a new store id. */
+/** Generates a random store id. */
 export function drawStoreId(random: () => number): StoreId {
   return drawHex128(random) as StoreId;
 }

@@ -1,11 +1,11 @@
-/** Incarnations from here on tell which start of its store a node is in; those below are drawn at random. */
+/** Incarnations at or above this value encode the store's open count. Lower ones are purely random. */
 const ORDERED = 2 ** 52;
 const DRAWS = 2 ** 20;
 const MAX_OPENED = 2 ** 32 - 1;
 
 /**
- * Tells a start of a node from its other ones. Where the storage counts how often the store was `opened`, incarnations of a store grow,
- * and no two processes have the same one.
+ * Generates the id of one start of a node. If the storage counts how often it was `opened`, a store's incarnations
+ * increase, and a random nonce distinguishes processes with the same count.
  * @param random yields numbers in [0, 1).
  */
 export function drawIncarnation(opened: number | undefined, random: () => number): number {
@@ -14,15 +14,15 @@ export function drawIncarnation(opened: number | undefined, random: () => number
 }
 
 /**
- * Whether a store that was seen in the start `seen` cannot be the same one that is now in the start `now`: it is an older copy, or a
- * second one that runs at the same time.
+ * Whether incarnation `now` cannot follow `seen` on the same store. The store is then an old copy, or a duplicate
+ * running concurrently.
  */
 export function hasGoneBack(seen: number, now: number): boolean {
   if (seen < ORDERED || now < ORDERED || seen === now) return false;
   return Math.floor(now / DRAWS) <= Math.floor(seen / DRAWS);
 }
 
-/** How often the store had been opened then; 0 where that was not counted. */
+/** The store's open count at that start, or 0 if it was not counted. */
 export function openedOf(incarnation: number): number {
   return isOrdered(incarnation) ? Math.floor((incarnation - ORDERED) / DRAWS) : 0;
 }
@@ -32,27 +32,27 @@ export function isOrdered(incarnation: number): boolean {
   return incarnation >= ORDERED;
 }
 
-/** Starts that a history holds, and that a handshake carries. */
+/** Maximum number of starts in a history, and so in a handshake. */
 const MAX_HISTORY = 16;
-/** Starts in a row that have met no peer and each get a draw of their own. Later ones repeat the last draw. */
+/** This many consecutive starts without peer contact each get a new nonce. Later ones reuse the last nonce. */
 const MAX_UNMET = 8;
-/** Openings that `trustedHistory` skips: more than any copy has had. */
+/** `trustedHistory` adds this to the open count, to exceed that of any copy. */
 const TRUST_GAP = 2 ** 20;
 
 /**
- * The recent starts of a store. A count alone does not tell an old copy that was opened often from the original. But
- * each start has a random draw, and the copy lacks the draws of the starts that the original has had since.
+ * The recent starts of a store. The open count alone cannot distinguish the original from an old copy that was opened
+ * often. But each start has a random nonce, and the copy lacks the nonces of the original's later starts.
  */
 export interface StartHistory {
-  /** The first incarnation with each draw, oldest first. */
+  /** The first incarnation with each nonce, oldest first. */
   readonly starts: readonly number[];
-  /** How many of the last starts have met no peer, as far as is known. */
+  /** The number of most recent starts without known peer contact. */
   readonly unmet: number;
   /** Added to the storage's count of openings. */
   readonly skipped: number;
 }
 
-/** The first of the `starts` of a trusted history, which lacks the earlier ones. It is no incarnation. */
+/** A placeholder at the front of a trusted history, for its unknown earlier starts. Not an incarnation. */
 const UNKNOWN = 0;
 
 export const NO_HISTORY: StartHistory = { starts: [], unmet: 0, skipped: 0 };
@@ -67,12 +67,12 @@ export function nextStart(opened: number | undefined, former: StartHistory | und
   const { starts = [], unmet = 0, skipped = 0 } = former ?? {};
   const incarnation = drawIncarnation(opened === undefined ? undefined : opened + skipped, random);
   if (!isOrdered(incarnation)) return { incarnation, history: undefined };
-  // A copy in a restart loop must not push the starts that give it away out of its history.
+  // A copy in a restart loop must not evict the starts that identify it as a copy.
   if (former !== undefined && unmet >= MAX_UNMET) return repeatedStart(incarnation, former);
   return { incarnation, history: { starts: [...starts, incarnation].slice(-MAX_HISTORY), unmet: unmet + 1, skipped } };
 }
 
-/** A start that needs no place in the history, because it has the draw of the last one. Without that, it shows none. */
+/** A start that reuses the last nonce, and so needs no slot in the history. An empty history is omitted. */
 export function repeatedStart(incarnation: number, history: StartHistory): Start {
   const last = history.starts.at(-1);
   if (last === undefined) return { incarnation, history: undefined };
@@ -84,8 +84,8 @@ function drawOf(incarnation: number): number {
 }
 
 /**
- * Whether a store whose history has these `starts` has never had the start `seen`. That cannot be told of a start
- * before a history that is full, or that is trusted.
+ * Whether the history `starts` proves that its store never had the start `seen`. False for a start that predates a
+ * full or trusted history.
  */
 export function lacksStart(starts: readonly number[], seen: number): boolean {
   const oldest = starts.find(isOrdered);
@@ -95,7 +95,7 @@ export function lacksStart(starts: readonly number[], seen: number): boolean {
   return !starts.some((start) => drawOf(start) === drawOf(seen));
 }
 
-/** A history whose next start is later than every start that a peer has met, and is checked against none. */
+/** A history whose next start is later than any that a peer has seen, and is not checked against those. */
 export function trustedHistory(former: StartHistory | undefined): StartHistory {
   return { starts: [UNKNOWN], unmet: 0, skipped: (former?.skipped ?? 0) + TRUST_GAP };
 }

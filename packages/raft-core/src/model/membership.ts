@@ -18,7 +18,7 @@ import type { NodeId, StoreId } from './ids.js';
 import { hostOfReplica, isNumbered, REPLICA_IDS_SINCE, resolveMember } from './replica-ids.js';
 import { requireClusterVersion } from './versions.js';
 
-/** One wish of an administrator about members. Several of them make one change, which takes effect as a whole. */
+/** One operation on the membership. Several can be combined into one change. */
 export type MemberChange =
   /** A new member, or a learner that becomes a voter. Its id must be one that was never removed. */
   | { readonly type: 'add'; readonly id: NodeId; readonly address: string; readonly role: 'voter' | 'learner' }
@@ -27,9 +27,9 @@ export type MemberChange =
   | { readonly type: 'promote'; readonly id: NodeId }
   /** A voter becomes a learner. */
   | { readonly type: 'demote'; readonly id: NodeId }
-  /** `by` takes the seat of `id`: its role and its priority. */
+  /** `by` replaces `id`, and inherits its role and priority. */
   | { readonly type: 'replace'; readonly id: NodeId; readonly by: { readonly id: NodeId; readonly address: string } }
-  /** The member comes back with another data directory, since the one that it is bound to is lost (rule 19). */
+  /** The member returns with a new data directory, because its bound one is lost (rule 19). */
   | { readonly type: 'renew'; readonly id: NodeId }
   | {
       readonly type: 'move';
@@ -40,11 +40,11 @@ export type MemberChange =
     }
   | { readonly type: 'prioritize'; readonly id: NodeId; readonly priority: number };
 
-/** A wish about what the members agree on, or may write. It is made for itself, and no majority is touched by it. */
+/** A change of the group settings or the cluster version. It cannot be combined with others, and affects no quorum. */
 export type AgreementChange =
-  /** Other settings from this entry on; what is not named stays. */
+  /** Changes the named settings from this entry on. */
   | { readonly type: 'settings'; readonly settings: Partial<GroupSettings> }
-  /** The cluster version goes up, and never down again (rule 20). */
+  /** Raises the cluster version, irreversibly (rule 20). */
   | {
       readonly type: 'clusterVersion';
       readonly version: number;
@@ -52,10 +52,10 @@ export type AgreementChange =
       readonly ignoresAbsent?: true;
     };
 
-/** Whatever is changed by a configuration. */
+/** Any change to a configuration. */
 export type ConfigurationChange = MemberChange | AgreementChange;
 
-/** The same changes, which share nothing with what their caller gave. */
+/** Deep-copies the changes. */
 export function copyChanges<T extends ConfigurationChange>(changes: readonly T[]): T[] {
   return changes.map((change) => {
     if (change.type === 'replace') return { ...change, by: { ...change.by } };
@@ -63,11 +63,11 @@ export function copyChanges<T extends ConfigurationChange>(changes: readonly T[]
   });
 }
 
-/** Where a change leads. */
+/** The target of a change. */
 export interface MembershipGoal {
-  /** Not joint. Stores are those of the moment at which it was made. */
+  /** Never joint. Has the store bindings from the time of the request. */
   readonly configuration: Configuration;
-  /** Members that get another store, by the one that they lose. */
+  /** The members being renewed, each with its lost store. */
   readonly renewed: ReadonlyMap<NodeId, StoreId>;
   /** @internal See `AgreementChange`. */
   readonly ignoresAbsent?: true;
@@ -139,7 +139,7 @@ class Draft {
         const list = this.#listOf(id);
         const { priority } = known(list, id);
         list.delete(id);
-        // A replacement that was begun before has left it as a learner: it goes on from there.
+        // Resume an earlier attempt that left the replacement as a learner.
         const learner = this.learners.get(change.by.id);
         if (learner?.address === change.by.address) this.learners.delete(learner.id);
         this.#add({ ...change.by, ...(priority === undefined ? undefined : { priority }) }, list);
@@ -170,15 +170,15 @@ class Draft {
 }
 
 /**
- * What a configuration becomes by these changes, in their order.
- * @throws {InvalidArgumentError} where one of them is not possible, none changes anything, or no voter would be left.
+ * The result of applying the changes in order.
+ * @throws {InvalidArgumentError} if a change is invalid, the membership would not change, or no voter would be left.
  */
 export function goalOf(configuration: Configuration, changes: readonly ConfigurationChange[]): MembershipGoal {
   if (isJoint(configuration)) throw new InvalidArgumentError('the configuration is joint: a change is under way');
   const [first] = changes;
   if (first === undefined) throw new InvalidArgumentError('no change is asked for');
   if (first.type === 'settings' || first.type === 'clusterVersion') {
-    if (changes.length > 1) throw new InvalidArgumentError(`${first.type} is changed for itself`);
+    if (changes.length > 1) throw new InvalidArgumentError(`${first.type} cannot be combined with other changes`);
     const ignoresAbsent = first.type === 'clusterVersion' && first.ignoresAbsent;
     return {
       configuration: agreedOn(configuration, first),
@@ -189,7 +189,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   const draft = new Draft(configuration);
   for (const change of changes) {
     if (change.type === 'settings' || change.type === 'clusterVersion')
-      throw new InvalidArgumentError(`${change.type} is changed for itself`);
+      throw new InvalidArgumentError(`${change.type} cannot be combined with other changes`);
     draft.apply(change);
   }
   const goal: Configuration = {
@@ -203,7 +203,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   validateConfiguration(goal);
   checkReplicas(configuration, goal);
   checkAddresses(configuration, goal, changes);
-  // Who leaves is there with who comes, on the way: what could not be written must not be begun.
+  // Old and new members coexist during the change, so the limit applies to their union.
   const all = new Set([...membersOf(configuration), ...membersOf(goal)].map(({ id }) => id));
   if (all.size > MAX_MEMBERS)
     throw new InvalidArgumentError(
@@ -251,7 +251,7 @@ function checkAddresses(before: Configuration, goal: Configuration, changes: rea
   }
 }
 
-/** @throws {InvalidArgumentError} on what is not possible, or not in this cluster version. */
+/** @throws {InvalidArgumentError} if the change is invalid or needs a later cluster version. */
 function agreedOn(configuration: Configuration, change: AgreementChange): Configuration {
   const { clusterVersion } = configuration;
   if (change.type === 'clusterVersion') {
@@ -276,7 +276,7 @@ function withSettings(configuration: Configuration, settings: Configuration['set
   return settings === undefined ? rest : { ...rest, settings };
 }
 
-/** The same settings and version, whoever the members are. */
+/** Whether the settings and the cluster version are equal. */
 function sameAgreement(a: Configuration, b: Configuration): boolean {
   const [before, after] = [settingsOf(a), settingsOf(b)];
   return a.clusterVersion === b.clusterVersion && GROUP_SETTING_NAMES.every((name) => before[name] === after[name]);
@@ -298,17 +298,17 @@ function sameMembership(a: Configuration, b: Configuration): boolean {
   return sameList(a.voters, b.voters) && sameList(a.learners, b.learners);
 }
 
-/** What to append next on the way to a goal, or what it waits for. */
+/** The next step towards a goal. */
 export type MembershipStep =
   | { readonly type: 'reached' }
   | { readonly type: 'append'; readonly configuration: Configuration }
-  /** These are to be voters, and are not ready for it. */
+  /** These learners must catch up before they are promoted. */
   | { readonly type: 'wait'; readonly for: readonly NodeId[] };
 
 /**
- * The next step from a committed configuration, which is not joint, to the goal. Who is to be a voter learns first, so that
- * no majority ever rests on a node without the log (thesis §4.2.1); who is renewed loses its seat until its new store has
- * learned as well, so that the promises of the lost one bind nobody.
+ * The next step from a committed, non-joint configuration to the goal. A new voter is a learner first, so that no
+ * majority depends on a node without the log (thesis §4.2.1). A renewed voter is demoted until its new store has
+ * caught up, so that nothing depends on the lost store's promises.
  */
 export function nextStep(
   current: Configuration,
@@ -342,22 +342,22 @@ function at({ store: _, ...member }: Member, store: StoreId | undefined): Member
   return store === undefined ? member : { ...member, store };
 }
 
-/** Joint where the voters differ (Raft §6); learners, addresses and priorities touch no majority and change at once. */
+/** Uses joint consensus if the voters differ (Raft §6). Other changes affect no quorum and take one step. */
 function enter(current: Configuration, next: Configuration): Configuration {
   const ids = new Set(next.voters.map((m) => m.id));
   if (current.voters.length === ids.size && current.voters.every((m) => ids.has(m.id)))
     return remembering(current, next);
-  // One id, one address: the old half follows the new one.
+  // Each id has one address, so the outgoing half takes the new addresses.
   const outgoing = current.voters.map((member) => at(findMember(next, member.id) ?? member, member.store));
   return remembering(current, { ...next, outgoing });
 }
 
-/** The end of a joint configuration: the new half alone. */
+/** Leaves joint consensus, keeping only the new half. */
 export function leave(joint: Configuration): Configuration {
   return remembering(joint, { ...joint, outgoing: [] });
 }
 
-/** Remembers who has gone between two configurations. */
+/** Adds the members that are in `before` but not in `after` to `removed`. */
 function remembering(before: Configuration, after: Configuration): Configuration {
   const gone = membersOf(before)
     .map((m) => m.id)

@@ -4,8 +4,8 @@ import type { Seat } from './seat.js';
 import type { SnapshotTag, TaggedRecord } from './state.js';
 
 /**
- * What peers of one group say to each other. Every message carries the sender's term, and none leaves before that term
- * is durable at its sender. The sender's node id, store id and incarnation are the connection's (see `PeerIdentity`).
+ * The Raft messages of one group. Each carries the sender's term, and is sent only once that term is durable. The
+ * sender's node id, store id and incarnation come from the connection (see `PeerIdentity`).
  */
 export type ConsensusMessage =
   | PreVoteRequest
@@ -24,11 +24,11 @@ export type ConsensusMessage =
   | SnapshotOffer
   | SnapshotReply;
 
-/** What a candidate says of the stores of both sides. Builds that do not know of it leave it out. */
+/** A candidate's view of both nodes' seats. Older builds omit it. */
 export interface Acquaintance {
-  /** How the sender's log knows the receiver's store. */
+  /** The seat of the receiver's store, according to the sender's log. */
   readonly seat?: Seat | undefined;
-  /** How it knows the sender's own one. */
+  /** The seat of the sender's own store. */
   readonly standing?: Seat;
 }
 
@@ -42,16 +42,16 @@ export interface PreVoteRequest extends Acquaintance {
   readonly bindsOtherStore?: boolean;
 }
 
-/** A grant echoes the asked term; a refusal carries the refuser's own, so that a laggard catches up. */
+/** A grant echoes the requested term. A rejection carries the sender's term, so that a stale node catches up. */
 export interface PreVoteReply {
   readonly type: 'preVoteReply';
   readonly term: number;
   readonly granted: boolean;
-  /** How the sender's log knows its own store: for askers without a seat. */
+  /** The seat of the sender's own store. Sent to requesters without a seat. */
   readonly standing?: Seat;
 }
 
-/** Raft §5.2. `transfer` is set where a leader asked for the election: stickiness does not apply (thesis §3.10). */
+/** Raft §5.2. `transfer` marks an election requested by the leader, which bypasses stickiness (thesis §3.10). */
 export interface VoteRequest extends Acquaintance {
   readonly type: 'voteRequest';
   readonly term: number;
@@ -76,7 +76,7 @@ export interface AppendRequest {
   readonly prevTerm: number;
   readonly commit: number;
   readonly entries: EntryBatch | undefined;
-  /** How the leader's log knows the receiver's store; absent: `taken`, as far as is known. Probes say it always. */
+  /** The seat of the receiver's store in the leader's log. Absent: presumed `taken`. Probes always include it. */
   readonly seat?: Seat | undefined;
 }
 
@@ -100,7 +100,7 @@ export interface AppendRejected {
   readonly committed?: boolean;
 }
 
-/** Sent on its own so that it overtakes entries. `commit` is never above what the leader knows the receiver to match (rule 5). */
+/** Separate from appends, so that it overtakes entries. `commit` never exceeds the receiver's match index (rule 5). */
 export interface Heartbeat {
   readonly type: 'heartbeat';
   readonly term: number;
@@ -110,8 +110,8 @@ export interface Heartbeat {
   /** As in `AppendRequest`. */
   readonly seat?: Seat | undefined;
   /**
-   * "There is nothing to do: you need not watch me any more. My host tells yours that it lives, and when I do not lead any more." What the number
-   * means is a matter between the hosts (see `HostBeat`).
+   * Allows the follower to rest. The leader's host then sends keep-alives, and reports when the leader steps down.
+   * Only the hosts interpret the number (see `HostBeat`).
    */
   readonly rest?: number;
 }
@@ -120,11 +120,11 @@ export interface HeartbeatReply {
   readonly type: 'heartbeatReply';
   readonly term: number;
   readonly round: number;
-  /** How long the sender keeps faith with this leader, in milliseconds: leases rest on it. Older builds do not say it. */
+  /** The length of the sender's promise to this leader, in milliseconds. Leases depend on it. Older builds omit it. */
   readonly electionTimeoutMin?: number;
-  /** The sender's app is still loading its state: this node could lead, and answer nobody. */
+  /** The sender's app has no usable state, so as leader it could not serve requests. */
   readonly lacksState?: boolean;
-  /** "I rest." Only in answer to a heartbeat that allows it. A number as there. */
+  /** Confirms that the follower rests, if the heartbeat allowed it. The number is as in `Heartbeat.rest`. */
   readonly rests?: number;
 }
 
@@ -132,31 +132,36 @@ export interface HeartbeatReply {
 export interface StoreRefused {
   readonly type: 'storeRefused';
   readonly term: number;
-  /** The sender has met a later start of the receiver's store: what the receiver has is an old copy. Then anybody may say it, in any term. */
+  /**
+   * The sender has seen a later start of the receiver's store, so that is an old copy. Any node may send this, in any
+   * term.
+   */
   readonly outdated?: boolean;
 }
 
-/** "You were removed." True for ever, since ids are never reused: the receiver's group stops. */
+/** The receiver was removed, and its group stops. Never stale, because ids are not reused. */
 export interface MemberRemoved {
   readonly type: 'memberRemoved';
   readonly term: number;
 }
 
 /**
- * "From which index on is a read linearizable that begins now?" A follower or learner asks for its own callers (thesis §6.4), again
- * where no answer comes.
+ * A follower or learner requests the read index for its local callers (thesis §6.4). Retried if there is no response.
  */
 export interface ReadIndexRequest {
   readonly type: 'readIndexRequest';
   readonly term: number;
-  /** Drawn by the asker when it starts: what was asked by a former process is not answered to this one (rule 13). */
+  /** Chosen at random at startup, so that responses to an earlier process are ignored (rule 13). */
   readonly asker: number;
   readonly id: number;
-  /** The leader's lease is good enough; where it holds none, it is confirmed by a quorum. */
+  /** Whether the leader may use its lease. Without a lease, a quorum confirms the read. */
   readonly lease: boolean;
 }
 
-/** The leader was confirmed by a quorum after the request came, or held a lease then: whoever has applied `index` may answer. */
+/**
+ * The read may be served once `index` is applied. A quorum confirmed the leader after the request arrived, or the
+ * leader held a lease then.
+ */
 export interface ReadIndexReply {
   readonly type: 'readIndexReply';
   readonly term: number;
@@ -166,8 +171,8 @@ export interface ReadIndexReply {
 }
 
 /**
- * "Take over" (thesis §3.10): the receiver, which has the whole log, campaigns at once. Valid in the sender's term only, which
- * it leads.
+ * Makes the receiver, which has the entire log, campaign immediately (thesis §3.10). Valid only in the term that the
+ * sender leads.
  */
 export interface TimeoutNow {
   readonly type: 'timeoutNow';
@@ -175,26 +180,26 @@ export interface TimeoutNow {
 }
 
 /**
- * "What you lack is compacted: take this snapshot" (Raft §7, but the bytes are not in it). The leader repeats it, as it
- * does any probe, until the receiver has what it needs; the receiver answers each with how far it is.
+ * InstallSnapshot (Raft §7) without the data, for a follower whose next entries are compacted. The leader repeats it
+ * like any probe, and the receiver responds to each with its progress.
  */
 export interface SnapshotOffer {
   readonly type: 'snapshotOffer';
   readonly term: number;
-  /** The founding record is never offered. */
+  /** Never the group's initial record, which has no tag. */
   readonly record: TaggedRecord;
-  /** Where the tag can be read (see `SnapshotStore.realm`); undefined: at the sender only, by pulling. */
+  /** Where the tag can be read (see `SnapshotStore.realm`). If undefined, the data must be pulled from the sender. */
   readonly realm: string | undefined;
-  /** As in `AppendRequest`, and always said. */
+  /** As in `AppendRequest`, but always included. */
   readonly seat?: Seat | undefined;
 }
 
 /**
- * - `fetching`: `received` bytes of the offered snapshot `index` are there.
- * - `failed`: it cannot be had, or is damaged: offer another one.
- * - `needed`: the sender's own snapshot, at `index`, cannot be read, and it asks for that one or a newer one.
+ * - `fetching`: the sender has `received` bytes of the snapshot at `index`.
+ * - `failed`: the snapshot is unavailable or damaged, and the leader should offer another.
+ * - `needed`: the sender's state is unreadable or has diverged, and it needs a snapshot at `index` or later.
  *
- * That it is installed is said by an `appendReply`.
+ * An `appendReply` reports success.
  */
 export interface SnapshotReply {
   readonly type: 'snapshotReply';
@@ -205,12 +210,12 @@ export interface SnapshotReply {
 }
 
 /**
- * The bytes of snapshot resources. They say nothing of terms and promise nothing, since a resource never changes: any
- * holder may serve them, whoever leads.
+ * Messages that transfer snapshot data. They carry no term: resources are immutable, so any node that has one may
+ * serve it.
  */
 export type TransferMessage = SnapshotPull | SnapshotChunk | SnapshotGone;
 
-/** "Send me these bytes of the resource that you call `tag`." Asked again where no answer comes. */
+/** Requests a byte range of the receiver's resource `tag`. Retried if there is no response. */
 export interface SnapshotPull {
   readonly type: 'snapshotPull';
   readonly tag: SnapshotTag;
@@ -219,7 +224,7 @@ export interface SnapshotPull {
   readonly length: number;
 }
 
-/** As many bytes as were asked for; fewer at the end of the resource. */
+/** The requested bytes, or fewer at the end of the resource. */
 export interface SnapshotChunk {
   readonly type: 'snapshotChunk';
   readonly tag: SnapshotTag;
@@ -229,25 +234,23 @@ export interface SnapshotChunk {
   readonly checksum: number;
 }
 
-/** "I hold no such resource (any more)." */
+/** The sender does not have this resource. */
 export interface SnapshotGone {
   readonly type: 'snapshotGone';
   readonly tag: SnapshotTag;
 }
 
-/**
- * "This host lives." Said for all groups together, as long as some of them may rest because of it. It is of no group (`NO_GROUP`).
- */
+/** A host's keep-alive for all groups, sent while any of them may rest. Its group is `NO_GROUP`. */
 export interface HostBeat {
   readonly type: 'hostBeat';
   /** It belongs to no group, and so to no term. */
   readonly term: 0;
   /**
-   * Groups that the sender has ever named to the receiver as awake, by number. A receiver that counts fewer has missed some, and takes all
-   * for awake.
+   * The running count of groups that the sender has reported as awake to this receiver. A receiver with a lower count
+   * has missed some, and wakes all groups.
    */
   readonly named: number;
-  /** Those that it names now, at most `MAX_NAMED_GROUPS`; none where they are more, so that the receiver misses them. */
+  /** The newly woken groups. Empty if there are more than `MAX_NAMED_GROUPS`, so that the receiver wakes all. */
   readonly awake: readonly GroupId[];
 }
 
@@ -284,23 +287,23 @@ export interface PeerResponse {
   readonly payload: Uint8Array | undefined;
 }
 
-/** The group of an envelope whose message is the host's. */
+/** The group of an envelope with a host-level message. */
 export const NO_GROUP = '' as GroupId;
 
-/** Everything that peers of one group say. */
+/** Any message between the peers of one group. */
 export type GroupMessage = ConsensusMessage | TransferMessage;
 
-/** Everything that peers say. */
+/** Any message between peers. */
 export type PeerMessage = GroupMessage | HostBeat | PeerRequest | PeerResponse;
 
 /**
- * In the place of a message of `term` whose entries, or whose snapshot, a newer build wrote and this one does not know. Decoders
- * make it; nobody sends it.
+ * Replaces a message of `term` with entries or a snapshot that this build cannot read. Created by decoders and never
+ * sent.
  */
 export interface NotUnderstood {
   readonly type: 'notUnderstood';
   readonly term: number;
-  /** For people. */
+  /** A human-readable reason. */
   readonly why: string;
 }
 
@@ -308,7 +311,7 @@ export type ReceivedMessage = PeerMessage | NotUnderstood;
 
 export type ReceivedGroupMessage = GroupMessage | NotUnderstood;
 
-/** Bytes of one chunk, at most: with its header it fits a frame. */
+/** Maximum size of a chunk, so that it fits in a frame with its header. */
 export const MAX_CHUNK_BYTES = 128 * 1024;
 
 /** A message and the group that it belongs to: what a transport carries. */

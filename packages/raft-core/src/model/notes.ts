@@ -1,13 +1,13 @@
 import { CorruptionError, UnknownEntryError } from './errors.js';
 import { storeId, type StoreId } from './ids.js';
 
-/** What a store remembers of the cluster beside its promises, so that one that is lost, old or of another cluster is found out. */
+/** Local metadata of a store, beside its hard state. Used to detect lost stores, old copies and other clusters. */
 export interface Notes {
   /** A committed configuration binds this store to its node (see `Seat`). */
   readonly seated: boolean;
-  /** The node has met a bootstrapped cluster while its log was empty: it never bootstraps one. */
+  /** The node saw a bootstrapped cluster while its log was empty, so it never bootstraps one. */
   readonly late: boolean;
-  /** The newest start of each peer's store that was met, by its incarnation. */
+  /** The newest incarnation seen of each peer's store. */
   readonly starts: ReadonlyMap<StoreId, number>;
   /** Has the stores whose start in `starts` came with a history. */
   readonly withHistory?: Pick<ReadonlySet<StoreId>, 'has'> | undefined;
@@ -15,7 +15,7 @@ export interface Notes {
   readonly outdated?: boolean;
   /** `copy`: a peer has found the original running. `secondCluster`: the node has met an older cluster. */
   readonly refusal?: 'copy' | 'secondCluster' | undefined;
-  /** The group is being removed from this store: it never runs here again, and what is left of it goes. */
+  /** The group is being removed from this store. It never runs here again, and its remaining data is deleted. */
   readonly removing?: boolean;
   /**
    * The replica was outvoted, and may differ from `index` on. That ends with a peer's snapshot of at least `needed`,
@@ -30,15 +30,15 @@ export interface Notes {
 
 export const NO_NOTES: Notes = { seated: false, late: false, starts: new Map() };
 
-/** Of a group that is being removed: nothing else about it matters any more. */
+/** The notes of a group that is being removed. The other fields no longer matter. */
 const REMOVAL: Notes = { ...NO_NOTES, removing: true };
 
-/** Bytes of notes that every storage has room for. */
+/** The size of notes that every storage must support. */
 export const MAX_NOTES_BYTES = 3072;
-/** Starts that are remembered: the newest. */
+/** Only this many of the newest starts are stored. */
 const MAX_STARTS = 44;
 const FORMAT = 1;
-/** Behind a start that is in the history of its store. */
+/** Flags a start that is in the history of its store. */
 const WITH_HISTORY = 2;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
@@ -70,14 +70,14 @@ export function isReadable(notes: Uint8Array | undefined): boolean {
   return notes === undefined || notes[0] === FORMAT;
 }
 
-/** Whether a removal of the group has begun. Notes of a newer build are for whoever starts the group to find out. */
+/** Whether removal of the group has begun. False for notes of a newer build, which fail when the group starts. */
 export function isRemoving(notes: Uint8Array | undefined): boolean {
   return notes?.[0] === FORMAT && decodeNotes(notes).removing === true;
 }
 
 /**
  * @throws {UnknownEntryError} on a format of a newer build.
- * @throws {CorruptionError} on what are no notes.
+ * @throws {CorruptionError} if the bytes are not valid notes.
  */
 export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes === undefined) return NO_NOTES;

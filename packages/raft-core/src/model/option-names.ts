@@ -1,20 +1,20 @@
 import { InvalidArgumentError } from './errors.js';
 
-/** Stands in `OptionNames` behind each option that has to be given. */
+/** Marks a required option in `OptionNames`. */
 export const REQUIRED: unique symbol = Symbol('required');
 
-/** Has the name of every option of `T`, with `REQUIRED` or anything else behind it. The compiler sees that all are right. */
+/** Maps each option of `T` to `REQUIRED`, or to any value if it is optional. The compiler checks completeness. */
 export type OptionNames<T> = {
   readonly [N in keyof T]-?: Partial<Pick<T, N>> extends Pick<T, N> ? unknown : typeof REQUIRED;
 };
 
 /**
- * Refuses options that their reader would silently ignore, and those that lack one, which the compiler does not see in plain JavaScript.
+ * Rejects misspelled and missing options, which no compiler catches in plain JavaScript.
  *
- * A name that is none passes unless it looks like one that is not given: an object may carry more than its reader needs. With
- * `only`, every name has to be known.
- * @param what for people: whose options these are.
- * @throws {InvalidArgumentError} that names the option which was meant, or is missing.
+ * An unknown name is allowed unless it resembles an option that is not set, because an object may have extra
+ * properties. With `only`, all unknown names are rejected.
+ * @param what The owner of the options, for error messages.
+ * @throws {InvalidArgumentError} naming the intended or missing option.
  */
 export function checkOptionNames<T extends object>(
   what: string,
@@ -42,7 +42,7 @@ export function checkOptionNames<T extends object>(
   if (missing.length > 0) throw new InvalidArgumentError(`${what} needs ${missing.join(', ')}`);
 }
 
-/** The name that is so close to `name` that a slip explains the difference: one in three letters. */
+/** The closest name that `name` could be a typo of, allowing one edit per three letters. */
 export function closest(name: string, names: readonly string[]): string | undefined {
   let best: string | undefined;
   let least = Infinity;
@@ -54,7 +54,7 @@ export function closest(name: string, names: readonly string[]): string | undefi
   return best;
 }
 
-/** How many letters have to be added, left out, replaced, or swapped with their neighbour. */
+/** Edit distance: insertions, deletions, substitutions and adjacent transpositions. */
 function distance(from: string, to: string): number {
   let before: number[] = [];
   let last = Array.from({ length: to.length + 1 }, (_, i) => i);

@@ -2,10 +2,10 @@ import { findMember, memberIn, type Configuration } from './configuration.js';
 import type { NodeId, StoreId } from './ids.js';
 
 /**
- * How a node's log knows a store (rule 19). Each node id of a configuration has one seat, which the configuration binds to a store.
- * - `none`: the id is no member, or its seat is free, or another store has it.
- * - `offered`: an entry that binds it is in the log; it may be rolled back.
- * - `taken`: such an entry is committed. From then on every leader has it, so this is for ever.
+ * Whether a node's log binds a node id to a particular store (rule 19). Each id has one such binding, its seat.
+ * - `none`: the id is not a member, is unbound, or is bound to another store.
+ * - `offered`: the binding is in the log, but may be rolled back.
+ * - `taken`: the binding is committed, so every later leader has it.
  */
 export type Seat = 'none' | 'offered' | 'taken';
 

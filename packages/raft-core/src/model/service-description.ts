@@ -1,43 +1,43 @@
 import { InvalidArgumentError } from './errors.js';
 
 /**
- * What a caller must be allowed to do:
- * - `read`: to look.
- * - `write`: to change what the app keeps.
- * - `admin`: to change how the cluster runs.
+ * The permission that a method requires:
+ * - `read`: read data.
+ * - `write`: change the app's data.
+ * - `admin`: reconfigure the cluster.
  */
 export type MethodRole = 'read' | 'write' | 'admin';
 
 export interface MethodDescription {
-  /** `unary`: one answer. `stream`: any number of them, one after the other. */
+  /** `unary`: one response. `stream`: a stream of responses. */
   readonly kind: 'unary' | 'stream';
   readonly role: MethodRole;
 }
 
-/** A method that streams both ways: any number of messages from its caller, and of answers to it, at the same time. */
+/** A bidirectional streaming method. */
 export interface DuplexDescription {
   readonly role: MethodRole;
 }
 
-/** What a transport has to know of a service that an app mounts. */
+/** Describes a mounted service to a transport. */
 export interface ServiceDescription {
   /** As in protobuf, with its package: `lol.lock.v1.Lock`. */
   readonly name: string;
   /** By name, such as `Acquire`. */
   readonly methods: Readonly<Record<string, MethodDescription>>;
-  /** Those that stream both ways, by name. Not among `methods`, for whoever knows only of those that are. */
+  /** Bidirectional streaming methods by name. Separate from `methods`, for code that knows only the other kinds. */
   readonly duplex?: Readonly<Record<string, DuplexDescription>>;
-  /** A `google.protobuf.FileDescriptorSet` with the service and all that it imports: for those who ask a node what it speaks. */
+  /** A `google.protobuf.FileDescriptorSet` with the service and all its imports, for server reflection. */
   readonly descriptors?: Uint8Array;
 }
 
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)*$/;
 const METHOD = /^[A-Za-z_][A-Za-z0-9_]*$/;
-/** Characters of the name of a service, and of a method. */
+/** Maximum length of a service or method name, in characters. */
 export const MAX_SERVICE_NAME = 255;
 const RESERVED = /^(lol\.v\d+|grpc)\./;
 
-/** @throws {InvalidArgumentError} where a name cannot travel, is ours, or is there twice. */
+/** @throws {InvalidArgumentError} if a name is invalid, reserved or duplicated. */
 export function checkServices(services: readonly ServiceDescription[]): void {
   const names = new Set<string>();
   for (const { name, methods, duplex = {} } of services) {
@@ -54,7 +54,7 @@ export function checkServices(services: readonly ServiceDescription[]): void {
   }
 }
 
-/** The method of that name and kind; undefined where there is none. */
+/** The method of that name and kind, if any. */
 export function findMethod<M extends MethodDescription, K extends M['kind']>(
   services: readonly { readonly name: string; readonly methods: Readonly<Record<string, M>> }[],
   { service, method }: { readonly service: string; readonly method: string },
@@ -65,7 +65,7 @@ export function findMethod<M extends MethodDescription, K extends M['kind']>(
   return found?.kind === kind ? (found as Extract<M, { readonly kind: K }>) : undefined;
 }
 
-/** The method of that name that streams both ways; undefined where there is none. */
+/** The bidirectional streaming method of that name, if any. */
 export function findDuplex<M extends DuplexDescription>(
   services: readonly { readonly name: string; readonly duplex?: Readonly<Record<string, M>> }[],
   { service, method }: { readonly service: string; readonly method: string },
