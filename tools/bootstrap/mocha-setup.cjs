@@ -1,29 +1,29 @@
-// Loaded by each process that runs tests, before these.
+// Loaded before the tests in each test process.
 
 const { isSameData } = require('./same-data.cjs');
 
-// Compiled tests run with source maps, so stack traces name the .ts files. The flag of Node would cost mocha a second process.
+// Source maps make stack traces name the .ts files. Using Node's flag would make mocha spawn a second process.
 process.setSourceMapsEnabled(true);
 
-// A rejection that nobody handles ends a Node process. Mocha lets it pass, so this makes it fail the test that runs.
+// An unhandled rejection ends a Node process, but mocha ignores it. This makes it fail the current test.
 function fail(reason) {
   throw reason;
 }
 
-// Properties try the same cases each time, so that no run fails by chance. LOL_SEED is for other ones, or `fresh` for new ones.
+// Property tests use a fixed seed, so that no run fails by chance. Set LOL_SEED to another number, or to `fresh`.
 const { LOL_SEED: seed = '1' } = process.env;
 
 exports.mochaHooks = {
-  // For each file: a process that runs one after the other forgets its listeners.
+  // Runs for each file, because a parallel worker drops its listeners between files.
   async beforeAll() {
     const [{ config, util }, { configureGlobal }] = await Promise.all([import('chai'), import('fast-check')]);
     if (seed !== 'fresh') configureGlobal({ seed: Number(seed) });
     config.deepEqual = (expected, actual) => isSameData(expected, actual) || util.eql(expected, actual);
-    // With it chai finds misspelt assertions, and takes five times as long for each. The compiler has found those of compiled tests.
+    // The proxy catches misspelt assertions but makes each five times slower. Compiled tests do not need it.
     config.useProxy = !this.test.parent.suites.every(({ file }) => file.endsWith('.js'));
     process.off('unhandledRejection', fail).on('unhandledRejection', fail);
   },
-  // What a test that hangs was waiting for is gone when somebody looks.
+  // Adds the active resources to a timeout error, because they cannot be inspected later.
   afterEach() {
     const { err } = this.currentTest;
     if (/^Timeout of /.test(err?.message))

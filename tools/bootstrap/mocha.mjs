@@ -20,13 +20,13 @@ if (missing.length > 0) {
   process.exit(1);
 }
 const mocha = createRequire(import.meta.url).resolve('mocha/bin/mocha.js');
-// Colours are for who reads this, not for the programs that tests start: those read what they print.
+// Colour only mocha's own output. Tests parse the output of the programs that they start.
 const isColoured = process.env.FORCE_COLOR !== undefined;
 delete process.env.FORCE_COLOR;
-// Node 20 reads these certificates at each start, which takes twice as long as all else that it does then. Who talks to others than
-// this machine needs them.
+// Node 20 reads these certificates at each start, which triples its startup time. Only tests that use the network need
+// them.
 const { tests } = JSON.parse(readFileSync(path.join(project, 'package.json'), 'utf8'));
 if (tests?.network !== true) delete process.env.NODE_EXTRA_CA_CERTS;
-// In this process: another one would only cost its start.
+// Run mocha in this process, to save a process start.
 process.argv = [process.execPath, mocha, ...(isColoured ? ['--color'] : []), ...process.argv.slice(2), ...specs];
 await import(pathToFileURL(mocha).href);

@@ -1,4 +1,4 @@
-// Runs nx in the workspace root; gives its exit code.
+// Runs nx in the workspace root, and returns its exit code.
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import path from 'node:path';

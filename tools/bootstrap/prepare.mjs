@@ -1,11 +1,11 @@
-// npm runs this where it installs lol from a git repository: the only moment at which it can be built for whoever installs it.
-// It runs it after `npm install` in a checkout too, where there is nothing to do: what is started there builds what it needs.
+// npm runs this when it installs lol from git, which is the only chance to build it for that user. npm also runs it
+// after `npm install` in a checkout. There it does nothing, because each script builds what it needs.
 import process from 'node:process';
 import { appFolders, publishedFolders, readManifest, root, writeManifest } from './projects.mjs';
 import { publishedManifest } from './published-form.mjs';
 
 const { npm_command: command, npm_package_resolved: packed } = process.env;
-// For the first `npx kvs` in a checkout, npm links the checkout into a folder of its own, and says that it comes from `null`.
+// For the first `npx kvs` in a checkout, npm links the checkout into its own folder and reports its source as `null`.
 const isLinked = command === 'exec' && packed === 'null';
 const isCheckout = isLinked || (packed === undefined && (command === 'install' || command === 'ci'));
 if (!isCheckout) {

@@ -31,12 +31,12 @@ export function appFolders() {
   return projectFolders().filter((folder) => path.dirname(folder) === path.join(root, 'apps'));
 }
 
-/** Absolute folders of what is published. */
+/** Absolute folders of the published projects. */
 export function publishedFolders() {
   return projectFolders().filter((folder) => readManifest(folder).private !== true);
 }
 
-/** For every name that can be imported from these projects: the source of what `exports` gives for it, as `paths` of TypeScript. */
+/** Maps each importable name of these projects to its source file, in the format of TypeScript's `paths`. */
 export function sourcesByName(folders) {
   const found = {};
   for (const folder of folders) {
@@ -50,7 +50,7 @@ export function sourcesByName(folders) {
   return found;
 }
 
-/** Test sources of a project, relative to its folder: every *.test.ts below test/ (compiled before they run) or .test.mjs (run as they are). */
+/** A project's test sources, relative to its folder: each *.test.ts (compiled first) and *.test.mjs below test/. */
 export function testSources(project) {
   const folder = path.join(project, 'test');
   if (!existsSync(folder)) return [];
@@ -60,7 +60,7 @@ export function testSources(project) {
     .sort();
 }
 
-/** In the order in which mocha takes them: those that package.json puts first, because they take longest, then the others. */
+/** The tests in run order: the slow ones that package.json lists in `tests.first`, then the others. */
 export function orderedTests(project, sources = testSources(project)) {
   const manifest = readManifest(project);
   const first = (manifest.tests?.first ?? []).map((name) => path.normalize(name));

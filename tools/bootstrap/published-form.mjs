@@ -16,7 +16,7 @@ export function legacyEntries(exports = {}) {
   };
 }
 
-/** On lines of its own. The declarations have the same ones, and editors read those. */
+/** A doc comment on its own lines. The declaration files keep these comments for editors. */
 const DOC_COMMENT = /^ *\/\*\*(?:(?!\*\/)[^])*\*\/\n/gm;
 
 /**

@@ -1,4 +1,4 @@
-// Builds a tool and what it needs, then runs it with the arguments of this process, whose exit code becomes that of the tool.
+// Builds a tool and its dependencies, runs it with this process's arguments, and exits with its exit code.
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import path from 'node:path';
@@ -14,7 +14,7 @@ export function runTool(folder) {
   if (status !== 0) process.exit(status);
   const main = path.join(root, 'tools', folder, 'dist/src/main.js');
   const child = spawn(process.execPath, ['--enable-source-maps', main, ...process.argv.slice(2)], { stdio: 'inherit' });
-  // A terminal sends Ctrl-C to the child as well, which then ends what it has started; what is sent to this process alone is passed on.
+  // The terminal sends Ctrl-C to the child too, which cleans up. SIGTERM reaches only this process, so forward it.
   process.on('SIGINT', () => undefined);
   process.on('SIGTERM', () => child.kill('SIGTERM'));
   child.on('exit', (code, signal) => process.exit(code ?? 128 + constants.signals[signal]));

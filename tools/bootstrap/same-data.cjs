@@ -1,14 +1,14 @@
-// Chai takes long to find that two values are the same: tens of microseconds for a small object, and tens of milliseconds for a megabyte
-// of bytes. This finds it for what tests compare most, in a small part of the time.
+// A fast path for deep equality of the values that tests compare most. Chai takes tens of microseconds for a small
+// object, and tens of milliseconds for a megabyte of bytes.
 
-/** Deeper than any data that tests compare: what goes on for ever is left to chai. */
+/** Deeper than any data that tests compare. Cyclic values are left to chai. */
 const MAX_DEPTH = 100;
 
 const hasSymbols = (value) => Object.getOwnPropertySymbols(value).length > 0;
 
 /**
- * Whether two values are the same plain data: primitives, bytes, and arrays, maps, sets and objects of such. Where it says no, they may
- * still be equal to chai, as two instances of a class may be.
+ * Whether two values are equal plain data: primitives, bytes, and arrays, maps, sets and objects of these. If it
+ * returns false, chai may still find them equal, such as two instances of a class.
  */
 function isSameData(a, b, depth = 0) {
   if (Object.is(a, b)) return true;

@@ -21,10 +21,10 @@ export function sectionsOf(text) {
 /** Breaks a sentence into lines of at most 120 characters, as in the other pages. */
 const wrap = (text) => text.replace(/(?=.{121})(.{1,120}) /g, '$1\n');
 
-/** `scale` is the share of each step that was run, `when` a day and what it was run on. */
+/** `scale` is the fraction of each step that was run. `when` names the date and the machine. */
 function sectionOf({ name, what, code, seconds, told }, scale, when) {
   const result = `${code === 0 ? 'Passed' : '**Failed**'}${scale === 1 ? '' : ` at scale ${scale}`}`;
-  // What a program prints begins no heading and ends no block.
+  // Indent output that would start a heading or end the code block.
   const figures = told.map((line) => line.replace(/^(?=#|```)/, ' '));
   return `## ${name}
 

@@ -1,5 +1,5 @@
-// npm run soak: what takes too long for every change, over the same code with larger numbers. Goes on after a failure; its exit code is 1 then.
-// `--only NAME,...` runs some, `--scale 0.1` a share of each, `--write` keeps the results in docs/soak.md, beside those of the other steps.
+// npm run soak: runs the tests that are too slow for every change. Continues after a failure, and then exits with 1.
+// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` updates their results in docs/soak.md.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
@@ -12,7 +12,9 @@ import { report } from './soak-report.mjs';
 
 const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--help]';
 
-/** `tells` matches the lines of a step's output that give its result. `prepare` resolves to more variables. */
+/**
+ * `resultLines` matches the lines of a step's output that hold its result. `prepare` resolves to more environment variables.
+ */
 function steps(scale) {
   const count = (full) => String(Math.max(1, Math.round(full * scale)));
   const npm = (workspace, ...args) => ['npm', 'test', '--silent', '-w', workspace, '--', ...args];
@@ -22,18 +24,18 @@ function steps(scale) {
       what: 'random walks over bare cores, with changes of membership',
       command: npm('packages/raft-core', '--grep', 'random walks'),
       env: { SEEDS: `1..${count(50_000)}` },
-      tells: /passing|failing|seed \d+/,
+      resultLines: /passing|failing|seed \d+/,
     },
     {
       name: 'properties',
       what: 'all properties of the packages, with cases that no run has tried before',
-      // Not `npm test`, which takes a project that has not run for a failure.
+      // Not `npm test`, which counts a project that has not run as a failure.
       command: [
         ...['npx', 'nx', 'run-many', '-t', 'test', '-p', 'packages/*'],
         ...['--skip-nx-cache', '--exclude-task-dependencies', '--output-style=stream'],
       ],
       env: { LOL_SEED: 'fresh', NX_DAEMON: 'false', NX_TUI: 'false' },
-      tells: /passing|failing|seed/,
+      resultLines: /passing|failing|seed/,
     },
     {
       name: 'simulator',
@@ -47,72 +49,72 @@ function steps(scale) {
         count(1_800),
         '--keep-going',
       ],
-      tells: /passed,|FAILED/,
+      resultLines: /passed,|FAILED/,
     },
     {
       name: 'histories',
       what: 'the checker of histories, on a hundred thousand operations of each kind',
       command: npm('packages/raft-testkit', '--grep', 'linearizability checker, under load'),
       env: { LOL_HISTORY_KEYS: count(100) },
-      tells: /judges|passing|failing/,
+      resultLines: /judges|checks|passing|failing/,
     },
     {
       name: 'snapshot-fs',
       what: 'a snapshot of 2 GiB into a folder and back',
       command: npm('packages/snapshot-fs', '--grep', 'a large resource'),
       env: { LOL_SNAPSHOT_MIB: count(2_048) },
-      tells: /MiB|failing/,
+      resultLines: /MiB|failing/,
     },
     {
       name: 'snapshot-s3',
       what: 'a snapshot of 2 GiB into a bucket and back; LOL_S3_ENDPOINT can name the bucket',
       command: npm('packages/snapshot-s3', '--grep', 'a large resource'),
       env: { LOL_SNAPSHOT_MIB: count(2_048) },
-      tells: /MiB|failing/,
+      resultLines: /MiB|failing/,
     },
     {
       name: 'bucket',
       what: 'a thousand snapshots into a bucket and into a folder, which hold one',
       command: npm('tools/integration', '--grep', 'in the (bucket|folder)', '--timeout', '3600000'),
       env: { LOL_SNAPSHOTS: count(1_000) },
-      tells: /passing|failing|bucket|folder/,
+      resultLines: /passing|failing|bucket|folder/,
     },
     {
       name: 'chaos',
       what: 'kvs processes under kills, pauses and cuts; every answer is checked',
       command: ['node', 'tools/chaos/chaos.mjs', '--seconds', count(3_600)],
-      tells: /everything held|FAILED/,
+      resultLines: /everything held|FAILED/,
     },
     {
       name: 'chaos-shards',
       what: 'the same for a store of 64 shards, which are moved, split and merged meanwhile',
       command: ['node', 'tools/chaos/chaos.mjs', '--shards', '64', '--seconds', count(3_600)],
-      tells: /everything held|FAILED/,
+      resultLines: /everything held|FAILED/,
     },
     ...['ws', 'grpc'].map((scheme) => ({
       name: `chaos-expensive-${scheme}`,
       what: `the most expensive legal requests of each API, under faults and a small heap; native ones over ${scheme}`,
       command: ['node', 'tools/chaos/chaos.mjs', '--expensive', scheme, '--seconds', count(900)],
-      tells: /everything held|FAILED/,
+      resultLines: /everything held|FAILED/,
     })),
     {
       name: 'chaos-nodes',
       what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',
       command: ['node', 'tools/chaos/chaos.mjs', '--node-versions', '20,22,24,26', '--seconds', count(900)],
-      tells: /everything held|FAILED/,
+      resultLines: /everything held|FAILED/,
     },
     {
       name: 'chaos-builds',
       what: 'kvs processes of this build and of the released 9881a79 in one cluster, under faults',
       command: ['node', 'tools/chaos/chaos.mjs', '--released', '9881a79', '--seconds', count(900)],
-      tells: /everything held|FAILED/,
+      resultLines: /everything held|FAILED/,
     },
     {
       name: 'shard-repairs',
       what: 'an automatic sharded service through random restarts, deaths, lost disks and drains, under writes',
       command: npm('packages/sharding', '--grep', 'under writes and random events'),
       env: { LOL_RECONCILE_SEEDS: count(100) },
-      tells: /passing|failing/,
+      resultLines: /passing|failing/,
     },
     {
       name: 'upgrade',
@@ -122,42 +124,42 @@ function steps(scale) {
         ...['--grep', 'of a released build|the comparison of replicas'],
       ],
       prepare: () => releasedPrograms('9881a79'),
-      tells: /upgrade|passing|pending|failing/,
+      resultLines: /upgrade|passing|pending|failing/,
     },
     {
       name: 'runbooks',
       what: 'all runbooks in random order under load, on kvs, lock and a declared app, with and without shards',
       command: npm('tools/integration', '--grep', 'days of an operator'),
       env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: String(Date.now() % 1e9) },
-      tells: /^\d+\) .*seed \d+|passing|pending|failing/,
+      resultLines: /^\d+\) .*seed \d+|passing|pending|failing/,
     },
     {
       name: 'chaos-app',
       what: 'a declared app on Node 20 to 26 with restarts, and the tests of how chaos checks the comparison',
       command: npm('tools/chaos', '--grep', 'comparison of real processes'),
       env: { LOL_CHAOS_RESTARTS: count(200) },
-      tells: /comparisons|passing|failing/,
+      resultLines: /comparisons|passing|failing/,
     },
     {
       name: 'flow',
       what: 'a restart with a log of 2 GiB, and 1 GiB past a follower that reads nothing',
       command: npm('tools/flow-control', '--timeout', '3600000'),
       env: { LOL_LOG_MIB: count(2_048), LOL_STALLED_MIB: count(1_024) },
-      tells: /MiB|passing|failing/,
+      resultLines: /MiB|passing|failing/,
     },
     {
       name: 'clients',
       what: 'ten thousand clients of one node',
       command: npm('packages/transport-ws', '--grep', 'many clients'),
       env: { LOL_CLIENTS: count(10_000) },
-      tells: /KiB|passing|failing/,
+      resultLines: /KiB|passing|failing/,
     },
     {
       name: 'kvs',
       what: 'all tests of kvs, with five times the writes while nodes are killed, and twenty times the random histories',
       command: npm('apps/kvs', '--timeout', '3600000'),
       env: { LOL_KVS_LOAD: count(5), LOL_KVS_RUNS: count(20), LOL_SEED: 'fresh' },
-      tells: /passing|failing/,
+      resultLines: /passing|failing/,
     },
     {
       name: 'kvs-fuzz',
@@ -167,14 +169,14 @@ function steps(scale) {
         ...['--grep', 'parsers of network input|decoders of anything|any damaged database', '--timeout', '7200000'],
       ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
-      tells: /passing|failing/,
+      resultLines: /passing|failing/,
     },
     {
       name: 'etcd-go',
       what: "Go's client of etcd, on kvs, while the leader is killed (needs Go, and golang-etcd-server-dev of Debian)",
       command: npm('apps/kvs', '--grep', "Go's clientv3", '--timeout', '3600000'),
       env: { LOL_GO_CLIENT: '1' },
-      tells: /clientv3|passing|failing/,
+      resultLines: /clientv3|passing|failing/,
     },
     {
       name: 'etcd-differential',
@@ -185,28 +187,28 @@ function steps(scale) {
         LOL_DIFFERENTIAL_REQUESTS: count(20_000),
         LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9),
       },
-      tells: /skipped|methods|with seed|passing|failing/,
+      resultLines: /skipped|methods|with seed|passing|failing/,
     },
     {
       name: 'kubernetes',
       what: 'the storage tests of Kubernetes, on kvs; what passes is compared with docs/etcd.md (needs Go, and its module proxy)',
       command: npm('apps/kvs', '--grep', 'storage tests of Kubernetes', '--timeout', '7200000'),
       env: { LOL_KUBERNETES: '1' },
-      tells: /skipped|\d+ of \d+ passed|passing|failing/,
+      resultLines: /skipped|\d+ of \d+ passed|passing|failing/,
     },
     {
       name: 'locks',
       what: '10,000 sessions with 50,000 waiters, and many seeds of the lock service in the simulator',
       command: npm('apps/lock', '--grep', 'cost of the lock service|service in the simulator', '--timeout', '3600000'),
       env: { LOL_COST_SESSIONS: count(10_000), LOL_QUIET_MS: count(60_000), LOL_LOCK_SEEDS: count(5_000) },
-      tells: /sessions|waiters|signs of life|\d+ seeds|passing|failing/,
+      resultLines: /sessions|waiters|signs of life|keep-alives|\d+ seeds|passing|failing/,
     },
     {
       name: 'installs',
       what: 'every package manager with tarballs, and every version of npm with the git URL',
       command: npm('tools/packaging', '--grep', 'package managers'),
       env: { LOL_ALL_INSTALLS: '1' },
-      tells: /installs|passing|failing/,
+      resultLines: /installs|passing|failing/,
     },
     {
       name: 'load',
@@ -221,7 +223,7 @@ function steps(scale) {
         '--idle-elections',
         count(10),
       ],
-      tells: /puts|terms|min:/,
+      resultLines: /puts|terms|min:/,
     },
   ];
 }
@@ -233,7 +235,7 @@ async function releasedPrograms(commit) {
   return { LOL_RELEASED_KVS: kvs, LOL_RELEASED_LOCK: path.join(kvs, '../../../lock/bin/lock.cjs') };
 }
 
-function run({ command: [program, ...args], env, tells }) {
+function run({ command: [program, ...args], env, resultLines }) {
   return new Promise((resolve) => {
     const began = Date.now();
     const child = spawn(program, args, {
@@ -250,7 +252,7 @@ function run({ command: [program, ...args], env, tells }) {
       const told = text
         .split('\n')
         .map((line) => line.trim())
-        .filter((line) => tells.test(line));
+        .filter((line) => resultLines.test(line));
       resolve({ code, seconds: Math.round((Date.now() - began) / 1000), told: told.slice(-6) });
     };
     child.on('error', (error) => {

@@ -1,4 +1,4 @@
-// npm start: installs and builds what the local cluster of an app needs, then hands over to it: of apps/kvs, or with --lock of apps/lock.
+// npm start: installs, builds and runs a local cluster of apps/kvs, or with --lock of apps/lock.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
@@ -35,8 +35,8 @@ function sourceState() {
 }
 
 /**
- * Who has built it before, and may be changing it, gets the same again. In a new clone that would take minutes, for tests and types that
- * nobody has asked for.
+ * Uses the incremental build if the checkout has been built before. A new clone skips tests and type checks, which
+ * would take minutes.
  */
 async function compile(folder) {
   if (existsSync(path.join(folder, 'dist/tsconfig.tsbuildinfo'))) return build([folder]);
@@ -50,7 +50,7 @@ async function compile(folder) {
 installIfNeeded();
 const state = sourceState();
 if (!existsSync(main) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== state) {
-  // On standard error, so that the output of the cluster is its own.
+  // Write to standard error, so that standard output has only the cluster's output.
   console.error(`building ${app.what}`);
   const status = await compile(path.join(root, 'apps', app.name));
   if (status !== 0) process.exit(status);
@@ -59,7 +59,7 @@ if (!existsSync(main) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== s
 }
 
 const child = spawn(process.execPath, ['--enable-source-maps', main, ...process.argv.slice(2)], { stdio: 'inherit' });
-// A terminal sends its signals to the child as well; what is sent to this process alone is passed on.
+// The terminal signals the child too. Forward signals that are sent only to this process.
 for (const signal of ['SIGTERM', 'SIGHUP', 'SIGUSR2']) process.on(signal, () => child.kill(signal));
 process.on('SIGINT', () => {
   if (!process.stdin.isTTY) child.kill('SIGINT');

@@ -27,7 +27,7 @@ for (const project of projectFolders()) {
   for (const { title, message } of report.failures) failures.push(`${name}: ${title}\n    ${message.split('\n')[0]}`);
 }
 if (failures.length > 0) console.log(`\nFailures:\n${failures.map((failure) => `  ${failure}`).join('\n')}\n`);
-// What to look at first where the tests take too long.
+// List the slowest projects first.
 times.sort((a, b) => b.seconds - a.seconds);
 const most = times.slice(0, 12).map(({ name, seconds }) => `${name} ${seconds}`);
 const sum = times.reduce((seconds, each) => seconds + each.seconds, 0);

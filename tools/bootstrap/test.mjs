@@ -11,10 +11,10 @@ import { projectFolders, root } from './projects.mjs';
 installIfNeeded();
 // An old report must not stand in for a run that never happened; nx restores those of cached runs.
 for (const project of projectFolders()) rmSync(path.join(project, 'reports'), { recursive: true, force: true });
-// All projects in one process is the fastest way. Where one does not compile, nx builds each by itself, and tests what it can.
+// Building all projects in one process is fastest. If that fails, nx builds each separately and tests what it can.
 const built = build() === 0;
-// Three at once on two cores: tests wait for disks, sockets and processes more than they compute. nx begins with the tasks that
-// others wait for: `longest-tests` does nothing but wait for those that would otherwise come last, and be alone for minutes.
+// Run three at once even on two cores, because tests mostly wait for I/O. nx starts with tasks that others depend on,
+// so the empty `longest-tests` target depends on the slow projects. Otherwise they would run last, alone, for minutes.
 const parallel = Math.max(3, availableParallelism());
 const nxStatus = nx([
   ...['run-many', '-t', 'test', 'longest-tests', `--parallel=${parallel}`, '--output-style=stream'],

@@ -1,7 +1,7 @@
-// Writes the encoders and decoders of proto3 messages, for the readers and writers of protobufjs and the types of pbts.
+// Generates encoders and decoders of proto3 messages, for the readers and writers of protobufjs and the types of pbts.
 //
-// The code of pbjs is five times as long, and slower: its messages have only the fields that have come, so an engine meets many
-// shapes of each. Here a message has all its fields, with their defaults. Fields that a decoder does not know are skipped, not kept.
+// The output of pbjs is five times as long, and slower: its messages have only the received fields, so the engine sees
+// many shapes per type. Here a message has all its fields, with defaults. Decoders discard unknown fields.
 import protobuf from 'protobufjs';
 
 const LENGTH_DELIMITED = 2;
@@ -50,7 +50,7 @@ const EXACT_READS = { int64: 'exactInt64', uint64: 'exactUint64' };
 
 /** @typedef {readonly string[] | undefined} ExactFields See `codecModule`. */
 
-/** The name of its variable. @param {protobuf.ReflectionObject} named */
+/** The variable name in the generated code. @param {protobuf.ReflectionObject} named */
 const nameOf = (named) => named.fullName.slice(1).replaceAll('.', '_');
 
 /** @param {string[]} lines */
@@ -62,11 +62,11 @@ const block = (head, lines) => [`${head} {`, ...indented(lines), '}'];
 /** @param {protobuf.Field} field @param {number} wireType */
 const tagOf = (field, wireType) => field.id * 8 + wireType;
 
-/** An `optional` field is in a oneof of its own, which nobody asks for. @param {protobuf.OneOf} oneof */
+/** False for the synthetic oneof of an `optional` field. @param {protobuf.OneOf} oneof */
 const isChoice = (oneof) => oneof.fieldsArray[0]?.options?.['proto3_optional'] !== true;
 
 /**
- * How the values of a field travel: by a method of readers and writers, or as a message of this class.
+ * How a field is encoded: by a reader and writer method, or by a message class.
  * @param {protobuf.Field} field
  * @returns {{ wireType: number, method?: string, message?: string }}
  */
@@ -78,7 +78,7 @@ function formOf(field) {
   return { wireType: /** @type {number} */ (WIRE_TYPES[method]), method };
 }
 
-/** Whether it is sent whenever it is given, also with the default of its type. @param {protobuf.Field} field */
+/** Whether the field is sent whenever it is set, even to its default. @param {protobuf.Field} field */
 const hasPresence = (field) => field.partOf !== null || formOf(field).message !== undefined;
 
 /** @param {protobuf.Field} field */
@@ -87,7 +87,7 @@ function defaultOf(field) {
   return hasPresence(field) ? 'null' : (DEFAULTS[field.type] ?? '0');
 }
 
-/** Whether the value `v`, which is given, is another one than the default. @param {protobuf.Field} field */
+/** An expression for whether the non-null value `v` is not the default. @param {protobuf.Field} field */
 function differs(field) {
   if (field.repeated || field.type === 'bytes') return 'v.length';
   return field.type === 'double' || field.type === 'float' ? '!Object.is(v, 0)' : `v !== ${defaultOf(field)}`;
@@ -130,7 +130,7 @@ function decodeField(field, exact) {
   const { wireType, method, message } = formOf(field);
   const place = `m.${field.name}`;
   const when = `case ${tagOf(field, wireType)}:`;
-  // A message that comes again is merged into the one before.
+  // If a message field occurs again, it is merged into the earlier value.
   const read =
     message === undefined
       ? readScalar(field, exact)
@@ -140,7 +140,7 @@ function decodeField(field, exact) {
     return [`${when} ${place}.push(${read}); break;`, ...(wireType === LENGTH_DELIMITED ? [] : [packed])];
   }
   if (field.partOf === null || !isChoice(field.partOf)) return [`${when} ${place} = ${read}; break;`];
-  // Of a oneof, the last field that comes counts.
+  // In a oneof, the last field received wins.
   const chosen = `m.${field.partOf.name}`;
   const choose = `if (${chosen} !== undefined) m[${chosen}] = null; ${chosen} = "${field.name}";`;
   return [`${when} { const v = ${read}; ${choose} ${place} = v; break; }`];

@@ -1,6 +1,6 @@
 // npm run codegen: generates the src/generated/ folder of each package that has .proto files.
-//   --check         writes nothing, and fails where what is there is not what would be generated
-//   --out <folder>  a folder in it for each package, instead of the packages' own
+//   --check         writes nothing, and fails if the generated files are stale
+//   --out <folder>  writes to a subfolder of this folder for each package
 //   --only <name>   one package
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,8 +9,8 @@ import { generate } from './generate.mjs';
 import { differences, write } from './output.mjs';
 
 /**
- * The packages, and the protobuf package that each exports as `proto`; with descriptors if a node describes its service by reflection, and
- * with shapes if the messages are JSON too.
+ * The packages, each with the protobuf package that it exports as `proto`. `isDescribed` adds descriptors for server
+ * reflection, and `isJson` adds shapes for JSON encoding.
  */
 const MODULES = [
   { name: 'raft-wire', namespace: 'lol.v1' },

@@ -12,11 +12,11 @@ const pbjs = require('protobufjs-cli/pbjs.js');
 const PBTS = path.join(path.dirname(require.resolve('protobufjs-cli/package.json')), 'bin/pbts');
 
 const HEADER = '// Generated from proto/ by "npm run codegen". Do not edit.\n';
-/** One copy for all generated code; see there. */
+/** All generated code shares this copy of protobufjs. That module explains why. */
 const RUNTIME = '@lolraft/proto-kit/protobuf';
 /**
- * Of a `oneof` the last field that comes counts. The library's own setter deletes all others each time, whether they are there or not: that
- * took as long as the rest of decoding a call.
+ * In a `oneof`, the last field received wins. The library's setter deletes all other fields even if they are absent,
+ * which took as long as the rest of decoding a call.
  */
 const ONE_OF_SETTER = `const $oneOfSetter = (fields) => function (name) {
     for (const field of fields)
@@ -26,7 +26,7 @@ const ONE_OF_SETTER = `const $oneOfSetter = (fields) => function (name) {
 `;
 const FLAGS = [
   ...['--target', 'static-module', '--wrap', 'esm', '--alt-comment'],
-  // uint64 is a number: the readers that are used with the code give no Long.
+  // uint64 is a number: the readers used with this code never return a Long.
   '--force-number',
   // Only encode and decode are used.
   ...['--no-create', '--no-verify', '--no-convert', '--no-delimited', '--no-typeurl', '--no-service'],
@@ -39,7 +39,7 @@ const FLAGS = [
  */
 function makeModule(args, cwd) {
   const before = process.cwd();
-  /** Until it has said that it is done. */
+  /** Counts as failed until pbjs calls back. */
   let failure = /** @type {Error | null} */ (new Error('it has not ended'));
   process.chdir(cwd);
   try {
@@ -84,7 +84,7 @@ function describe(protoFolder) {
 }
 
 /**
- * Replaces exactly one occurrence, so that a new generator that writes otherwise is noticed.
+ * Replaces exactly one occurrence, so that a change in the generator's output is noticed.
  * @param {string} text
  * @param {string} from
  * @param {string} to
@@ -97,7 +97,7 @@ function replaceOnce(text, from, to) {
 }
 
 /**
- * What a message looks like in JSON, for a gateway: each message with its fields, and each enum with its values, by their full names.
+ * The JSON shapes for a gateway: the fields of each message and the values of each enum, by full name.
  * @param {string} json what pbjs writes
  * @returns {[string, string][]}
  */
@@ -119,7 +119,7 @@ export declare const shapes: Shape;
 }
 
 /**
- * The module of pbjs, as it has to be here.
+ * Patches the output of pbjs for use in this repository.
  * @param {string} text
  */
 function fitted(text) {
@@ -157,10 +157,10 @@ function protoFiles(folder) {
 }
 
 /**
- * The generated files, by name: `wire.js` and `wire.d.ts`, and if asked for `descriptors` and `shapes` in the same way. The same .proto
- * files always give the same text.
+ * The generated files, by name: `wire.js` and `wire.d.ts`, and optionally the same for `descriptors` and `shapes`.
+ * The output depends only on the .proto files and the options.
  * @param {string} protoFolder absolute; imports are relative to it.
- * @param {string} namespace package of the .proto files; exported as `proto`, because a name with dots cannot be imported.
+ * @param {string} namespace package of the .proto files; exported as `proto`, since a dotted name cannot be imported.
  * @param {{ isDescribed?: boolean, isJson?: boolean, isPublic?: boolean, exactFields?: readonly string[] }} options
  * `isJson`: with shapes; fields are named as in the .proto files.
  * `isPublic`: users get the messages, so these are the classes of pbjs with all that they can do.

@@ -1,5 +1,5 @@
-// Puts the command line of each app into few files, dist/program, which Node loads in a fraction of the time that its modules take.
-// They are for the commands alone: whoever imports a package gets its modules, and shares them.
+// Bundles each app's CLI into a few files in dist/program, which Node loads much faster than the separate modules.
+// Only the commands use the bundles. Importing a package still loads its shared modules.
 import { createHash } from 'node:crypto';
 import {
   copyFileSync,
@@ -23,31 +23,31 @@ const { isCurrent } = start;
 
 const HERE = path.dirname(fileURLToPath(import.meta.url));
 const OWN = [path.join(HERE, 'bundle.mjs'), path.join(HERE, 'start.cjs')];
-/** What npm has installed; it changes with that. */
+/** Changes whenever the installed dependencies change. */
 const INSTALLED = path.join(root, 'node_modules/.package-lock.json');
-/** Native code, what looks for files of its own, and what most processes never load. The apps declare them. */
+/** Not bundled: native code, packages that load their own files, and rarely used ones. The apps declare them. */
 const EXTERNAL = ['rocksdb', 'bufferutil', 'utf-8-validate', '@aws-sdk/*', '@grpc/*', 'grpc-health-check'];
 const PREAMBLE = `const bundleUrl = require('node:url').pathToFileURL(__filename).href;
 const onDemand = (name) => new Proxy({}, { get: (_, key) => (key === 'default' ? require(name) : require(name)[key]) });`;
 const COMMON = {
-  // CommonJS, which Node starts faster. What is imported on demand runs on demand.
+  // Node starts CommonJS faster. Dynamic imports still run lazily.
   ...{ bundle: true, platform: 'node', format: 'cjs', target: 'node20', external: EXTERNAL },
   ...{ supported: { 'dynamic-import': false }, define: { 'import.meta.url': 'bundleUrl' }, banner: { js: PREAMBLE } },
   ...{ absWorkingDir: root, metafile: true, write: true, logLevel: 'error', legalComments: 'none' },
-  // Lines stay, so that the place of an error can be read.
+  // Keep line breaks, so that error locations are readable.
   minifySyntax: true,
-  // For --enable-source-maps; the modules that they name are in their packages.
+  // For --enable-source-maps. The maps refer to the modules in their packages.
   ...{ sourcemap: 'linked', sourcesContent: false },
 };
 
-/** A file or folder of another package, copied to where the bundles find it, below `folder`. */
+/** Copies a file or folder of another package into `folder`, and returns its relative path. */
 function bring(target, folder) {
   const name = path.join('files', path.relative(root, target).replaceAll(path.sep, '-'));
   cpSync(target, path.join(folder, name), { recursive: true });
   return name;
 }
 
-/** What the modules of this project need that a bundle does not have: their places, and numbers of 64 bits as objects, which they never use. */
+/** An esbuild plugin that rewrites URLs relative to `import.meta.url`, and stubs the unused `long` package. */
 const modules = (app, folder) => ({
   name: 'modules',
   setup(bundler) {
@@ -69,7 +69,7 @@ const modules = (app, folder) => ({
 
 const packageOf = (file) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
 
-/** The licences of the packages whose code is in these files of the bundles. */
+/** The licences of the packages that these bundle inputs belong to. */
 function licences(inputs) {
   const folders = new Set(inputs.flatMap((file) => packageOf(file) ?? []));
   return [...folders].sort().map((folder) => {
@@ -80,7 +80,7 @@ function licences(inputs) {
   });
 }
 
-/** What is loaded from elsewhere has to be installed with the app, in the version that is meant. */
+/** Checks that the app declares every package that its bundles load, so that the right version is installed. */
 function checkDeclared(app, outputs) {
   const { dependencies, optionalDependencies } = JSON.parse(readFileSync(path.join(app, 'package.json'), 'utf8'));
   for (const { path: name } of Object.values(outputs).flatMap(({ imports }) =>
@@ -95,7 +95,7 @@ function checkDeclared(app, outputs) {
   }
 }
 
-/** Of each file what tells whether it has changed; start.cjs reads it. */
+/** The time, size and digest of each file. start.cjs uses them to detect changes. */
 function stateOf(files, folder) {
   return files.map((file) => {
     const { mtimeMs, size } = statSync(file);
@@ -106,7 +106,7 @@ function stateOf(files, folder) {
 
 const MARK = 'dist/tsconfig.tsbuildinfo';
 
-/** Writes down what a bundle was made of. Without the marks of the compiler it is made to be installed, and nothing will change. */
+/** Records the inputs of a bundle. Not needed for an installed build, which has no tsbuildinfo and never changes. */
 function remember(local, name, inputs) {
   const modules = [...OWN, ...inputs.map((input) => path.join(root, input))];
   const projects = new Set(inputs.flatMap((input) => /^(packages|apps)\/[^/]+/.exec(input)?.[0] ?? []));
@@ -115,12 +115,12 @@ function remember(local, name, inputs) {
     writeFileSync(path.join(local, `${name}.${kind}.json`), JSON.stringify(stateOf(files, local)));
 }
 
-/** Has a bundle in CommonJS load the modules of Node when something of them is used: a call of a node in plain text needs no TLS. */
+/** Makes a CommonJS bundle load Node's built-in modules on first use. For example, a plain-text call needs no TLS. */
 function loadOnDemand(file) {
   const text = readFileSync(file, 'utf8').replaceAll(
     / = (?:__toESM\()?require\("(?:node:)?([\w/]+)"\)(?:, 1\))?(?=[,;])/g,
     (all, name) =>
-      // Some are functions themselves.
+      // Some modules export a function, which the proxy cannot replace.
       builtinModules.includes(name) && typeof process.getBuiltinModule(name) === 'object'
         ? ` = onDemand(${JSON.stringify(name)})`
         : all,
@@ -129,15 +129,15 @@ function loadOnDemand(file) {
 }
 
 /**
- * V8 keeps a text in twice the room, and all takes longer, where one letter of it is not ASCII. The bundler leaves such letters in
- * comments only.
+ * One non-ASCII character makes V8 store a source with two bytes per character, which is slower. The bundler leaves
+ * such characters only in comments.
  */
 function toAscii(file) {
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/[^\0-\x7f]/g, '?'));
 }
 
 async function bundle(app, esbuild) {
-  // Whoever starts a command meanwhile gets the bundles as they were, or none.
+  // Build in a temporary folder, so that a command started meanwhile sees the old bundles or none.
   const folder = path.join(app, `dist/program-${process.pid}`);
   const make = async (name, more) => {
     const outfile = path.join(folder, `${name}.cjs`);
@@ -154,11 +154,11 @@ async function bundle(app, esbuild) {
   };
   try {
     const inputs = {
-      // The native code of ws pays where much is sent, which is not worth its loading here.
+      // The native code of ws helps only with heavy traffic, so it is not worth loading in the client.
       client: await make('client', { define: { ...COMMON.define, 'process.env.WS_NO_BUFFER_UTIL': '"yes"' } }),
       whole: await make('whole'),
     };
-    // A node uses them all, and often.
+    // Only for the client: a server uses all of these modules, and often.
     loadOnDemand(path.join(folder, 'client.cjs'));
     for (const name of Object.keys(inputs)) toAscii(path.join(folder, `${name}.cjs`));
     const licence = licences([...new Set(Object.values(inputs).flat())]);
@@ -176,7 +176,7 @@ async function bundle(app, esbuild) {
   }
 }
 
-/** Writes the times of files down as they are now; gives whether any has changed. */
+/** Updates the recorded state of the files. Returns whether any has changed. */
 function noteTimes(local, name) {
   const file = path.join(local, name);
   const before = readFileSync(file, 'utf8');
@@ -191,16 +191,17 @@ function isFresh(app) {
   const local = path.join(app, 'dist/local');
   const names = ['client', 'whole'];
   if (!existsSync(path.join(app, 'dist/program')) || !names.every((name) => isCurrent(name, local))) return false;
-  // Modules may have come again as they were: out of a cache, or compiled with new tests. Else each command would read them all.
+  // A cache restore or a rebuild may have touched unchanged modules. Record their times, or each command would hash
+  // them.
   for (const name of names) if (noteTimes(local, `${name}.marks.json`)) noteTimes(local, `${name}.modules.json`);
   return true;
 }
 
-/** Bundles the programs of these apps, by folder, unless they are of the modules as they are compiled now. */
+/** Bundles the CLIs of the apps in these folders, unless their bundles are up to date. */
 export async function bundlePrograms(apps) {
   const old = apps.filter((app) => !isFresh(app));
   if (old.length === 0) return;
-  // Not before it is needed: an installation may do without it.
+  // Imported lazily: an installation may lack esbuild.
   const esbuild = await import('esbuild');
   for (const app of old) await bundle(app, esbuild);
 }

@@ -1,15 +1,15 @@
 'use strict';
-// What the files in apps/*/bin load. It is put beside the bundles of its program, client.cjs and whole.cjs, and runs the one that is
-// needed; or the modules as they are compiled, if the bundles were made of others.
+// The launcher that the files in each app's bin folder load. It is copied next to the bundles, client.cjs and
+// whole.cjs, and runs the one that is needed. If the bundles are stale, it runs the compiled modules instead.
 const { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
 const nodeModule = require('node:module');
 const path = require('node:path');
 
-/** Only where the program is compiled: what is published has no such folder, and nobody changes its modules. */
+/** Exists only in a built checkout. A published package does not need it, because its modules never change. */
 const LOCAL = path.join(__dirname, '../local');
 const isLocal = existsSync(LOCAL);
 
-function readIfThere(file, absent = ['ENOENT']) {
+function readIfExists(file, absent = ['ENOENT']) {
   try {
     return readFileSync(file);
   } catch (error) {
@@ -18,7 +18,7 @@ function readIfThere(file, absent = ['ENOENT']) {
   }
 }
 
-/** Whether a file is as it was, by its time and size. */
+/** Whether a file's modification time and size are unchanged. */
 function isUntouched({ name, time, size }, folder) {
   const now = statSync(path.join(folder, name), { throwIfNoEntry: false });
   return now !== undefined && now.mtimeMs === time && now.size === size;
@@ -26,32 +26,32 @@ function isUntouched({ name, time, size }, folder) {
 
 function hasSameContent(input, folder) {
   if (isUntouched(input, folder)) return true;
-  const content = readIfThere(path.join(folder, input.name));
+  const content = readIfExists(path.join(folder, input.name));
   const { createHash } = require('node:crypto');
   return content !== undefined && createHash('sha1').update(content).digest('hex') === input.digest;
 }
 
 /**
- * Whether the modules that a bundle was made of are still the same. The compiler leaves a mark in each project that it has compiled, so
- * that there are few files to look at. If one of these has changed, each module tells: it may have been a test.
+ * Whether a bundle's input modules are unchanged. First checks only a few marker files, such as each project's
+ * tsbuildinfo. If one has changed, compares every module, because the change may have been to a test.
  */
 function isCurrent(bundle, local = LOCAL) {
   const all = (kind, isSame) => {
-    // A build that goes on has taken them away.
-    const inputs = readIfThere(path.join(local, `${bundle}.${kind}.json`));
+    // A build in progress may have removed the file.
+    const inputs = readIfExists(path.join(local, `${bundle}.${kind}.json`));
     return inputs !== undefined && JSON.parse(inputs).every((input) => isSame(input, local));
   };
   return all('marks', isUntouched) || all('modules', hasSameContent);
 }
 
-/** Milliseconds until a node has started, and has run most of what it needs for that. */
+/** Milliseconds after which a server is assumed to have run most of its startup code. */
 const STARTED_MS = 3_000;
 
 /**
- * Writes down the code that V8 has made of a script: at the end of a command, when it knows the functions that this one needs. A node may never come
- * to its end, and V8 forgets after a while what ran only at the start, so there it is done before.
+ * Saves V8's code cache for a script. A command saves it on exit, when all functions that it needs are compiled. A
+ * server saves it after startup, because it may never exit cleanly and V8 eventually discards code that ran only once.
  */
-function keepCode(script, cache) {
+function saveCodeCache(script, cache) {
   let isKept = false;
   const keep = () => {
     if (isKept) return;
@@ -61,12 +61,12 @@ function keepCode(script, cache) {
       writeFileSync(part, script.createCachedData());
       renameSync(part, cache);
     } catch {
-      // Somebody else's checkout, or a build has just removed the folder: it only takes longer the next time.
+      // The checkout is another user's, or a build has just removed the folder. The next start is only slower.
     }
   };
   setTimeout(keep, STARTED_MS).unref();
   process.once('exit', (code) => {
-    // One that has failed knows few of them, and what it kept would stay.
+    // A failed command has compiled few functions, and its cache would never be replaced.
     if (code === 0) keep();
   });
 }
@@ -95,59 +95,62 @@ function cacheFolder() {
   }
 }
 
-/** Loads a bundle with the code that V8 has made of it before. Newer versions of Node keep that by themselves. */
+/** Loads a bundle with V8's code cache. Newer versions of Node manage that cache themselves. */
 function load(bundle) {
   const file = path.join(__dirname, bundle);
   if (nodeModule.enableCompileCache !== undefined) {
     const folder = cacheFolder();
     if (folder !== undefined) nodeModule.enableCompileCache(folder);
-    // Node writes it when the process ends, which a node may never do in order.
+    // Node writes the cache on exit, but a server may never exit cleanly.
     setTimeout(() => nodeModule.flushCompileCache?.(), STARTED_MS).unref();
     return require(file);
   }
-  // Only what is required can be mapped to its sources.
+  // Source maps work only for files loaded with `require`.
   if (!isLocal || process.sourceMapsEnabled) return require(file);
   const vm = require('node:vm');
   const [, , command = ''] = process.argv;
-  // V8 would take the code of another bundle that is as long.
+  // Include the modification time: V8 would accept the cache of any bundle of the same length.
   const key = [bundle, statSync(file).mtimeMs, process.version, /^[a-z-]+$/.test(command) ? command : ''];
   const cache = path.join(LOCAL, key.join('-'));
-  // A node keeps its files from other users.
-  const cachedData = readIfThere(cache, ['ENOENT', 'EACCES']);
-  // A bundle is ASCII, which Node need not look at that way.
+  // A cache that a server wrote is not readable by other users.
+  const cachedData = readIfExists(cache, ['ENOENT', 'EACCES']);
+  // A bundle is ASCII, so latin1 saves the UTF-8 decoding.
   const script = new vm.Script(nodeModule.wrap(readFileSync(file, 'latin1')), {
     ...{ filename: file, importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER },
     ...(cachedData === undefined ? undefined : { cachedData }),
   });
-  if (cachedData === undefined || script.cachedDataRejected) keepCode(script, cache);
+  if (cachedData === undefined || script.cachedDataRejected) saveCodeCache(script, cache);
   const loaded = { exports: {} };
   script.runInThisContext()(loaded.exports, nodeModule.createRequire(file), loaded, file, __dirname);
   return loaded.exports;
 }
 
-/** Modules of Node that every server needs. Node has their code compiled already, but V8 takes it only with the flags that it was made with. */
+/**
+ * Built-in modules that every server needs. Loaded before any V8 flag changes, which would invalidate their code
+ * cache.
+ */
 const SERVER_MODULES = ['crypto', 'fs/promises', 'http', 'https', 'os', 'perf_hooks', 'timers/promises', 'zlib'];
 
 /**
- * V8 marks the whole heap whenever some MiB of buffers were made, if the heap is small: several times in a second under load. The heap may
- * triple first.
+ * With a small heap, V8 runs a full mark after every few MiB of buffers, several times a second under load. This flag
+ * lets the heap triple first.
  */
 const HEAP_FLAG = '--heap-growing-percent=200';
 
 /**
- * Node 20 optimizes a function only after it has run for long, which a node that has little to do takes minutes for. Newer versions have a
- * compiler between the two. Not while it starts: then this would optimize much that runs only once.
+ * Node 20 optimizes a function only after it has run for a long time, which takes minutes on a lightly loaded server.
+ * Newer versions have a mid-tier compiler. Set after startup, so that code that runs once is not optimized.
  */
 const BUDGET_FLAG = '--interrupt-budget=20000';
 
-/** Runs a server with the flags of V8 that suit it. @param run loads its bundle at once. */
+/** Runs a server with tuned V8 flags. @param run must load its bundle synchronously. */
 function runServer(run) {
   for (const name of SERVER_MODULES) require(`node:${name}`);
   const { setFlagsFromString } = require('node:v8');
-  // Before the bundle: V8 takes back only code that it has made with the same flags.
+  // Set the flag before loading the bundle: V8 accepts only a code cache made with the same flags.
   setFlagsFromString(HEAP_FLAG);
   const running = run();
-  // So after the code is kept, whose timer was set first.
+  // Fires after the code cache is saved, because that timer was set first.
   if (process.versions.node.startsWith('20.')) setTimeout(setFlagsFromString, STARTED_MS, BUDGET_FLAG).unref();
   return running;
 }
@@ -157,7 +160,7 @@ async function start() {
   const isServer = process.argv[2] === 'serve';
   // Coverage is counted by module.
   const isUsed = (bundle) => process.env.NODE_V8_COVERAGE === undefined && (!isLocal || isCurrent(bundle));
-  // A node would load the client for nothing.
+  // A server does not need the client bundle.
   if (!isServer && isUsed('client') && (await load('client.cjs').runClient())) return;
   const runWhole = () => (isUsed('whole') ? load('whole.cjs').runWhole() : import('../src/main.js'));
   await (isServer ? runServer(runWhole) : runWhole());
