@@ -1,5 +1,5 @@
-// Puts apps, with all that they need and nothing else, into a folder: `node tools/packaging/bundle.mjs INTO kvs`. They are built, and are
-// there as npm would install them from a registry, with the versions that are installed here.
+// Builds apps and copies them, with only their dependencies, into a folder: `node tools/packaging/bundle.mjs INTO
+// kvs`. The layout is that of an npm install, with the dependency versions of this checkout.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -17,7 +17,7 @@ const target = path.resolve(into);
 const names = apps.map((app) => `@lolraft/${app}`);
 buildPackages(names);
 mkdirSync(target, { recursive: true });
-// What was there of another version would be found first.
+// Leftovers of another version would shadow the new packages.
 rmSync(path.join(target, 'node_modules'), { recursive: true, force: true });
 writeFileSync(path.join(target, 'package.json'), '{ "private": true, "type": "module" }\n');
 copyPackages(names, target);

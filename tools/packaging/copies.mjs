@@ -1,4 +1,4 @@
-// Puts packages of this repository into another folder, as they would be published, with all that they need, as it is installed here.
+// Copies packages of this repository to another folder in their published form, with their installed dependencies.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
@@ -6,10 +6,10 @@ import { publishedManifest, publishedText } from '../bootstrap/published-form.mj
 import { publishedPackages } from './packages.mjs';
 
 const packages = publishedPackages();
-/** What npm publishes of a package, whatever its `files` say. */
+/** Files that npm always publishes, regardless of `files`. */
 const ALWAYS = ['package.json', 'README.md', 'LICENSE'];
 
-/** What an entry of `files` stands for: a file, a folder, or the files of a folder whose names fit a pattern. */
+/** Expands an entry of `files`: a file, a folder, or a name pattern within a folder. */
 function matching(folder, entry) {
   const { dir, base } = path.posix.parse(entry);
   const [start, end] = base.split('*');
@@ -54,7 +54,7 @@ export function copyPublished(name, into) {
   writeManifest(into, publishedManifest(readManifest(folder)));
 }
 
-/** The folder that Node finds for a package that one in another folder imports; undefined where it finds none. */
+/** The folder that Node resolves for a package imported from `from`, or undefined. */
 export function find(name, from) {
   if (packages.has(name)) return packages.get(name).folder;
   for (let folder = from; ; folder = path.dirname(folder)) {
@@ -64,7 +64,7 @@ export function find(name, from) {
   }
 }
 
-/** The folders of these packages, and of all that npm would install with them. @throws where one is missing that is not optional. */
+/** The folders of these packages and their transitive dependencies. @throws if a required one is missing. */
 function needed(names) {
   const found = new Set();
   const add = (name, from, isOptional) => {
@@ -82,15 +82,15 @@ function needed(names) {
   return found;
 }
 
-/** Copies a package of others. Those within it are copied where they are needed. */
+/** Copies a third-party package without its nested packages, which are copied separately if needed. */
 function copyInstalled(folder, into) {
   const left = [path.join(folder, 'node_modules')];
-  // What was compiled here is for this machine; the binaries that came with a package are for all.
+  // Locally compiled binaries fit only this machine. The prebuilt ones cover all platforms.
   if (existsSync(path.join(folder, 'prebuilds'))) left.push(path.join(folder, 'build'));
   cpSync(folder, into, { recursive: true, filter: (file) => !left.includes(file) });
 }
 
-/** Copies these packages, which are built, and what they need, and nothing else, into the `node_modules` of a folder. */
+/** Copies these built packages, and only their dependencies, into the `node_modules` of a folder. */
 export function copyPackages(names, target) {
   const own = new Map([...packages.values()].map(({ name, folder }) => [folder, name]));
   const placeOf = (name) => path.join(target, 'node_modules', name);
@@ -100,7 +100,7 @@ export function copyPackages(names, target) {
       copyPublished(name, placeOf(name));
       continue;
     }
-    // Where it is here: beside all others, or within the one that needs another version than they.
+    // Keep the package's location: hoisted, or nested in a package that needs a different version.
     const [owner, ownerName] = [...own].find(([each]) => folder.startsWith(each + path.sep)) ?? [];
     copyInstalled(
       folder,

@@ -58,7 +58,7 @@ export class Cluster implements AsyncDisposable {
     }
   }
 
-  /** Kills the first member and shuts down the others, so that the data shows both kinds of end. */
+  /** Kills the first member and shuts down the others, so that the data covers both a crash and a clean stop. */
   async stop(): Promise<void> {
     for (const [i, server] of this.#servers.entries()) await server.stop(i === 0 ? 'SIGKILL' : 'SIGTERM');
   }

@@ -4,7 +4,7 @@ import { type Cluster, MEMBER_LIST, type Program } from './cluster.js';
 export interface Service {
   readonly name: string;
   readonly isSharded: boolean;
-  /** Without `storage`, each node opens its directory as what it is. */
+  /** Without `storage`, each node detects the storage of its directory. */
   start(cluster: Cluster, storage?: string): Promise<void>;
   /** Writes what the snapshots will hold. */
   fill(cluster: Cluster): Promise<void>;

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { projectOf, type Mutant } from './mutant.js';
 import type { KillRecord } from './kill-record.js';
 
-/** Undefined where git, or the history that it would need, is not there. */
+/** Undefined if git, or the history that it needs, is unavailable. */
 function git(repo: string, ...args: string[]): string | undefined {
   try {
     return execFileSync('git', args, { cwd: repo, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
@@ -11,12 +11,12 @@ function git(repo: string, ...args: string[]): string | undefined {
   }
 }
 
-/** Where the work since the main branch began: with `ref`, or else with the first of these that is not all of it. */
+/** Bases to compare with if there is no `ref`. The first whose merge base is not HEAD is used. */
 const DEFAULT_REFS = ['origin/main', 'main', 'HEAD~1'];
 
 /**
- * Files that differ from the commit at which the current one and `ref` parted, those not committed yet included; undefined
- * where the history does not say.
+ * Files changed since the merge base of HEAD and `ref`, including uncommitted changes. Undefined if git cannot
+ * determine them.
  */
 export function changedFiles(repo: string, ref: string | undefined): ReadonlySet<string> | undefined {
   const head = git(repo, 'rev-parse', 'HEAD');
@@ -29,24 +29,23 @@ export function changedFiles(repo: string, ref: string | undefined): ReadonlySet
   return undefined;
 }
 
-/** Of a mutant that nobody has timed: more than most take. */
+/** The time assumed for a mutant without a record. More than most take. */
 const UNKNOWN_MS = 3000;
 
-/** The fastest first: of those that do not fit into a budget, as few as can be. */
+/** Sorts by recorded time, so that as many mutants as possible fit in a time budget. */
 export function fastestFirst(mutants: readonly Mutant[], record: KillRecord): Mutant[] {
   const time = ({ name }: Mutant): number => record.get(name)?.milliseconds ?? UNKNOWN_MS;
   return [...mutants].sort((a, b) => time(a) - time(b));
 }
 
-/** Whether the test file has changed, or something in the folder named after it, which is what it reads. */
+/** Whether the test file has changed, or a file in its support folder, which has the same name. */
 function isTestChanged(test: string, files: ReadonlySet<string>): boolean {
   return files.has(`${test}.test.ts`) || [...files].some((file) => file.startsWith(`${test}/`));
 }
 
 /**
- * The mutants that a change concerns, the most concerned first: those of a changed file, those whose test has changed, and
- * those that nothing is known to kill; then the others of a project whose sources or tests have changed. The second part
- * is what a budget of time cuts.
+ * The mutants that a change affects. First come those whose file or killing test has changed, and those with no known
+ * kill. Then come the other mutants of the changed projects, which a time budget may cut.
  */
 export function concerned(mutants: readonly Mutant[], files: ReadonlySet<string>, record: KillRecord): Mutant[] {
   const projects = new Set<string>();
@@ -67,7 +66,7 @@ export function concerned(mutants: readonly Mutant[], files: ReadonlySet<string>
 
 const SAMPLE_PER_PROJECT = 3;
 
-/** Where nobody can say what has changed: a few of each project, those that are killed fastest. */
+/** The fallback if the changes are unknown: the few fastest mutants of each project. */
 export function sample(mutants: readonly Mutant[], record: KillRecord): Mutant[] {
   const projects = [...new Set(mutants.map(projectOf))];
   return projects.flatMap((project) =>

@@ -1,28 +1,28 @@
 import path from 'node:path';
 import ts from 'typescript';
 
-/** Parsed files, for the compilers of all projects: most of what each of them reads is the same. */
+/** Parsed files, shared by the compilers of all projects, which mostly read the same ones. */
 const documents = ts.createDocumentRegistry();
 
 /**
- * Compiles changed source files of some projects, and checks their types: a mutant that does not compile is no fault that
- * anybody could have made. What does not change is read once.
+ * Compiles and type-checks changed source files. A mutant that does not compile is not a realistic bug. Unchanged
+ * files are read once.
  */
 export class Compiler {
   readonly #options: ts.CompilerOptions;
   readonly #service: ts.LanguageService;
-  /** Files as they are changed now, and files that are only thought of, by absolute path; each changing raises the version. */
+  /** The changed texts and the virtual files, by absolute path. Each change increments `#version`. */
   #changed: ReadonlyMap<string, string> = new Map();
   #imagined: readonly string[] = [];
   #version = 0;
 
-  /** @param projects Their folders. The options of the first one are those of all. */
+  /** @param projects The project folders. The first project's compiler options apply to all. */
   constructor(...projects: readonly string[]) {
     const parsed = projects.map((project) => {
       const config = ts.readConfigFile(path.join(project, 'tsconfig.json'), (name) => ts.sys.readFile(name));
       return ts.parseJsonConfigFileContent(config.config, ts.sys, project);
     });
-    // Nothing is written, and the files of another project would not be in the folder of this one.
+    // Nothing is emitted, and the files of other projects would be outside `rootDir`.
     const { rootDir: _root, outDir: _out, ...options } = parsed[0]?.options ?? {};
     this.#options = {
       ...options,
@@ -54,7 +54,7 @@ export class Compiler {
       readDirectory: (...of) => ts.sys.readDirectory(...of),
       directoryExists: (name) => ts.sys.directoryExists(name),
       getDirectories: (name) => ts.sys.getDirectories(name),
-      // Of linked packages, so that a module is one module.
+      // Resolves linked packages, so that each module is loaded once.
       realpath: (name) => ts.sys.realpath?.(name) ?? name,
     };
     this.#service = ts.createLanguageService(host, documents);
@@ -63,7 +63,7 @@ export class Compiler {
   /**
    * @param changed New texts by absolute path.
    * @returns their JavaScript by the same path.
-   * @throws where one of them does not compile.
+   * @throws if one of them does not compile.
    */
   compile(changed: ReadonlyMap<string, string>): Map<string, string> {
     this.#changed = changed;
@@ -84,9 +84,9 @@ export class Compiler {
   }
 
   /**
-   * What does not compile in each variant of a file, in their order; undefined where all does. They are checked as files
-   * beside it, all at once, so that the types of everything else are worked out once: many times faster than one by one,
-   * and the same, because nothing that a file imports leads back to it.
+   * The first compile error of each variant of a file, or undefined if it has none. All variants are checked at once,
+   * as virtual sibling files, so other types are computed once. That is many times faster than one by one, and
+   * equivalent, because there are no import cycles.
    */
   check(variants: readonly { readonly file: string; readonly text: string }[]): (string | undefined)[] {
     const names = variants.map(({ file }, i) => file.replace(/\.ts$/, `.variant-${String(i)}.ts`));
@@ -96,7 +96,9 @@ export class Compiler {
     return names.map(this.#problems());
   }
 
-  /** What does not compile in a file, as the files are now. The service itself would look at all of them again for each. */
+  /**
+   * Returns a function that finds a file's first compile error. Asking the service would rescan all files for each.
+   */
   #problems(): (file: string) => string | undefined {
     const program = this.#service.getProgram();
     return (file) => {

@@ -1,5 +1,5 @@
-// A thread beside the tests of a mutant, which may loop for ever, or ask for memory without end: it ends the process, and
-// all that the tests have begun, where nobody waits for it any more, or where it takes too much.
+// A watchdog thread for the tests of a mutant, which may loop or allocate forever. Kills the process and its children
+// if the parent has exited or memory use is too high.
 import { writeSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 
@@ -13,7 +13,7 @@ setInterval(() => {
   const tooMuch = process.memoryUsage.rss() > MAX_RSS_BYTES;
   if (!tooMuch && process.ppid === parent) return;
   if (tooMuch) writeSync(STDERR, `more than ${MAX_RSS_BYTES} bytes of memory`);
-  // It leads a group of its own: see `runProcess`.
+  // This process leads its own process group: see `runProcess`.
   process.kill(-process.pid, 'SIGKILL');
 }, PERIOD_MS);
 parentPort?.postMessage('on guard');

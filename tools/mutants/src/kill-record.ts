@@ -3,16 +3,13 @@ import type { Kill } from './suites.js';
 
 /** What is known of one mutant from former runs. */
 export interface Recorded {
-  /** What noticed it, by suite; null where it survived that suite. */
+  /** The kill by each suite, or null if the mutant survived that suite. */
   readonly kills: Readonly<Record<string, Kill | null>>;
   /** Milliseconds that the tests took to kill it. */
   readonly milliseconds: number | undefined;
 }
 
-/**
- * What killed each mutant last time, kept in the repository: the test to ask first, and what the table in the track record is
- * made of.
- */
+/** The last kill of each mutant, stored in the repository. It selects the test to run first, and feeds the report. */
 export class KillRecord {
   readonly #file: string;
   readonly #mutants: Map<string, Recorded>;
@@ -27,7 +24,7 @@ export class KillRecord {
     return this.#mutants.get(mutant);
   }
 
-  /** What this run has found takes the place of what was known of the same suites. */
+  /** This run's results replace the earlier results of the same suites. */
   merge(mutant: string, found: Recorded): void {
     const before = this.#mutants.get(mutant);
     this.#mutants.set(mutant, {
@@ -36,7 +33,7 @@ export class KillRecord {
     });
   }
 
-  /** Writes it, without the mutants that are no more. */
+  /** Writes the record, without mutants that no longer exist. */
   write(known: readonly { readonly name: string }[]): void {
     const sorted = known.map(({ name }) => name).sort();
     const entries = sorted.flatMap((name) => {

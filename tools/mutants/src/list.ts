@@ -42,7 +42,7 @@ import { WAL } from './list-wal.js';
 import { WATCH } from './list-watch.js';
 import type { Mutant } from './mutant.js';
 
-/** The standing list: each rule of docs/safety.md and each grave fault of docs/track-record.md has at least one. */
+/** All mutants. Each rule of docs/safety.md and each serious fault of docs/track-record.md has at least one. */
 export const MUTANTS: readonly Mutant[] = [
   ...ELECTION,
   ...LOG,

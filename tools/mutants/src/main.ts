@@ -13,7 +13,7 @@ import { Workspace } from './workspace.js';
 const REPO = path.resolve(fileURLToPath(new URL('../../../../', import.meta.url)));
 const RECORD = path.join(REPO, 'tools/mutants/record.json');
 const TABLE = path.join(REPO, 'tools/mutants/README.md');
-/** Below whatever else the machine does. */
+/** Runs at a lower priority than other work on the machine. */
 const NICENESS = 10;
 
 const SURVIVOR = 1;
@@ -54,7 +54,7 @@ const program = new Command('mutants')
   .option('--only <text>', 'only mutants whose name, file or rule contains this')
   .option(
     '--changed [commit]',
-    'only mutants that the work since this commit concerns, the most concerned first (default: since the main branch, or its last commit)',
+    'only mutants affected by the changes since this commit, the most affected first (default: since the main branch, or its last commit)',
   )
   .option(
     '--suites <names>',
@@ -71,7 +71,7 @@ const program = new Command('mutants')
   .option('--json', 'print what was found as JSON; progress goes to the standard error', false)
   .addHelpText(
     'after',
-    '\nExit code: 0 where every mutant that was run is killed, 1 where one survives, 2 where one does not fit the code, or a test fails without any.',
+    '\nExit code: 0 if every mutant that was run is killed, 1 if one survives, 2 if one does not match the code or a test fails without a mutant.',
   );
 
 const say = (line: string): void => {
@@ -94,7 +94,9 @@ function choose(options: Options, record: KillRecord): readonly Mutant[] {
   return concerned(named, files, record);
 }
 
-/** What notices the mutant, if the suite does; asked again without the mutant, so that it is the mutant that it notices. */
+/**
+ * Runs a suite on a mutant, and returns the kill, if any. Confirms that the killing test passes without the mutant.
+ */
 async function judge(workspace: Workspace, mutant: Mutant, suite: Suite, before: Kill | undefined) {
   const kill = await workspace.with(mutant, () => suite.run(mutant, before));
   const fault = kill && (await suite.fault(kill));
@@ -132,7 +134,7 @@ async function main(options: Options): Promise<number> {
     return 0;
   }
   if (chosen.length === 0) {
-    say('no mutant is concerned');
+    say('no mutant is affected');
     return 0;
   }
   os.setPriority(NICENESS);
@@ -167,7 +169,7 @@ async function main(options: Options): Promise<number> {
   return survivors.length === 0 ? 0 : SURVIVOR;
 }
 
-// So that what cleans up at the exit does so.
+// Exit explicitly, so that the exit handlers clean up.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(ERROR));
 try {
   process.exitCode = await main(program.parse().opts<Options>());

@@ -1,4 +1,4 @@
-/** One replacement of text in a source file. `find` stands in the file exactly once. */
+/** One text replacement in a source file. `find` must occur exactly once. */
 export interface Edit {
   /** From the root of the repository. */
   readonly file: string;
@@ -9,7 +9,7 @@ export interface Edit {
 /** A named, deliberate fault. */
 export interface Mutant {
   readonly name: string;
-  /** The rules of docs/safety.md, the ids of faults in docs/track-record.md, or the promise of a port that it breaks. */
+  /** What the mutant breaks: rules of docs/safety.md, fault ids of docs/track-record.md, or a guarantee of a port. */
   readonly breaks: string;
   readonly edits: readonly Edit[];
 }
@@ -30,7 +30,7 @@ export function projectOf(mutant: Mutant): string {
   return project;
 }
 
-/** @throws where the text is not there exactly once: the code has moved on, and the mutant must follow. */
+/** @throws if the text does not occur exactly once. The code has then changed, and the mutant needs an update. */
 export function applyEdit(text: string, edit: Edit, mutant: string): string {
   const first = text.indexOf(edit.find);
   if (first < 0) throw new Error(`mutant ${mutant}: ${edit.file} does not contain: ${edit.find}`);

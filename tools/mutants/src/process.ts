@@ -4,25 +4,25 @@ import type { Readable } from 'node:stream';
 
 export interface ProcessOptions {
   readonly cwd: string;
-  /** Milliseconds without a line after which it is ended. */
+  /** The process is killed after this many milliseconds without a line. */
   readonly silenceMs: number;
-  /** Each line that it writes to file descriptor 3, or to its standard output where `linesFrom` says so. */
+  /** Receives each line from file descriptor 3, or from standard output if `linesFrom` is set. */
   readonly onLine: (line: string) => void;
   readonly linesFrom?: 'stdout';
 }
 
 export interface ProcessEnd {
-  /** Undefined where it was ended by a signal. */
+  /** Undefined if a signal ended the process. */
   readonly status: number | undefined;
-  /** It was ended because it said nothing for too long. */
+  /** The process was killed because `silenceMs` passed without a line. */
   readonly silent: boolean;
-  /** The end of what it wrote there. */
+  /** The tail of its standard error. */
   readonly stderr: string;
 }
 
 const KEPT_OF_STDERR = 2000;
 
-/** Runs a process in a group of its own, and ends the whole group with it: nothing that tests began is left behind. */
+/** Runs a process in its own process group, and kills the group afterwards, so that tests leave no process behind. */
 export async function runProcess(
   command: string,
   args: readonly string[],
@@ -58,7 +58,7 @@ export async function runProcess(
     onLine(line);
   });
   try {
-    // Its pipes may be held open by what it has begun, so its exit counts; what it wrote before is read to the end.
+    // Children may hold the pipes open, so wait for `exit`, not `close`. Then drain the remaining output.
     const read = new Promise<void>((resolve) => lines.once('close', resolve));
     const status = await new Promise<number | undefined>((resolve, reject) => {
       child.once('error', reject);

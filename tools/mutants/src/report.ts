@@ -6,7 +6,7 @@ import type { Kill } from './suites.js';
 const BEGIN = '<!-- mutants: begin -->';
 const END = '<!-- mutants: end -->';
 
-/** One line for people. */
+/** A human-readable line. */
 export function describeKill(kill: Kill): string {
   if (kill.by === 'seeds') {
     const { first, failed, of, broke } = kill;
@@ -45,7 +45,7 @@ function sum(mutants: readonly Mutant[], record: KillRecord): string {
   );
 }
 
-/** Replaces the table between its marks. @throws where the marks are missing. */
+/** Replaces the table between its markers. @throws if the markers are missing. */
 export function updateTrackRecord(file: string, mutants: readonly Mutant[], record: KillRecord): void {
   const text = readFileSync(file, 'utf8');
   const begin = text.indexOf(BEGIN);

@@ -1,5 +1,5 @@
-// Runs the test files that its arguments name, up to the first failure, in a process of its own: what happens goes to
-// file descriptor 3, a line of JSON for each event, so that whoever waits knows in which test this process is.
+// A process that runs the test files in its arguments, up to the first failure. Writes one JSON line per event to file
+// descriptor 3, so that the parent knows which test is running.
 import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -7,14 +7,17 @@ import Mocha from 'mocha';
 import type { TestEvent } from './test-run.js';
 
 const EVENTS = 3;
-/** Shorter than in `.mocharc.cjs`: mutants make tests hang. Where the machine is only slow, the test fails without the mutant too. */
+/**
+ * Shorter than in `.mocharc.cjs`, because mutants make tests hang. On a slow machine, the test also fails without the
+ * mutant.
+ */
 const TIMEOUT_MS = 10_000;
 
 function tell(event: TestEvent): void {
   writeSync(EVENTS, `${JSON.stringify(event)}\n`);
 }
 
-// As for all tests (`.mocharc.cjs`): it fails the test that runs.
+// As in `.mocharc.cjs`, an unhandled rejection fails the current test.
 process.on('unhandledRejection', (reason) => {
   throw reason;
 });
@@ -22,7 +25,7 @@ process.on('unhandledRejection', (reason) => {
 class Silent extends Mocha.reporters.Base {}
 
 const guard = new Worker(new URL('./guard.js', import.meta.url));
-// A loop that is blocked cannot help it to begin.
+// Wait for the watchdog now: a worker cannot start while the main event loop is blocked.
 await once(guard, 'message');
 guard.unref();
 

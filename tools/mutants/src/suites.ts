@@ -5,53 +5,53 @@ import { runProcess } from './process.js';
 import { runTests, type TestFailure } from './test-run.js';
 import type { Workspace } from './workspace.js';
 
-/** What noticed a mutant. */
+/** What detected a mutant. */
 export type Kill = TestKill | SeedKill;
 
-/** The first test that failed over it. */
+/** The first test that failed with the mutant. */
 export interface TestKill {
   readonly by: 'test';
   readonly project: string;
-  /** Of the compiled test, within the project's `dist/test`, without `.test.js`. */
+  /** Path of the compiled test within the project's `dist/test`, without `.test.js`. */
   readonly file: string;
   readonly title: string;
   readonly how: TestFailure['how'];
 }
 
-/** Seeds of the simulator that failed over it. */
+/** Simulator seeds that failed with the mutant. */
 export interface SeedKill {
   readonly by: 'seeds';
   readonly first: number;
   readonly failed: number;
   /** Seeds that were run. */
   readonly of: number;
-  /** The last of them hung, or brought the simulator down, which is the end of the run. */
+  /** The last seed hung or crashed the simulator, which ended the run. */
   readonly broke: boolean;
 }
 
 /** Something that may kill mutants. */
 export interface Suite {
   readonly name: string;
-  /** Whether it can have an opinion on mutants of that project. */
+  /** Whether the suite covers the mutant's project. */
   concerns(mutant: Mutant): boolean;
   /**
-   * With the mutant in place: what notices it; undefined where it survives.
-   * @param before What killed it last time, to be asked first.
+   * Runs with the mutant applied. Returns the kill, or undefined if the mutant survives.
+   * @param before The previous kill, which is tried first.
    */
   run(mutant: Mutant, before: Kill | undefined): Promise<Kill | undefined>;
   /**
-   * Without any mutant: what goes wrong in what killed; undefined if it passes, as it must.
-   * A test that fails anyway, or that the machine is too slow for, has killed nothing.
+   * Reruns the killing test without the mutant. Returns its failure, or undefined if it passes, as it must. A test
+   * that fails anyway, or times out on a slow machine, has killed nothing.
    */
   fault(kill: Kill): Promise<string | undefined>;
 }
 
 interface Stage {
   readonly project: string;
-  /** Of the files, those that are left out: they test a test suite or a document, are random, or compare with a stored trace. */
+  /** Test files to skip, because they test a test suite or a document, are random, or compare with a stored trace. */
   readonly except?: RegExp;
   readonly only?: RegExp;
-  /** Of the mutants' files, those that it is for; by default all. */
+  /** The stage applies only to mutants of these source files. Default: all. */
   readonly sources?: RegExp;
 }
 
@@ -62,13 +62,13 @@ const CORE: readonly Stage[] = [
 ];
 const KIT: Stage = { project: 'packages/transport-kit' };
 const WS: Stage = { project: 'packages/transport-ws', except: /^suite-bites\b/ };
-/** The conformance suite takes longest, and finds most of it in what the transports share. */
+/** The conformance suite runs last: it is slowest, and mostly finds faults in code that the transports share. */
 const GRPC: readonly Stage[] = [
   { project: 'packages/transport-grpc', except: /^(suite-bites|conformance)\b/ },
   { project: 'packages/transport-grpc', only: /^conformance\b/ },
 ];
 
-/** The tests that mutants of a project meet, the cheapest that kill first. */
+/** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [{ project: 'apps/raftctl', only: /^init\b/, sources: /\/restore-conflict/ }, ...CORE],
   'packages/raft-client': [
@@ -154,7 +154,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
 
 const LOCKS: Stage = { project: 'apps/lock', only: /^sim\b/ };
 
-/** Only what the lock service in the simulator notices, for what that is worth beside the directed tests. */
+/** Only the lock service's simulator tests, to measure what they detect compared with the directed tests. */
 export const LOCK_STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/lock': [LOCKS],
   'packages/lock-client': [LOCKS],
@@ -165,7 +165,7 @@ function stagesOf(stages: Readonly<Record<string, readonly Stage[]>>, mutant: Mu
   return (stages[projectOf(mutant)] ?? []).filter(({ sources }) => sources?.test(file) !== false);
 }
 
-/** Projects whose tests wait for real disks, sockets and clocks: what fails there counts where it fails again. */
+/** Projects whose tests use real disks, sockets and clocks. A failure there counts only if it repeats. */
 const REAL_TIME =
   /raftctl|transport-ws|transport-grpc|app-bridge|storage-rocksdb|storage-wal|data-directory|integration/;
 const ATTEMPTS = 3;
@@ -181,7 +181,7 @@ function testsIn(workspace: Workspace, { project, except, only }: Stage): string
     .sort();
 }
 
-/** Tests at random, which kill much and say little about what: after all others. */
+/** Randomized tests run last: they kill many mutants, but say little about the cause. */
 const RANDOM = /^(consensus\/explore|kill|fuzz|machine\/(model|sim|cost)|sim\/sessions)\b/;
 
 /** Tests named after the file that was changed first, then those in the same folder. */
@@ -194,7 +194,7 @@ function distance(mutant: Mutant, test: string): number {
 
 interface Failed {
   readonly kill: TestKill;
-  /** What the test said. */
+  /** The test's failure message. */
   readonly message: string;
 }
 
@@ -206,7 +206,7 @@ export class Tests implements Suite {
   /** Test files that are known to pass without any mutant. */
   readonly #green = new Set<string>();
 
-  /** Of mutants in other projects than those of `stages` it has no opinion, where these are given. */
+  /** With custom `stages`, the suite covers only their projects. */
   constructor(workspace: Workspace, name = 'tests', stages = STAGES) {
     this.name = name;
     this.#workspace = workspace;
@@ -236,7 +236,7 @@ export class Tests implements Suite {
   async fault(kill: Kill): Promise<string | undefined> {
     if (kill.by !== 'test') return undefined;
     const key = `${kill.project} ${kill.file}`;
-    // Whether a test hangs or the machine is slow just now is to be seen just now.
+    // Never use the cache for a hang: the machine may just be slow right now.
     if (kill.how !== 'hangs' && this.#green.has(key)) return undefined;
     const failed = await this.#run(kill.project, [kill.file]);
     if (failed === undefined) this.#green.add(key);
@@ -272,7 +272,9 @@ export class Tests implements Suite {
 /** A seed takes well under a second. */
 const SEED_SILENCE_MS = 60_000;
 
-/** A fixed budget of simulator seeds; it runs hosts over simulated disks and networks, so core and driver are all it sees. */
+/**
+ * Runs a fixed number of simulator seeds. Disks and networks are simulated, so it covers only the core and the driver.
+ */
 export class Simulator implements Suite {
   readonly name = 'simulator';
   readonly #workspace: Workspace;

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { runProcess } from './process.js';
 
-/** What `run-tests` tells. */
+/** An event from `run-tests`. */
 export type TestEvent =
   | { readonly type: 'loaded' }
   | { readonly type: 'begin'; readonly file: string; readonly title: string }
@@ -23,12 +23,12 @@ export interface TestFailure {
 }
 
 const RUNNER = fileURLToPath(new URL('./run-tests.js', import.meta.url));
-/** Many times what any single test takes: whoever says nothing for so long, not even that a test timed out, blocks its loop. */
+/** Many times longer than any test. A process that does not even report a timeout by then has a blocked event loop. */
 const SILENCE_MS = 45_000;
 
 /**
- * Runs test files up to the first failure; undefined where all pass.
- * @throws where they cannot even be loaded.
+ * Runs test files up to the first failure. Returns undefined if all pass.
+ * @throws if the files cannot be loaded.
  */
 export async function runTests(
   cwd: string,

@@ -15,9 +15,9 @@ import path from 'node:path';
 import { Compiler } from './compiler.js';
 import { applyEdit, projectOf, type Mutant } from './mutant.js';
 
-/** Beside the packages, what has tests of them composed. */
+/** Projects outside packages/ that test the packages in combination. */
 const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/integration'];
-/** Of a project: what its compiled code and its tests load or read. */
+/** The parts of a project that its compiled code and its tests need. */
 const PARTS = ['package.json', 'dist', 'src/generated', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
 
 /**
@@ -48,10 +48,10 @@ export class Workspace {
         symlinkSync(path.join(this.root, 'packages', name), path.join(modules, '@lolraft', name));
     }
     for (const project of MORE_PROJECTS) this.#copy(project);
-    // With it, tests start programs.
+    // Tests use it to start programs.
     const kit = 'tools/process-kit';
     if (this.#copy(kit)) symlinkSync(path.join(this.root, kit), path.join(modules, '@lolraft/tool-process-kit'));
-    // Some tests hold the code to them.
+    // Some tests check the code against the docs.
     symlinkSync(path.join(repo, 'docs'), path.join(this.root, 'docs'));
   }
 
@@ -68,7 +68,7 @@ export class Workspace {
 
   /**
    * Runs `use` with the mutant in the copy, and takes it out again.
-   * @throws where the mutant's text is not found, or does not compile.
+   * @throws if the mutant's text is not found, or does not compile.
    */
   async with<T>(mutant: Mutant, use: () => Promise<T>): Promise<T> {
     const restore: (() => void)[] = [];
