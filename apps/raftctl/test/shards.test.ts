@@ -157,7 +157,7 @@ describe('raftctl shards, while others change the service', function () {
       const early = await service.shards(['--timeout', '2s', 'move', '', 'main', '--yes'], undefined, 2_000);
       expect(early.code).to.equal(1);
       expect(early.err)
-        .to.include('its hosts have not founded it yet: nothing was changed')
+        .to.include('its hosts have not bootstrapped it yet: nothing was changed')
         .and.not.include('no shard begins');
       await directory.change({ type: 'found', group: 'main', directory: DIRECTORY, hosts: members, replicas: 1 });
       expect((await service.shards(['move', 'm', 'main', '--yes'])).err).to.include('no shard begins at "m"');

@@ -2,7 +2,7 @@ import { ProtocolError } from '@lolraft/raft-core';
 import { decodeFrame, encodeFrame } from '../frame.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
 
-/** A range, and how many of the bytes that come with it are its content. */
+/** A range, and the length of its content within the bytes of a piece. */
 export interface CopiedRange extends KeyRange {
   readonly length: number;
 }
@@ -12,20 +12,20 @@ export interface CopiedPiece {
   readonly ranges: readonly CopiedRange[];
   /** Where the next piece begins. Absent: the round ends with this one. */
   readonly next?: Key | undefined;
-  /** Log time of the group that it comes from, in milliseconds. */
+  /** The source group's log time, in milliseconds. */
   readonly time: number;
 }
 
 /**
- * What a group is told about a move, by an entry of its log. Each order may come several times, and late: it has an effect only where it is
- * the next one. `move` is the number of the move in the directory. Numbers grow.
+ * A command of a shard move, in a group's log. Orders may be duplicated or delayed: one takes effect only if it is the
+ * next in sequence. `move` is the id of the move in the directory, and ids increase.
  */
 export type Order =
   /** To the source: copying begins. */
   | { readonly type: 'leave'; readonly move: number; readonly range: KeyRange }
   /**
-   * To the source: the target has all of the last round. In this one, `round`, what was written since then is copied. With `isLast`, the source
-   * serves the range no longer from this entry on.
+   * To the source: the target has all of the previous round. Round `round` copies the keys that were written during
+   * it. With `isLast`, the source stops serving the range at this entry.
    */
   | {
       readonly type: 'round';
@@ -35,9 +35,9 @@ export type Order =
       /** The group that the range goes to. */
       readonly to?: string | undefined;
     }
-  /** To the source: the move is given up. */
+  /** To the source: the move is cancelled. */
   | { readonly type: 'keep'; readonly move: number }
-  /** To the target: the range will come. */
+  /** To the target: prepare to receive the range. */
   | { readonly type: 'come'; readonly move: number; readonly range: KeyRange }
   /** To the target: a piece of the copy. It begins at `from`. */
   | ({ readonly type: 'put'; readonly move: number; readonly round: number; readonly from: Key } & CopiedPiece)
@@ -54,12 +54,12 @@ export type Order =
     }
   /** To the target: `round` was the last one, and from this entry on it serves the range. */
   | { readonly type: 'take'; readonly move: number; readonly round: number }
-  /** To the source after the move, or to the target of one that is given up: a piece of the copy that is left goes. */
+  /** Deletes a piece of the leftover copy: at the source after a move, or at the target of a cancelled one. */
   | { readonly type: 'sweep'; readonly move: number }
   /**
-   * A recovery begins, unless the group has heard of `move`: only `settle` has an effect from now on. The group stops
-   * to hold `drop`, and deletes nothing. With `isForced`, it serves no key until `settle`: its log may lack the end of
-   * a move, so its ranges may belong to other groups.
+   * Begins a recovery, unless the group has already seen `move`. From now on only `settle` has an effect. The group
+   * stops holding `drop`, but deletes nothing. With `isForced`, it serves no key until `settle`: its log may lack the
+   * end of a move, so its ranges may belong to other groups.
    */
   | {
       readonly type: 'halt';
@@ -74,11 +74,11 @@ export type Order =
    */
   | { readonly type: 'settle'; readonly move: number; readonly held: readonly KeyRange[] };
 
-/** How a group went on after the loss of its majority. The group keeps it, so that a repeated run can report it. */
+/** How a group was recovered after it lost its majority. The group stores it, so that a repeated run can report it. */
 export interface RecoveryRecord {
   /** The same for all groups of a recovery, also if that takes several runs. A later recovery has a higher one. */
   readonly id: number;
-  /** The host of the replica from which the group went on, and the last entry that was kept. */
+  /** The host of the replica from which the group was recovered, and the last entry that was kept. */
   readonly host: string;
   readonly lastIndex: number;
 }
@@ -86,7 +86,7 @@ export interface RecoveryRecord {
 /** The cluster version since which there are the orders `halt` and `settle`. */
 export const RECOVERY_SINCE = 5;
 
-/** Questions to a group, beside those of the app. */
+/** Queries that the sharding layer handles itself, without the app. */
 export type Question =
   | { readonly type: 'standing' }
   /** To the source: the piece of this round that begins at `from`. */
@@ -98,9 +98,9 @@ export type Question =
       readonly maxBytes: number;
     };
 
-/** How far a group is with its last move: the answer to each order, and to `standing`. */
+/** A group's progress in its last move. It is the response to each order, and to the status query. */
 export interface Standing {
-  /** Number of the last move that it has heard of; 0: none. */
+  /** The id of the last move that the group has seen, or 0. */
   readonly last: number;
   readonly leaving?: LeavingStanding | undefined;
   readonly coming?: ComingStanding | undefined;
@@ -110,14 +110,14 @@ export interface Standing {
   readonly held: readonly KeyRange[];
   /** Only between `halt` and `settle`: the range of the move that it has stopped in, if any. */
   readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
-  /** Of its last recovery, also after that has ended. */
+  /** The group's last recovery, even after it has ended. */
   readonly recovery?: RecoveryRecord | undefined;
 }
 
 export interface LeavingStanding {
   readonly round: number;
   readonly isReleased: boolean;
-  /** Ranges that were written to in this round; a single key is one. */
+  /** The number of ranges that were written to in this round. A single key counts as one. */
   readonly touched: number;
 }
 
@@ -158,7 +158,7 @@ export function decodeQuestion(payload: Uint8Array): Question | undefined {
   return question;
 }
 
-/** @throws {ProtocolError} where somebody else has answered. */
+/** @throws {ProtocolError} if the response does not come from a `ShardApp`. */
 export function decodeAnswer<T>(answer: Uint8Array): { readonly value: T; readonly bytes: Uint8Array } {
   const frame = decodeFrame(answer);
   if (frame === undefined)

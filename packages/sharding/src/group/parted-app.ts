@@ -6,61 +6,61 @@ import { applyError } from './apply-errors.js';
 import type { Serving } from './stays.js';
 import { type AppLogOptions, warnings } from './warnings.js';
 
-/** Where a part comes from and where it goes. Times are log times in milliseconds. */
+/** The log position of an import. Times are log times in milliseconds. */
 export interface ImportContext {
   readonly index: number;
-  /** Of this group, now. */
+  /** The importing group's current time. */
   readonly time: number;
   /**
-   * Of the group that the part comes from, when it was exported: another clock altogether. Something that expires at `t` there expires at
-   * `t - exportTime + time` here.
+   * The source group's time at the export. The two clocks are unrelated: a deadline `t` there becomes `t - exportTime
+   * + time` here.
    */
   readonly exportTime: number;
 }
 
 /** The content of some keys. */
 export interface ExportedKeys {
-  /** In a form of the app's own. It fits into one message of the transport (`maxMessageBytes`). */
+  /** In a format of the app's choice. It must fit in one message of the transport (`maxMessageBytes`). */
   readonly bytes: Uint8Array;
   /** The first key that is not in it. Absent: the range is complete. */
   readonly next?: Key | undefined;
 }
 
-/** What an app adds so that its state can be split over groups. */
+/** The methods that an app needs so that its keys can move between groups. */
 export interface Parts {
   /**
-   * Everything about the first keys of a range, at least about one. Stop when there are more than `maxBytes`. Must be a function of the state
-   * alone.
+   * Exports all state of the first keys of a range, and of at least one. Stop once the size exceeds `maxBytes`. The
+   * result must depend only on the state.
    *
-   * It is called once more after the last command of a range, also if nothing has changed. So a counter that must not go back, such as a
-   * revision, can go along with each piece.
+   * It is called once more after the last command for a range, even if nothing has changed. So each piece can carry a
+   * counter that must not decrease, such as a revision.
    */
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys;
-  /** Replaces everything about the keys of a range; with `undefined`, deletes it. Deterministic, as `apply` is. */
+  /** Replaces all state of the keys in a range, or deletes it if `bytes` is undefined. Must be deterministic. */
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, context: ImportContext): void;
   /**
-   * The bytes that the keys of this group take, about. It is called every second, so it must be cheap. Without it,
-   * hosts measure their shards in the background, by `exportKeys`.
+   * The approximate size of this group's keys. It is called every second, so it must be cheap. Without it, hosts
+   * measure their shards in the background with `exportKeys`.
    */
   sizeInBytes?(): number;
   /** @internal Called at the leader before exported keys enter its log. If it throws, the move tries again later. */
   checkImport?(bytes: Uint8Array): void;
   /**
-   * Only for an app that keeps something which belongs to no key, and has to be wherever keys go: the newest fencing tokens, say. It is asked for once
-   * the last command for a range is applied, in pieces of about `maxBytes`. Nothing is sent if it has no bytes. Boundaries of shards do not begin with
-   * U+FFFF then.
-   * @param from `next` of the piece before; empty: from the beginning on.
+   * Exports state that belongs to no key, but must follow keys that move, such as the newest fencing tokens. It is
+   * called after the last command for a range is applied, for pieces of about `maxBytes`. An empty result is not sent.
+   * If an app has this method, shard boundaries must not begin with U+FFFF.
+   * @param from The previous piece's `next`, or '' for the first piece.
    */
   exportCommon?(from: string, maxBytes: number): ExportedKeys;
-  /** Adds what another group has exported to what is here. To do so twice does the same as once. Deterministic, as `apply` is. */
+  /** Merges the result of another group's `exportCommon` into the state. Must be idempotent and deterministic. */
   importCommon?(bytes: Uint8Array): void;
   /**
-   * Only for an app that tells others of changes, and wants to go on doing so while keys move. `now` is the number of its last change, such as a
-   * revision; `oldest` is the one behind which it still knows all changes. Deterministic, as `apply` is, and never less than before: a group that gets keys
-   * is never behind the one that had them, which `exportKeys` can see to.
+   * For an app whose watches must continue while keys move. `now` is the sequence number of its last change, such as a
+   * revision. The app still has all changes after `oldest`. Both must be deterministic and never decrease. A group
+   * that imports keys must not be behind their source, which `exportKeys` can ensure.
    */
   marks?(): Marks;
-  /** The same app is told what its group serves: after a snapshot, and after orders that have changed it. */
+  /** Notifies the app of the ranges that its group serves, after a snapshot and after orders that may change them. */
   onServing?(serving: Serving): void;
 }
 
@@ -70,13 +70,13 @@ export interface Marks {
 }
 
 /**
- * An app whose state can be split by keys. A command reads and changes only what is stored under its own keys, and a query reads nothing else:
- * other keys may be in another group, or here as a copy that is being made.
+ * An app whose state can be split by keys. A command or query must access only the state of its own keys: other keys
+ * may be in another group, or be an incomplete copy.
  */
 export interface PartedApp extends RaftApp, Parts {
   /**
-   * What a command is about. A function of the command alone. Throw to refuse it before it is appended, but never for a command that may be in
-   * the log.
+   * The keys that a command touches. Must depend only on the command. Throw to reject a command before it is appended,
+   * but never for one that may be in the log.
    */
   keysOfCommand(payload: Uint8Array): Keys;
   /** @throws {AppError} to refuse a query. */
@@ -84,7 +84,7 @@ export interface PartedApp extends RaftApp, Parts {
 }
 
 export interface TypedPartedApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, Parts {
-  /** What it throws goes to the writer as an `AppError`, and the shard goes on. Changes before the throw stay. */
+  /** A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the throw stay. */
   apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;
   keysOfQuery(query: Q): Keys;
@@ -130,7 +130,7 @@ export function partedApp<C, R, Q, A>(
   };
 }
 
-/** `app` with some other methods. Its own methods keep `app` as `this`, which private fields need. */
+/** `app` with some methods overridden. Its own methods keep `app` as `this`, which private fields need. */
 function overriding<T extends object>(app: T, methods: Partial<T>): T {
   return new Proxy(methods as T, {
     get: (_, name): unknown => {

@@ -30,12 +30,12 @@ export interface ShardAppOptions {
   readonly begins: 'with everything' | 'with nothing';
 }
 
-/** Runs commands of the app, and gives its answers. */
+/** Yields batches of commands for the app, and receives their responses. */
 type Run<T> = Generator<readonly AppliedCommand[], T, readonly Uint8Array[]>;
 
 /**
- * The app of a group that is one of many. It passes on what is about keys of this group, refuses everything else, and obeys the orders of moves.
- * Since all of that is decided when an entry is applied, each replica decides the same.
+ * Wraps an app as one shard. It forwards calls for the group's keys to the app, rejects all others, and applies the
+ * orders of moves. It decides when an entry is applied, so all replicas decide the same.
  */
 export class ShardApp implements RaftApp {
   /** @internal The calls that this replica has served. It is no part of the replicated state. */
@@ -45,7 +45,7 @@ export class ShardApp implements RaftApp {
   #holdings: Holdings;
   /** Log time of the last entry. */
   #time = 0;
-  // What the app does not have, this one must not have either: the node looks.
+  // These exist only if the app has them, because the node detects features by their presence.
   readonly applyInSteps?: (commands: readonly AppliedCommand[]) => Steps<readonly Uint8Array[]>;
   readonly queryInSteps?: (request: Uint8Array) => Steps<Uint8Array>;
   readonly snapshot?: () => SnapshotSource;
@@ -85,7 +85,7 @@ export class ShardApp implements RaftApp {
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
   }
 
-  /** What it serves, as of the last batch: to be looked at. */
+  /** A read-only view of the served ranges, as of the last batch. */
   get holdings(): Pick<Holdings, 'serves' | 'standing'> {
     return this.#holdings;
   }
@@ -124,7 +124,7 @@ export class ShardApp implements RaftApp {
     this.#app.validate?.(payload, terms);
   }
 
-  /** Orders move keys, and change them: they are for who runs the cluster. */
+  /** Orders move and overwrite keys, so they need the admin role. */
   roleOfCommand(payload: Uint8Array): AccessRole {
     return beginsFrame(payload) ? 'admin' : (this.#app.roleOfCommand?.(payload) ?? 'write');
   }
@@ -143,7 +143,7 @@ export class ShardApp implements RaftApp {
     return payload;
   }
 
-  /** One run for the commands between two orders. */
+  /** Applies orders itself, and yields the app's commands between two orders as one batch. */
   *#run(commands: readonly AppliedCommand[]): Run<readonly Uint8Array[]> {
     const answers: Uint8Array[] = [];
     let run: AppliedCommand[] = [];
@@ -175,7 +175,10 @@ export class ShardApp implements RaftApp {
     return answers;
   }
 
-  /** Undefined if it is for the app to answer. @throws {AppError} if the keys are elsewhere. */
+  /**
+   * Handles a query of the sharding layer. Returns undefined for a query of the app.
+   * @throws {AppError} if the group does not serve the keys.
+   */
   #answer(request: Uint8Array): Uint8Array | undefined {
     const question = decodeQuestion(request);
     if (question !== undefined) return this.#tell(question);
@@ -207,7 +210,7 @@ function place(given: readonly Uint8Array[], places: readonly number[], answers:
   });
 }
 
-/** Without a promise where the app needs none. */
+/** Drives a run. It stays synchronous as long as the app is. */
 function atOnce<T>(run: Run<T>, apply: PartedApp['apply']): T | Promise<T> {
   for (let next = run.next(); ; ) {
     if (next.done === true) return next.value;
@@ -232,7 +235,7 @@ function* inSteps<T>(
   }
 }
 
-/** Steps that are done. */
+/** A step generator that returns at once. */
 function* ended<T>(value: T): Generator<undefined, T, undefined> {
   return value;
 }

@@ -5,7 +5,7 @@ import type { StoredHoldings } from './holdings.js';
 export function shardComparison(app: AppComparison, holdings: () => StoredHoldings): AppComparison {
   const state = app.state?.bind(app);
   return {
-    // A node that does not know of shards yet has the state of the app alone.
+    // The format differs from the app's, because a node that still runs without shards has only the app's state.
     get format() {
       return `shard 1 ${app.format ?? ''}`;
     },

@@ -2,13 +2,13 @@ import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolr
 import { beginsFrame, decodeFrame, encodeFrame, valueEnd } from '../frame.js';
 import type { StoredHoldings } from './holdings.js';
 
-/** What the library keeps of a group, beside the state of the app. */
+/** The sharding layer's state in a group's snapshot. */
 export interface StoredShard {
   readonly version: 1;
   readonly holdings: StoredHoldings;
 }
 
-/** The snapshot of the app, behind what the library keeps. */
+/** The sharding layer's state, followed by the app's snapshot. */
 export function shardSnapshot(shard: StoredShard, app: SnapshotSource): SnapshotSource {
   // Until its first move, the first group may have members that run without shards. They read only the app's state.
   const { last, held, isHalted } = shard.holdings;
@@ -22,7 +22,7 @@ export function shardSnapshot(shard: StoredShard, app: SnapshotSource): Snapshot
   };
 }
 
-/** A snapshot in its two parts. One of the time before the group was sharded has the app's alone. */
+/** The two parts of a snapshot. One from before the group was sharded has only the app's part. */
 export interface OpenedSnapshot {
   readonly shard: StoredShard | undefined;
   readonly app: StoredSnapshot;
@@ -37,11 +37,11 @@ export async function openShardSnapshot(snapshot: StoredSnapshot): Promise<Opene
   return { shard, app: { index, term, time, read: () => appState(snapshot.read()) } };
 }
 
-/** The same of bytes that come once. */
+/** Like `OpenedSnapshot`, for a stream that can be read only once. */
 export interface OpenedState {
   readonly shard: StoredShard | undefined;
   readonly app: AsyncIterable<Uint8Array>;
-  /** For whoever does not iterate the state of the app. */
+  /** Closes the stream. Call it if you do not iterate `app`. */
   readonly close: () => Promise<void>;
 }
 
@@ -66,7 +66,7 @@ export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise
   }
 }
 
-/** So many pieces that what the library keeps is in them, if there is any. */
+/** Reads until the header frame is complete, or until it is clear that there is none. */
 async function readHead(pieces: AsyncIterator<Uint8Array, void>): Promise<Uint8Array> {
   let held = new Uint8Array();
   for (let next = await pieces.next(); next.done !== true; next = await pieces.next()) {

@@ -3,40 +3,40 @@ import { KeySet } from '../keys/key-set.js';
 
 /** Where keys have gone, and when. */
 export interface Departure {
-  /** Mark of the app when the group stopped to serve them. */
+  /** The app's mark (see `Marks`) when the group stopped serving the keys. */
   readonly at: number;
   readonly move: number;
   readonly group: string;
 }
 
-/** Keys that a group serves, or has served, from one moment on to another. */
+/** A period in which a group serves, or served, a key range. */
 export interface Stay extends KeyRange {
-  /** The move that brought them. 0: they were here from the beginning, or that is forgotten. */
+  /** The move that brought the keys. 0 if the group had them from the start, or the move is forgotten. */
   readonly move: number;
-  /** Mark of the app when the group began to serve them. */
+  /** The app's mark when the group began serving the keys. */
   readonly since: number;
-  /** Absent: they are here. */
+  /** Absent while the group still serves the keys. */
   readonly left?: Departure | undefined;
 }
 
-/** What a group serves and has served: what its app needs to know to tell the changes of keys that move. */
+/** The ranges that a group serves and has served. Its app needs them to continue watches across moves. */
 export interface Serving {
   readonly held: readonly KeyRange[];
-  /** In the order in which they began, beside those of keys that were here from the beginning on. */
+  /** Ordered by their start, except for keys that the group had from the start. */
   readonly stays: readonly Stay[];
   /** All moves up to this one that bring keys here have done so, or never will. */
   readonly settled: number;
 }
 
-/** Departures that are remembered. Whoever follows keys learns of one within moments, or when it comes back. */
+/** How many departures are kept. A watcher learns of one within moments, or when it reconnects. */
 const MAX_DEPARTURES = 1_024;
 
-/** The stays after keys have come. */
+/** The periods after a range has arrived. */
 export function withArrival(stays: readonly Stay[], { from, to }: KeyRange, move: number, since: number): Stay[] {
   return [...stays, { from, to, move, since }];
 }
 
-/** The stays after keys have gone. */
+/** The periods after a range has left. */
 export function withDeparture(stays: readonly Stay[], range: KeyRange, left: Departure): Stay[] {
   const old = new KeySet([range]);
   const next: Stay[] = [];
@@ -62,30 +62,30 @@ export function withDeparture(stays: readonly Stay[], range: KeyRange, left: Dep
   return next.filter((stay) => !forgotten.has(stay));
 }
 
-/** Without those of keys that are here for longer than the app knows its changes: they may as well be here from the beginning. */
+/** Drops open periods that began before the app's history. Their keys count as owned from the start. */
 export function withoutOld(stays: readonly Stay[], oldest: number): Stay[] {
   return stays.filter(({ left, since }) => left !== undefined || since >= oldest);
 }
 
-/** Where somebody is who follows keys: at a mark of the app, or behind the move that has brought the keys here. */
+/** A watcher's position: at a mark of the app, or just after the move that brought the keys here. */
 export type Position = { readonly mark: number } | { readonly move: number };
 
-/** What a group can tell of some keys from a position on. */
+/** Whether a group can serve a watch of some keys from a position. */
 export type Sight =
-  /** All changes behind `after`: up to those that are still to come or, if keys have gone, up to their departure. */
+  /** It has all changes after `after`: including future ones or, if keys have left, up to their departure. */
   | { readonly type: 'here'; readonly after: number; readonly gone?: (KeyRange & Departure) | undefined }
-  /** This replica has not come so far. */
+  /** This replica has not reached the position yet. */
   | { readonly type: 'later' }
-  /** It is forgotten. */
+  /** The group no longer has the history for the position. */
   | { readonly type: 'lost' };
 
-/** @param now Mark of the app at present. */
+/** @param now The app's current mark. */
 export function sightOf({ held, stays, settled }: Serving, keys: KeyRange, position: Position, now: number): Sight {
   const after = 'mark' in position ? position.mark : stays.find(({ move }) => move === position.move)?.since;
   if (after === undefined) return { type: 'move' in position && position.move > settled ? 'later' : 'lost' };
   const missing = new KeySet([keys].filter((range) => !isEmptyRange(range)));
   let gone: (KeyRange & Departure) | undefined;
-  // The newest first: where keys have come back at the very mark at which they had gone, nothing has changed meanwhile.
+  // Newest first: if keys returned at the same mark at which they left, nothing changed in between.
   for (const { from, to, move, since, left } of stays.toReversed()) {
     const isMeant = 'mark' in position ? since <= after && after <= (left?.at ?? Infinity) : move === position.move;
     if (!isMeant) continue;
@@ -99,7 +99,7 @@ export function sightOf({ held, stays, settled }: Serving, keys: KeyRange, posit
   return { type: 'here', after, gone };
 }
 
-/** What is held and has no stay of its own. */
+/** The held ranges that have no open period. */
 function fromBeginning(held: readonly KeyRange[], stays: readonly Stay[]): readonly KeyRange[] {
   const old = new KeySet(held);
   for (const stay of stays) if (stay.left === undefined) old.delete(stay);

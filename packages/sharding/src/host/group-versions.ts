@@ -2,7 +2,7 @@ import { RaftError, type RaftHost } from '@lolraft/raft-core';
 import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
 import { groupOf, type ShardMap } from '../directory/shard-map.js';
 
-/** Milliseconds. The next attempt follows the next reading of the map. */
+/** In milliseconds. A failed attempt is retried after the next read of the map. */
 const TIMEOUT = 2_000;
 
 /**

@@ -4,13 +4,16 @@ import { DIRECTORY } from '../directory/directory-app.js';
 import { groupOf, isLaterGroup, type ShardHostRecord, type ShardMap, UNKNOWN_GROUP } from '../directory/shard-map.js';
 import { type HostGenerations, isExcludedBy } from '../recovery/generations.js';
 
-/** Bytes of ids and addresses that a note holds, as JSON within JSON. A host stores about 2,500. */
+/** The size limit of the ids and addresses in a note, as JSON within JSON. A host can store about 2,500 bytes. */
 const HOST_BYTES = 2_100;
 
-/** A recovery must go on above the epochs that survivors have seen, but a write for each epoch would cost too much. */
+/**
+ * How far the stored epoch may lag. A recovery must exceed all epochs that survivors have seen, but a write for each
+ * epoch would cost too much.
+ */
 const EPOCH_LAG = 1_000;
 
-/** Attempts of recoveries that a note remembers. */
+/** The maximum number of recovery attempts in a note. */
 const MAX_INSPECTIONS = 4;
 
 type KnownHost = readonly [id: string, address: string];
@@ -93,7 +96,7 @@ export class HostNote {
     await this.#write({ generation, isExcluded: isExcludedBy(this.generations, generation) || undefined });
   }
 
-  /** Of the note, and of the members of its groups: the hosts that it was started with may be gone. */
+  /** The addresses in the note, and those of the voters of the host's groups. Its configured peers may be gone. */
   get addresses(): string[] {
     const stored = (this.#stored.hosts ?? []).map(([, address]) => address);
     return [...new Set([...stored, ...this.#voters.map(({ address }) => address)])];
@@ -131,7 +134,7 @@ export class HostNote {
     );
   }
 
-  /** A host without an id in its note has shards only of a map that knows the host. */
+  /** For a note without a map id: if the host has shards, their map must know the host. */
   #fits(map: ShardMap): boolean {
     const { id, storeId, groups } = this.#host;
     // The map that the host has followed was still without an id. One with an id is that map only if it has this store.

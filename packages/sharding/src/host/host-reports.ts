@@ -39,10 +39,10 @@ export interface HostReportsOptions {
   readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
 }
 
-/** What a host tells others of its map, of its replicas, and of the other hosts. */
+/** Serves a host's map, the report on its replicas, and surveys of the other hosts. */
 export class HostReports implements MapServiceSite {
   readonly #options: HostReportsOptions;
-  /** All callers at a time share one. */
+  /** Concurrent callers share one survey. */
   #survey: Promise<Survey> | undefined;
 
   constructor(options: HostReportsOptions) {
@@ -69,7 +69,7 @@ export class HostReports implements MapServiceSite {
     return this.#survey;
   }
 
-  /** It works without the directory too: then it is needed most. */
+  /** Also works while the directory is unavailable, when it is needed most. */
   async #askHosts(): Promise<Survey> {
     const { directory, groups, clock, note } = this.#options.begun();
     const wait = new AbortController();

@@ -36,7 +36,7 @@ export interface LocalReplicasOptions {
   readonly groupOptions: (group: string) => GroupOptions;
   /** What the replica on this host has applied. */
   readonly ownStanding: (group: string) => Standing | undefined;
-  /** These ask the leader of a group. The first two responses are linearizable. */
+  /** These query the leader of a group. The first two are linearizable. */
   readonly standing: (map: ShardMap, group: string) => Promise<Standing>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
@@ -100,7 +100,7 @@ export class LocalReplicas {
     await Promise.all(this.#running.values());
   }
 
-  /** Only if the map says so: a group that it does not know may be newer than the map, or none of its groups. */
+  /** Requires evidence in the map: an unknown group may be newer than the map, or not belong to the service. */
   #hasTombstone({ id, replica = 0 }: Pick<HostedGroup, 'id' | 'replica'>, map: ShardMap): boolean {
     const { host } = this.#options;
     const group = groupOf(map, id);
@@ -128,7 +128,7 @@ export class LocalReplicas {
     return own !== undefined && (await this.#haveMoved(own, map));
   }
 
-  /** Whether other groups serve all that a replica has. It may have been away while its group gave its keys away. */
+  /** Whether other groups serve all of a replica's keys. It may have been down while its group handed them over. */
   async #haveMoved({ held, last }: Standing, map: ShardMap): Promise<boolean> {
     for (const part of held.flatMap((range) => shardsOf(map, range))) {
       const owner = await this.#options.standing(map, part.group);
