@@ -40,10 +40,10 @@ import { LocalReplicas } from './local-replicas.js';
 import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
 import { Steward } from './steward.js';
 
-/** Milliseconds in which a leader says whether it would refuse a replica on this host. */
+/** Timeout in milliseconds for checking whether a leader would refuse a replica on this host. */
 const STATUS_TIMEOUT = 1_000;
 
-/** What a host does while it takes part. */
+/** The components of a started host. */
 interface Running {
   readonly host: RaftHost;
   readonly caller: RelayCaller;
@@ -54,7 +54,7 @@ interface Running {
   readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
-  /** Of this host and of others, as it had them at its start. */
+  /** The addresses of this host and others, as known at its start. */
   readonly endpoints: readonly string[];
   readonly conversion: Conversion;
   readonly onClaim: (claim: MapClaim) => Promise<void>;
@@ -62,11 +62,12 @@ interface Running {
 }
 
 /**
- * Makes any `RaftHost` one of a sharded service. Start it without groups, and with `storedGroups` and `services` of this object. Then `begin`
- * runs the groups that the map of shards places on it, and lets it take its turn in carrying out moves.
+ * Makes a `RaftHost` part of a sharded service. Start the host without groups, and with this object's `storedGroups`
+ * and `services`. Then `begin` runs the groups that the shard map places on it, and coordinates moves while the host
+ * leads the directory.
  */
 export class ShardDuties implements AsyncDisposable {
-  /** With what a group of the service starts. */
+  /** The options with which each group of the service starts. */
   readonly storedGroups: (group: string) => GroupOptions;
   readonly services: readonly MountedService[];
   readonly #options: ShardDutyOptions;
@@ -107,7 +108,7 @@ export class ShardDuties implements AsyncDisposable {
     ];
   }
 
-  /** @internal Why this host does not follow the map, for people. */
+  /** @internal A readable reason why this host does not follow the map, if it does not. */
   get problem(): string | undefined {
     return this.#running?.steward.problem;
   }
@@ -158,7 +159,7 @@ export class ShardDuties implements AsyncDisposable {
     return this.#running?.directory;
   }
 
-  /** Resolves when the host takes part. Groups that are new to it follow. @throws {RaftError} Close the host then. */
+  /** Resolves when the host has started. New groups are created later. @throws {RaftError} Close the host then. */
   async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
     const restore = this.#options.restore && joinShards(this.#options.restore, app);
@@ -254,7 +255,7 @@ export class ShardDuties implements AsyncDisposable {
     return directory;
   }
 
-  /** Ends everything that it began, before the host closes. Idempotent. */
+  /** Stops all background work. Call it before the host closes. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -5,15 +5,15 @@ import type { ShardMonitor } from '../monitor/shard-monitor.js';
 import { ShardDuties } from './shard-duties.js';
 import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
 
-/** As of `RaftHost`, which the groups are left out of: the map of shards says what runs here. */
+/** The options of `RaftHost`, without groups: the shard map decides which groups run here. */
 export interface ShardHostOptions
   extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
     ShardDutyOptions,
     HostCallOptions {}
 
 /**
- * A host of a sharded service. It runs the groups that the map of shards places on it, and takes its turn in carrying out moves. `host` is the
- * `RaftHost` below it, for its events, its status and its services.
+ * A host of a sharded service. It runs the groups that the shard map places on it, and coordinates moves while it
+ * leads the directory. `host` is the underlying `RaftHost`, for its events, status and services.
  */
 export class ShardHost implements AsyncDisposable {
   readonly host: RaftHost;
@@ -28,7 +28,7 @@ export class ShardHost implements AsyncDisposable {
   }
 
   /**
-   * Starts the host, with the groups that its storage has. Resolves when it takes part; those that are new to it follow.
+   * Starts the host with the groups in its storage. New groups are created after this resolves.
    * @throws {RaftError} as `RaftHost.start`.
    */
   static async start({ log, ...options }: ShardHostOptions): Promise<ShardHost> {
@@ -62,7 +62,7 @@ export class ShardHost implements AsyncDisposable {
     return this.#duties.monitor();
   }
 
-  /** Hands over what the host leads, and ends everything that it began. Idempotent. */
+  /** Transfers the host's leaderships, and shuts it down. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#duties.close().then(() => this.host.shutdown());
     return this.#closing;
@@ -73,7 +73,7 @@ export class ShardHost implements AsyncDisposable {
   }
 }
 
-/** A host goes on if one of its groups stops or differs, so nothing else would show that. */
+/** A host keeps running if one of its groups stops or diverges, so only the log shows that. */
 function logGroupFailures({ events }: RaftHost, log: ShardDutyOptions['log'] = (line) => console.warn(line)): void {
   events.on('diverged', ({ message }) => log(`lol sharding: ${message}`));
   events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
@@ -84,7 +84,7 @@ function logGroupFailures({ events }: RaftHost, log: ShardDutyOptions['log'] = (
     ),
   );
   events.on('stopped', ({ group, error }) => {
-    // Moves remove members as a matter of course.
+    // Removal is normal when replicas move.
     if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${error.message}`);
   });
 }

@@ -31,20 +31,20 @@ export interface StewardOptions {
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
   /** Gets each map of this service that the host reads. */
   readonly onMap: (map: ShardMap) => void;
-  /** Asks the process at the address that the map has for this host. */
+  /** Fetches the report of the process at the address that the map has for this host. */
   readonly askRegistered: (map: ShardMap) => Promise<Reports[string]>;
   /** Asks the directory for its cluster id. */
   readonly askCluster: (map: ShardMap) => Promise<string>;
   readonly warn: Warn;
-  /** What the map begins with. */
+  /** The initial contents of the map. */
   readonly founding: {
     readonly group: string;
     readonly directory: string;
     readonly replicas: () => MaybePromise<number>;
-    /** Keys at which shards are to begin. */
+    /** The initial split keys. */
     readonly cuts?: () => MaybePromise<readonly Key[]>;
   };
-  /** Of a new service. */
+  /** The policy of a new service. */
   readonly policy?: Partial<ShardPolicy> | undefined;
   readonly zone?: string;
   readonly clock: Clock;
@@ -52,14 +52,14 @@ export interface StewardOptions {
   readonly onTrouble?: (what: string, error: unknown) => void;
 }
 
-/** Reads the map for a host, keeps the host's record in it current, and begins the map of a new service. */
+/** Polls the map for a host, keeps the host's record in it current, and bootstraps the map of a new service. */
 export class Steward {
   readonly #options: StewardOptions;
   readonly #end = new AbortController();
   #conflict: string | undefined;
   #removal: string | undefined;
   #otherCluster: string | undefined;
-  /** It lasts until the host restarts: otherwise a restart of the original would let this process take its place. */
+  /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
@@ -68,12 +68,12 @@ export class Steward {
     this.#options = options;
   }
 
-  /** Why the host does not follow the map, for people. */
+  /** A readable reason why the host does not follow the map. */
   get problem(): string | undefined {
     return this.#conflict ?? this.refusal;
   }
 
-  /** Why the host is no part of the service, for people. */
+  /** A readable reason why the host is not part of the service. */
   get refusal(): string | undefined {
     return this.#exclusion ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
   }
@@ -139,7 +139,7 @@ export class Steward {
 
   /**
    * Stops all groups, and deletes nothing, if this host has missed a recovery of the directory.
-   * @param generation Of a map with the id of this host's map.
+   * @param generation Must come from a map with the same id as this host's map.
    */
   async stopIfExcluded(generation = 0): Promise<void> {
     const { host, note, replicas, warn } = this.#options;
@@ -272,7 +272,7 @@ export class Steward {
     else if (known?.address !== host.address || known.zone !== zone) await directory.change(change);
   }
 
-  /** A host without a replica of the directory sees its version by the stores of other hosts. */
+  /** Whether the directory records stores. A host without a replica of it infers that from other hosts' records. */
   #takesStores({ hosts }: ShardMap): boolean {
     const version = this.#ownDirectory?.consensusState.configuration.clusterVersion ?? 0;
     return version >= STORES_SINCE || Object.values(hosts).some(({ store }) => store !== undefined);
@@ -282,7 +282,7 @@ export class Steward {
     return this.#end.signal.aborted;
   }
 
-  /** Ends before the next step, and waits for the present one. */
+  /** Stops the loop, and waits for the current step. */
   async close(): Promise<void> {
     this.#end.abort();
     await Promise.all([this.#running, this.#options.replicas.close()]);

@@ -1,7 +1,7 @@
 /** Fixed, so that the result does not depend on the stack of a host. */
 const MAX_DEPTH = 1_000;
 
-/** Names the first thing in `value` that JSON does not bring back, such as `a Set in "tags"`; undefined if none. */
+/** Names the first thing in `value` that does not survive a JSON round trip, such as `a Set in "tags"`. */
 export function jsonProblem(value: unknown): string | undefined {
   return problemIn(value, undefined, 0);
 }

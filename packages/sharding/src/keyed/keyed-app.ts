@@ -14,27 +14,27 @@ import { holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
 import { describeProblem, jsonProblem } from './json-problem.js';
 import { UndoLog } from './undo-log.js';
 
-/** What a command makes of the value of its key. */
+/** The result of a command: the key's new value, and the response. */
 export interface Applied<V, R> {
   /** `undefined`: the key has no value any more. */
   readonly value: V | undefined;
   readonly answer: R;
 }
 
-/** An app that has a value for each key, and commands that are about one key each. Values, commands and answers are JSON. */
+/** An app with one value per key, whose commands each touch one key. Values, commands and responses are JSON. */
 export interface KeyedApp<C, V, R> {
   keyOf(command: C): Key;
   /**
-   * Must be deterministic, and must not change `value`: a snapshot may still read it. Times in `context` are of the group that has the key at
-   * the moment, so a value must not contain them.
+   * Must be deterministic, and must not mutate `value`, which a snapshot may still read. Do not store times from
+   * `context` in a value: they belong to the group that currently has the key.
    *
-   * What it throws goes to the writer as an `AppError`. The key keeps its value, and the shard goes on.
+   * A thrown error reaches the writer as an `AppError`. The key keeps its value, and the shard continues.
    */
   apply(value: V | undefined, command: C, context: CommandContext): Applied<V, R>;
   /**
-   * Refuses a write whose command, value or answer has something that JSON does not bring back, such as a `Set` or a
-   * `Date`. Without it, such a write is applied, with a warning. It decides the results of commands in the log, so it
-   * must be equal on all hosts. Set it from the first start of a service.
+   * Rejects a write whose command, value or response does not survive a JSON round trip, such as a `Set` or a `Date`.
+   * Without it, such a write is applied with a warning. It affects the results of commands in the log, so it must be
+   * equal on all hosts. Set it from the first start of a service.
    */
   readonly strict?: boolean | undefined;
 }
@@ -51,20 +51,20 @@ export function keyedCodec<C, V, R>() {
   return jsonCodec<C, R, KeyedQuery, KeyedEntries<V>>();
 }
 
-/** Characters of a piece of a snapshot, about. */
+/** The approximate size of a snapshot piece, in characters. */
 const PIECE = 64 * 1024;
 
 type Tree<V> = btree.default<Key, V>;
 const newTree = <V>(): Tree<V> => new btree.default<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** Makes everything else that a sharded app needs: queries, snapshots, and the parts that move. */
+/** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
 export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): PartedApp {
   const warn = warnings(options);
   let values = newTree<V>();
   const entriesFrom = function* (tree: Tree<V>, range: KeyRange): Generator<[Key, V], void, undefined> {
     for (const entry of tree.entries(range.from)) {
       if (!holdsKey(range, entry[0])) return;
-      // It is the same array each time.
+      // Copy the entry: the tree's iterator may reuse its array.
       yield [entry[0], entry[1]];
     }
   };

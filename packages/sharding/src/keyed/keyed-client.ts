@@ -11,7 +11,7 @@ import { ALL_KEYS, type Key, type KeyRange, keyAfter, rangeOf } from '../keys/ke
 import { describeProblem, jsonProblem } from './json-problem.js';
 import { type KeyedApp, keyedCodec, type KeyedEntries, type KeyedQuery } from './keyed-app.js';
 
-/** Values that one answer brings. */
+/** The maximum number of values in one response. */
 const PAGE = 1_000;
 
 /** Calls a `keyedApp`. */
@@ -23,7 +23,7 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
   readonly #warn: Warn;
   readonly #codec: AppCodec<C, R, KeyedQuery, KeyedEntries<V>>;
 
-  /** Of the app it only uses `keyOf` and `strict`. @throws {InvalidArgumentError} */
+  /** Uses only the app's `keyOf` and `strict`. @throws {InvalidArgumentError} */
   constructor(app: KeyedApp<C, V, R>, { log, ...options }: ShardClientOptions & AppLogOptions) {
     this.shards = new ShardClient(options);
     this.#isStrict = app.strict === true;
@@ -51,7 +51,7 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
     return this.#codec.answer.decode((await this.shards.read(key, query, options)).value)[0]?.[1];
   }
 
-  /** All values of a range, in order of keys over all shards. Those of one page, 1,000 at most, are as of one moment. */
+  /** All entries of a range in key order, across shards. Each page of up to 1,000 is consistent in itself. */
   async *entries(
     range: KeyRange = ALL_KEYS,
     options?: ShardReadOptions,

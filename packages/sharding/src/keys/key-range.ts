@@ -1,12 +1,12 @@
 import { isKeys, notKeys } from './check-keys.js';
 
 /**
- * A key of an app's state. Keys are in the order of `<`, which compares UTF-16 code units. For keys that are bytes, one character a byte
- * keeps their order: see `keyOfBytes`.
+ * A key of an app's state. Keys are ordered by `<`, which compares UTF-16 code units. Binary keys keep their order
+ * with one character per byte: see `keyOfBytes`.
  */
 export type Key = string;
 
-/** All keys from `from` up to but without `to`; without a `to`, all from there on. */
+/** The keys from `from` (inclusive) to `to` (exclusive). Without `to`, the range has no upper bound. */
 export interface KeyRange {
   readonly from: Key;
   readonly to?: Key | undefined;
@@ -14,7 +14,7 @@ export interface KeyRange {
 
 export const ALL_KEYS: KeyRange = { from: '' };
 
-/** What a call is about: one key, a range, or several ranges. Without a range it is about no key, and any group has its part in it. */
+/** The keys that a call touches: one key, a range, or several ranges. Every group accepts an empty list. */
 export type Keys = Key | KeyRange | readonly KeyRange[];
 
 /** Bytes as a key, in the order of the bytes. */
@@ -24,7 +24,7 @@ export function keyOfBytes(bytes: Uint8Array): Key {
   return key;
 }
 
-/** The first key behind `key`: there is none between the two. */
+/** The immediate successor of `key`. */
 export function keyAfter(key: Key): Key {
   return `${key}\0`;
 }
@@ -39,7 +39,7 @@ export function rangesOf(keys: Keys): readonly KeyRange[] {
   return typeof keys === 'string' || 'from' in keys ? [rangeOf(keys)] : keys;
 }
 
-/** Whether `a`, as the end of a range, is behind `b`. */
+/** Whether the range end `a` is after `b`. Undefined means unbounded. */
 export function endsBehind(a: Key | undefined, b: Key | undefined): boolean {
   return b !== undefined && (a === undefined || a > b);
 }
@@ -66,7 +66,7 @@ export function sameRange(a: KeyRange, b: KeyRange): boolean {
   return a.from === b.from && a.to === b.to;
 }
 
-/** For people. */
+/** Formats a range for messages. */
 export function describeRange({ from, to }: KeyRange): string {
   return `${JSON.stringify(from)} to ${to === undefined ? 'the end' : JSON.stringify(to)}`;
 }

@@ -1,24 +1,24 @@
 import { commonRange, earlierEnd, endsBehind, isEmptyRange, type KeyRange } from './key-range.js';
 
 export interface KeySetLimits {
-  /** Ranges that the set consists of. */
+  /** The maximum number of ranges. */
   readonly maxRanges: number;
-  /** Characters in their first keys. */
+  /** The maximum total length of the ranges' first keys. */
   readonly maxCharacters: number;
 }
 
 const UNLIMITED: KeySetLimits = { maxRanges: Infinity, maxCharacters: Infinity };
 
 /**
- * A set of keys, as ranges that are in order and do not touch. With limits, it grows beyond what was added, by closing gaps, before it needs
- * more room. The same calls give the same ranges.
+ * A set of keys, stored as sorted, non-adjacent ranges. To stay within its limits it merges neighbouring ranges, and
+ * so becomes a superset of what was added. It is deterministic.
  */
 export class KeySet {
   readonly #limits: KeySetLimits;
   #ranges: KeyRange[];
   #characters = 0;
 
-  /** @param ranges as `ranges` of a set has given them. */
+  /** @param ranges Sorted and non-adjacent, as the `ranges` getter returns them. */
   constructor(ranges: readonly KeyRange[] = [], limits: KeySetLimits = UNLIMITED) {
     this.#ranges = [...ranges];
     this.#limits = limits;
@@ -36,7 +36,7 @@ export class KeySet {
 
   add(range: KeyRange): void {
     if (isEmptyRange(range)) return;
-    // Also those that it only touches.
+    // Merge with overlapping and adjacent ranges.
     const first = this.#firstEndingFrom(range.from);
     let { from, to } = range;
     let last = first;
@@ -83,7 +83,7 @@ export class KeySet {
     return parts;
   }
 
-  /** Index of the first range that ends at `key` or behind it. */
+  /** Index of the first range that ends at or after `key`. */
   #firstEndingFrom(key: string): number {
     let low = 0;
     let high = this.#ranges.length;
@@ -96,7 +96,7 @@ export class KeySet {
     return low;
   }
 
-  /** Every second gap. */
+  /** Closes every second gap, which halves the number of ranges. */
   #closeGaps(): void {
     const closed: KeyRange[] = [];
     for (let i = 0; i < this.#ranges.length; i += 2) {

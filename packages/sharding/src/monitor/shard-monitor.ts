@@ -3,7 +3,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import type { ServiceHealth } from '../survey/health.js';
 import { type ShardMetrics, shardMetrics } from './shard-metrics.js';
 
-/** What a host shows of its service. No method waits for another host. */
+/** A host's view of its service, for metrics and health checks. No method waits for another host. */
 export interface ShardMonitor {
   /** A `MetricSource` of `@lolraft/raft-metrics`. */
   readonly metrics: ShardMetrics;
@@ -22,7 +22,7 @@ export interface MonitorDeps {
   /** Why this host is no part of the service. */
   readonly refusal: () => string | undefined;
   readonly clock: Clock;
-  /** Milliseconds between two surveys, for each host of the service. So a larger service costs a host no more. */
+  /** Milliseconds between surveys, per host of the service. So a host's cost does not grow with the service. */
   readonly intervalPerHost: number;
   readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
 }

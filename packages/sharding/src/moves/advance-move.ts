@@ -8,15 +8,15 @@ import { nextStep } from './next-step.js';
 
 export interface MoveSite {
   readonly orders: Pick<GroupOrders, 'give' | 'standing' | 'copy'>;
-  /** Tells the directory. */
+  /** Submits a change to the directory. */
   readonly change: (change: MapChange) => Promise<unknown>;
   readonly signal: AbortSignal;
 }
 
 /**
- * Goes on with a move, from wherever it is, to the end of its phase. Several may do so at a time.
- * @param move as the directory has it: the groups are asked after it, so that they are not behind its phase.
- * @throws {RaftError} What is done stays done: begin again.
+ * Advances a move to the end of its current phase. Concurrent calls are safe.
+ * @param move As read from the directory. The groups are queried afterwards, so they are not behind its phase.
+ * @throws {RaftError} Progress is kept, so call it again.
  */
 export async function advanceMove(move: Move, { orders, change, signal }: MoveSite): Promise<void> {
   const { id, range, source: from, target: to } = move;
@@ -45,7 +45,7 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
       case 'copy': {
         const { round, from: first } = step;
         const copied = await copyPiece(orders, { source: from, target: to, move: id, round, from: first });
-        // Somebody else has brought the target to another round.
+        // Another coordinator has advanced the move to another round.
         if (copied === undefined) return;
         target = copied;
         break;
@@ -79,14 +79,14 @@ export async function endCancelledMove({ id, source }: Move, { orders, change, s
   await change({ type: 'step', move: id, phase: 'done' });
 }
 
-/** Whether the group has the copy of a move that is not over for it. */
+/** Whether the group has an incoming or unswept copy. */
 export function hasCopy({ coming, isUnswept }: Standing): boolean {
   return coming !== undefined || isUnswept;
 }
 
 /**
- * The standing of a group, once it has deleted what a cancelled move has left there.
- * @param move All earlier moves of the group must be over in the map.
+ * Sweeps the leftovers of a cancelled move from a group, and returns its move status.
+ * @param move All earlier moves of the group must have ended in the map.
  */
 export async function standingFor(
   move: number,

@@ -21,20 +21,20 @@ import { nextCut } from './next-cut.js';
 
 /** Milliseconds. */
 export interface ConductorTimes {
-  /** Between two looks at the map, if nothing is under way: 500. */
+  /** The interval at which the map is polled while nothing is in progress. Default: 500. */
   readonly interval: number;
   /**
-   * How long a group stays after its last key has gone: 60,000. Until then it can tell clients whether it has applied
-   * what they sent to it before; later they learn that nobody knows.
+   * How long a group is kept after its last key has left. Default: 60,000. Until then, clients can learn whether it
+   * applied their earlier commands. Afterwards the outcome is unknown.
    */
   readonly removeAfter: number;
-  /** Between two looks at how many groups each host leads: 10,000. `Infinity`: nobody looks. */
+  /** The interval at which leaders are balanced over the hosts. Default: 10,000. `Infinity` disables it. */
   readonly spreadLeaders: number;
 }
 
 export const CONDUCTOR_TIMES: ConductorTimes = { interval: 500, removeAfter: 60_000, spreadLeaders: 10_000 };
 
-/** Milliseconds between two looks at the map, whatever happens. */
+/** The minimum pause between reads of the map. */
 const LEAST_PAUSE = 5;
 /**
  * Milliseconds between two surveys of the hosts. It grows with the groups, so that a survey's share of time does not.
@@ -48,15 +48,15 @@ export interface ConductorOptions {
   readonly groups: GroupClients;
   readonly clock: Clock;
   readonly times?: Partial<ConductorTimes>;
-  /** Whether this one is to work now. Two that do so at a time do no harm, only work for nothing. */
+  /** Whether this coordinator should work now. Two active ones are safe, but duplicate the work. */
   readonly isActive: () => boolean;
-  /** Told why something does not go on. It is tried again. */
+  /** Called when a task fails. The task is retried. */
   readonly onTrouble?: (what: string, error: unknown) => void;
 }
 
 /**
- * The reconciling loop. It compares the map with what the hosts report, and takes the next step for each move and each
- * group. Each step is decided from the map and the groups themselves, so another conductor can take over at any moment.
+ * The reconciling loop. It compares the map with the hosts' reports, and takes the next step for each move and group.
+ * Each step depends only on the map and the groups, so another coordinator can take over at any moment.
  */
 export class Conductor {
   readonly #options: ConductorOptions;
@@ -69,7 +69,7 @@ export class Conductor {
   /** When each group was last asked for a key to split at. */
   readonly #splitAt = new Map<string, number>();
   #scheduler = new Scheduler();
-  /** Of the last survey. */
+  /** The reports of the last survey. */
   #reports: Reports = {};
   #conditions: Conditions | undefined;
   #surveyAt = -Infinity;
@@ -111,7 +111,7 @@ export class Conductor {
     await this.#tasks.ended();
   }
 
-  /** A host that was seen down now and again much later has not been down all that time. */
+  /** Forgets all observations: a host that is down now and again much later need not have been down in between. */
   #standBy(): void {
     this.#tasks.abortAll();
     this.#scheduler = new Scheduler();
@@ -162,7 +162,7 @@ export class Conductor {
     }
   }
 
-  /** Asks all hosts, and begins what the policy wants. */
+  /** Surveys all hosts, and starts the changes that the policy calls for. */
   async #survey(known: ShardMap, signal: AbortSignal): Promise<boolean> {
     const { directory, groups, clock } = this.#options;
     this.#surveyAt = clock.now();
@@ -175,7 +175,7 @@ export class Conductor {
     this.#reports = reports;
     this.#conditions = conditions;
     await makeChanges(view.map, changes, directory);
-    // A shard whose bytes are in one key is large for ever, and must not be read through at each survey.
+    // A shard with one huge key can never be split, and must not be scanned at each survey.
     for (const [id, at] of this.#splitAt) if (now - at >= SPLIT_RETRY * this.#times.interval) this.#splitAt.delete(id);
     const split = splits.find(({ group }) => !this.#splitAt.has(group));
     if (split !== undefined && changes.length === 0)
@@ -193,8 +193,8 @@ export class Conductor {
   }
 
   /**
-   * Begins to move a range out of a shard that is to be cut. The group may have been there before the service had
-   * shards. A member that still runs as it did then would stop at the first order, so this waits until none does.
+   * Starts an initial split. The first group may predate sharding, and a member that still runs without shards would
+   * stop at the first order. So this fails, and is retried, until there is no such member.
    */
   async #cut(map: ShardMap, range: KeyRange): Promise<void> {
     const group = shardsOf(map, range)[0]?.group ?? '';
@@ -229,10 +229,7 @@ export class Conductor {
     return this.#end.signal.aborted;
   }
 
-  /**
-   * Ends before the next step, and waits for the present one. End `groups` and `directory` as well, or that may take
-   * long.
-   */
+  /** Stops the loop, and waits for the current step. Close `groups` and `directory` too, or that may take long. */
   async close(): Promise<void> {
     this.#end.abort();
     this.#tasks.abortAll();

@@ -2,8 +2,8 @@ import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, holdsKey, type KeyRange } from '../keys/key-range.js';
 
 /**
- * The next range that is to go to a group of its own, so that shards begin where the service was founded to have them. It is half of a shard
- * with many such keys, so that soon many groups can give away something at a time. Undefined: there is none now.
+ * The next range to split off for the initial split keys, or undefined if none can start now. It halves the idle shard
+ * with the most pending split keys, so that many groups can soon split in parallel.
  */
 export function nextCut(map: ShardMap): KeyRange | undefined {
   const { cuts = [], moves } = map;
