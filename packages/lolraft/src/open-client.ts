@@ -6,7 +6,7 @@ import { checkClusterName, onlyClusterNamed } from './cluster-check.js';
 export interface ConnectOptions {
   /** The name of the cluster, as in `start`. Nodes of any other cluster are refused, at each new connection. */
   readonly cluster?: string;
-  /** Timeout in milliseconds of calls that have none of their own: 10,000. */
+  /** Timeout in milliseconds of calls that have none of their own. Default: 10,000. */
   readonly timeout?: number;
   /** For `wss:` addresses. */
   readonly tls?: ClientTlsOptions;
@@ -28,8 +28,8 @@ const NAMES: OptionNames<ConnectOptions> = {
 };
 
 /**
- * Makes the client below `connect`, for any form of app. It connects at its first call.
- * @throws {InvalidArgumentError} if an address or option can never work.
+ * Creates the Raft client that `connect` uses, for any kind of app. It connects at its first call.
+ * @throws {InvalidArgumentError} if an address or option is invalid.
  */
 export function openClient(addresses: string | readonly string[], options: ConnectOptions): RaftClient {
   checkOptionNames('connect', options, NAMES, { only: true });

@@ -16,16 +16,16 @@ import {
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
 
-/** The options of `start` that do not depend on the form of the app. */
+/** The options of `start` that are common to declared apps and class apps. */
 export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'settings'> {
   /** Name of this node: 1 to 63 letters, digits, `-` or `_`. A dot counts as `_`. Never use it for another node. */
   readonly id: string;
   /** Name of the cluster: 1 to 63 letters, digits, `-` or `_`. */
   readonly cluster: string;
   /**
-   * The first members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Give the same to each node. With the
-   * automatic bootstrap, never change it: with the name, it identifies the cluster. To add, remove or move members
-   * later, use `raftctl`.
+   * The initial members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Pass the same value to each node.
+   * With the automatic bootstrap, never change it: together with the name, it identifies the cluster. To add, remove
+   * or move members later, use `raftctl`.
    */
   readonly members: Readonly<Record<string, string>>;
   /**
@@ -55,7 +55,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** Services of your own, which clients call with `RaftClient.call`. */
   readonly services?: Mounting<RaftNode<unknown, unknown>>;
   /**
-   * A file from `raftctl snapshot save`, with which a new cluster begins. Give the same file to each first member. It
+   * A file from `raftctl snapshot save` to bootstrap a new cluster from. Pass the same file to each initial member. It
    * is read only if the folder is new.
    */
   readonly restore?: string;
@@ -76,8 +76,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** Set this to true to add the node to a running cluster. It then waits until a member adds it (`raftctl add`). */
   readonly join?: boolean;
   /**
-   * For all nodes of a cluster that `raftctl recover` has made: the id that it has printed. It replaces the id that
-   * follows from `cluster` and `members`. A node with this option never bootstraps a cluster.
+   * The cluster id that `raftctl recover` printed. Set it on all nodes of the recovered cluster. It replaces the id
+   * derived from `cluster` and `members`. A node with this option never bootstraps a cluster.
    */
   readonly clusterId?: string;
   /** Certificates, for `wss:` addresses. */
@@ -87,8 +87,9 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** Token that this node sends with its own calls, if there is an access policy. */
   readonly credential?: string;
   /**
-   * Whether SIGINT and SIGTERM stop the node cleanly, and then end the process: true. If the program has its own
-   * handler for the signal, the process is not ended, and the node serves until you close it, for at most 30 seconds.
+   * Whether SIGINT and SIGTERM stop the node cleanly and then end the process. Default: true. If the program has its
+   * own handler for the signal, the process is not ended, and the node serves until you close it, for at most 30
+   * seconds.
    */
   readonly endOnSignals?: boolean;
   /** Called with a message if something keeps the node from working. Default: prints it to standard error. */

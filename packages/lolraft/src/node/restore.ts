@@ -11,8 +11,8 @@ import {
 import { errorMessage } from '../error-message.js';
 
 /**
- * Gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so none of the old
- * cluster may come again: at one election a second, the gap lasts for 136 years.
+ * The gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so no term of
+ * the old cluster may be reused. At one election a second, the gap lasts for 136 years.
  */
 const TERM_GAP = 2 ** 32;
 

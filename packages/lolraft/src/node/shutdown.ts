@@ -85,7 +85,10 @@ export class Shutdown {
     }
   }
 
-  /** Hands over first, so that the cluster does not wait for the snapshot. Without it, the log still has everything. */
+  /**
+   * Hands over leadership first, so that the cluster does not wait for the snapshot. If the snapshot fails, the log
+   * still has all data.
+   */
   async #snapshot(): Promise<void> {
     const { raft, log } = this.#deps;
     let timer: NodeJS.Timeout | undefined;

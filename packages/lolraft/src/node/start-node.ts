@@ -22,11 +22,11 @@ import { Shutdown } from './shutdown.js';
 import { openStores, type Stores } from './stores.js';
 import { logTroubles } from './troubles.js';
 
-/** A node that runs, and a client of its cluster. Every form of node offers `health`, `metrics` and `httpUrl`. */
+/** A running node, and a client of its cluster. Nodes of every kind of app offer `health`, `metrics` and `httpUrl`. */
 export interface RunningNode<C, R, Q = C, A = R> {
   readonly raft: RaftNode<C, R, Q, A>;
   readonly client: RaftClient;
-  /** What `/livez` and `/readyz` say now. */
+  /** The current results of `/livez` and `/readyz`. */
   readonly health: () => NodeHealth;
   /** The metrics of this node, in the text format of Prometheus. */
   readonly metrics: () => string;
@@ -38,7 +38,7 @@ export interface RunningNode<C, R, Q = C, A = R> {
   readonly onClose: (cleanup: () => void) => void;
 }
 
-/** What a form of app may add to the start and the shutdown of its node. */
+/** Hooks that a kind of app may add to the startup and shutdown of its node. */
 export interface AppLifecycle {
   /** Throws if the app must not start from this backup. By default the app's `install` decides. */
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
@@ -81,7 +81,7 @@ export async function startNode<C, R, Q, A>(
   }
   monitoring.watchHealth(raft.host);
   const client = clientOf(raft, network, options);
-  // A snapshot would make a difference between replicas permanent, which a replay with the right code may still end.
+  // A snapshot would make a divergence permanent. Without one, a replay with the correct code may still repair it.
   let hasDiverged = raft.status().divergence !== undefined;
   raft.events.on('diverged', () => (hasDiverged = true));
   raft.events.on('repaired', () => (hasDiverged = false));
@@ -135,7 +135,7 @@ interface Parts {
   readonly monitoring: Monitoring;
   readonly identity: ClusterIdentity;
   readonly lifecycle: AppLifecycle;
-  /** Closes all parts. */
+  /** Closes the transport, the stores and the monitoring. */
   readonly release: () => Promise<void>;
 }
 

@@ -1,9 +1,9 @@
 import type { RaftNode } from '@lolraft/raft-core';
 
-/** Milliseconds without a leader after which somebody may wonder. */
+/** How long a node has no leader before it logs a warning. */
 const PATIENCE = 5_000;
 
-/** Says in words what keeps a node from its work: what a program without any logs would leave to be guessed. */
+/** Logs the conditions that keep a node from working. Returns a function that stops the logging. */
 export function logTroubles(
   { id, events }: Pick<RaftNode<unknown, unknown>, 'id' | 'events'>,
   members: Readonly<Record<string, string>>,
@@ -13,7 +13,7 @@ export function logTroubles(
   const waits = (): void => {
     const missing = Object.entries(members).filter(([each]) => each !== id && !connected.has(each));
     const whom = missing.map(([each, address]) => `${each} (${address})`).join(', ');
-    log(`nobody leads yet, and writes wait${whom === '' ? '' : `: not connected with ${whom}`}`);
+    log(`there is no leader yet, and writes wait${whom === '' ? '' : `: not connected with ${whom}`}`);
   };
   const arm = (): NodeJS.Timeout => setTimeout(waits, PATIENCE).unref();
   let timer: NodeJS.Timeout | undefined = arm();
@@ -38,7 +38,7 @@ export function logTroubles(
     events.on('diverged', ({ message }) => log(message)),
     events.on('repaired', ({ message }) => log(message)),
     events.on('diskFull', ({ full }) => {
-      log(full ? 'the disk is full: writes are refused' : 'the disk has room again');
+      log(full ? 'the disk is full: writes are refused' : 'the disk has free space again');
     }),
   ];
   return () => {

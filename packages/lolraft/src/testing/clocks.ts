@@ -30,7 +30,7 @@ export class EventLoop {
   }
 }
 
-/** A clock that moves only if its owner says so. Its timers do not keep the process alive. */
+/** A clock that advances only through `step`. Its timers do not keep the process alive. */
 export class ManualClock implements Clock, AppClock {
   readonly maxSleep = Infinity;
   readonly #loop: EventLoop;

@@ -27,7 +27,7 @@ export class Cluster {
   readonly clock: ManualClock;
   /** Called when the state may have changed, and at the end. */
   readonly listeners = new Set<() => void>();
-  /** Called at the end. */
+  /** Closed when the cluster closes. */
   readonly clients = new Set<{ close(): Promise<void> }>();
   /** Shared by all nodes. A class app has no use for them. */
   workers: Workers;
@@ -35,11 +35,11 @@ export class Cluster {
   readonly #loop = new EventLoop();
   /** Set inside of handlers, cron jobs and the work of `lead`. */
   readonly #inBackground = new AsyncLocalStorage<true>();
-  /** The handlers and cron jobs that run. */
+  /** The running handlers and cron jobs. */
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
   /** The first use of a forbidden function that no call has reported yet. */
   #violation: AppTestError | undefined;
-  /** The end of the checks, advances and deploys that are queued. They run one at a time. */
+  /** The tail of the queue of checks, advances and deploys, which run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
   #hasUncheckedCall = false;
   #closing: Promise<void> | undefined;
@@ -126,7 +126,7 @@ export class Cluster {
   /** Wraps a handler or a cron job, so that calls wait for it. */
   tracked<P extends unknown[]>(name: string, work: (...parameters: P) => unknown): (...parameters: P) => unknown {
     const run = this.inBackground(work);
-    // `Workers` refuses what is no function.
+    // Return a non-function unchanged, so that `Workers` rejects it.
     if (typeof work !== 'function') return work;
     return (...parameters) => {
       const result = new Promise((resolve) => resolve(run(...parameters)));
@@ -224,7 +224,7 @@ export class Cluster {
     if (violation !== undefined) throw violation;
   }
 
-  /** Runs work after the work before it. If it fails or takes too long, the cluster ends. */
+  /** Runs `work` after all previously queued work. If it fails or times out, the cluster closes. */
   #exclusive(call: string, work: () => Promise<void>): Promise<void> {
     if (this.#inBackground.getStore() === true)
       return Promise.reject(new InvalidArgumentError(`call ${call} from the test, not from a handler`));

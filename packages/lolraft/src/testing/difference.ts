@@ -100,7 +100,7 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
     const isSame = tasks[0]?.due === tasks[1]?.due && isSameValue(tasks[0]?.input ?? '', tasks[1]?.input ?? '');
     if (!isSame) return { path: `the ${kind} ${name}`, values: [show(task), show(other)] };
   }
-  // What the values above do not show: a row that holds undefined, or the name of a timer.
+  // The digest catches what the comparisons above miss: a row that holds undefined, or the name of a timer.
   const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
   if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
   return valueDifference('the snapshot', a.meta, b.meta);

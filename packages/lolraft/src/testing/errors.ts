@@ -12,7 +12,7 @@ export interface ReplayDifference {
   readonly replayed?: unknown;
 }
 
-/** What a test cluster or a replay has found. */
+/** A problem found by a test cluster or a replay. */
 export class AppTestError extends Error {
   override readonly name = 'AppTestError';
   readonly code: /** Code that must be deterministic has used the clock, random numbers or a timer of the process. */

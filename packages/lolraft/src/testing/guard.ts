@@ -53,9 +53,9 @@ const STACK_FRAMES = 30;
 let active: { readonly subject: string; readonly report: (error: AppTestError) => void } | undefined;
 
 /**
- * Runs code that must be deterministic. A forbidden function throws meanwhile, so all nodes still get the same result.
- * @param subject names the code, such as `the command place`.
- * @param report gets the error too, because the code may catch it.
+ * Runs code that must be deterministic. Forbidden functions throw meanwhile, so all nodes still get the same result.
+ * @param subject Names the code, such as `the command add`.
+ * @param report Also receives the error, because the code may catch it.
  */
 export function guard<T>(subject: string, report: (error: AppTestError) => void, run: () => T): T {
   const outer = active;
@@ -152,7 +152,7 @@ function callerIn(frames: readonly string[]): string {
     .flatMap((frame) => /^\s*at (?:.*? \()?(.+:\d+:\d+)\)?$/.exec(frame)?.[1] ?? [])
     .filter((place) => !place.startsWith('node:'))
     .map((place) => (place.startsWith('file:') ? fileURLToPath(place) : place));
-  // The frames from the first one of lol on are the callers of the app's code.
+  // The first lol frame and all frames after it are callers of the app's code.
   const end = places.findIndex((place) => LOL_FRAME.test(place));
   const own = end < 0 ? places : places.slice(0, end);
   return own.find((place) => !/[\\/]node_modules[\\/]/.test(place)) ?? places[0] ?? 'an unknown line';
@@ -160,8 +160,8 @@ function callerIn(frames: readonly string[]): string {
 
 const LOL_FRAME = /(@lolraft|packages)[\\/](app|lolraft)[\\/](dist[\\/])?src[\\/]|node_modules[\\/]lolraft[\\/]/;
 
-// A name that was imported from a built-in module changes only by `syncBuiltinESMExports`. That call also copies the
-// mocks that a test has installed, for good. So it is made once, here. The traps do nothing outside of `guard`.
+// A named import from a built-in module changes only through `syncBuiltinESMExports`. That call also permanently
+// copies any mocks that a test has installed, so it is made once, here. The traps do nothing outside of `guard`.
 const restoreModules = trapFunctions(IN_MODULES);
 syncBuiltinESMExports();
 for (const restore of restoreModules) restore();

@@ -51,13 +51,13 @@ export class Instance {
   readonly app: CodedApp<unknown, unknown>;
   /** Undefined for a class app. */
   readonly replica: Replica | undefined;
-  /** What a command has thrown last. Callers get only its message. */
+  /** The last error thrown by a command. Callers get only its message. */
   thrown: unknown;
   readonly #report: InstanceOptions['report'];
   #step: Step | undefined;
   /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
   #refusal: { readonly index: number; readonly error: string } | undefined;
-  /** What `migrate` has thrown when the leader tried it. */
+  /** The error that `migrate` threw in the leader's trial. */
   #trialError: { readonly error: unknown } | undefined;
 
   /** @throws {InvalidArgumentError} if the app cannot work. @throws {AppTestError} `NONDETERMINISTIC` */

@@ -35,8 +35,8 @@ interface Node {
 }
 
 /**
- * Three Raft nodes in memory. Their clock is not that of the app: it moves only if somebody waits for the nodes and
- * they have nothing else to do, so elections and timeouts take no real time.
+ * Three in-memory Raft nodes. Their clock is separate from the app's. It advances only while a caller waits and the
+ * nodes are idle, so elections and timeouts take no real time.
  */
 export class Nodes {
   readonly clock: ManualClock;
@@ -196,7 +196,10 @@ export class Nodes {
     else this.#nodes.set(member.id, { member, label, instance, raft, group: raft.host.group(DEFAULT_GROUP) });
   }
 
-  /** Without the node's own comparison: it runs seldom, and its repair would hide a difference from the test. */
+  /**
+   * Reports applied entries to `comparison`. Disables the node's own comparison, which runs rarely and whose repair
+   * would hide a difference from the test.
+   */
   #observed(label: string, instance: Instance): CodedApp<unknown, unknown> {
     const app = { ...instance.app };
     delete app.applyInSteps;
