@@ -50,5 +50,5 @@ export function unknownOutcome(error: RaftError): RaftError {
 }
 
 export function noSnapshots(): RaftError {
-  return new InvalidArgumentError('this host has no place for snapshots: give it a snapshot store');
+  return new InvalidArgumentError('this host cannot store snapshots: give it a snapshot store');
 }

@@ -139,11 +139,11 @@ export async function establishIdentity(
   if (options.initial === 'existing') return joined(storage, identity?.cluster, options);
   if ('id' in named && !isRecord(options.members) && identity === undefined)
     throw new InvalidArgumentError(
-      "a cluster is founded by name and token: its id is for nodes with initial 'existing', or members with initialStore",
+      "a cluster is bootstrapped by name and token: its id is for nodes with initial 'existing', or members with initialStore",
     );
   if (!options.members.some((m) => m.id === options.id)) {
     throw new InvalidArgumentError(
-      `node ${options.id} is not among the founding members ${options.members.map((m) => m.id).join(', ')}`,
+      `node ${options.id} is not among the initial members ${options.members.map((m) => m.id).join(', ')}`,
     );
   }
   const idOf = (members: readonly MemberOption[]): ClusterId =>
@@ -156,7 +156,7 @@ export async function establishIdentity(
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was founded with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
+      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was bootstrapped with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
     );
   }
   await storage.bind({ cluster, node: options.id });
@@ -178,7 +178,7 @@ async function joined(
   }
   if (given === undefined)
     throw new InvalidArgumentError(
-      `the data directory is new, and initial is 'existing', which never founds: to join, name the cluster by its id, or by name, token and founding members`,
+      `the data directory is new, and initial is 'existing', which never bootstraps: to join, name the cluster by its id, or by name, token and initial members`,
     );
   await storage.bind({ cluster: given, node: id });
   return given;

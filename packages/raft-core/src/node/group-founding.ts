@@ -96,7 +96,7 @@ export function beginningOf(
   const configuration = foundingConfiguration(members, settings);
   if (!members.some((member) => member.id === id))
     throw new InvalidArgumentError(
-      `${id} is not among the founding members of group ${name}: create it on those, or join it with initial 'existing'`,
+      `${id} is not among the initial members of group ${name}: create it on those, or join it with initial 'existing'`,
     );
   // At cluster bootstrap, members with different snapshots get different cluster ids. There is no such check here.
   if (restore !== undefined && members.length > 1 && !isRecord(members))

@@ -20,25 +20,25 @@ import { systemClock } from './system-clock.js';
 
 export interface GroupOptions {
   readonly app: RaftApp;
-  /** When this group takes snapshots and what it keeps, where that differs from the host's. */
+  /** Overrides the host's compaction options for this group. */
   readonly compaction?: Partial<CompactionOptions>;
-  /** What the group's members agree on, where that differs from the host's. */
+  /** Overrides the host's initial group settings for this group. */
   readonly settings?: Partial<FoundingSettings>;
   /**
-   * Where the group is founded, its state begins with this snapshot of another one (see `RaftGroup.readSnapshot`): the same on
-   * each founding member. Not read any more once it is founded.
+   * Bootstraps the group from a snapshot of another group (see `RaftGroup.readSnapshot`). It must be the same on each
+   * initial member, and is ignored after the bootstrap.
    */
   readonly restore?: RestoreSource;
 }
 
-/** How a group begins on a host that runs already (see `RaftHost.createGroup`). */
+/** Options for creating a group on a running host (see `RaftHost.createGroup`). */
 export interface NewGroupOptions extends GroupOptions {
   /**
-   * `new` founds the group with `members`. `existing` joins one that other hosts run: it waits until a member adds it (see
-   * `RaftGroup.changeMembership`).
+   * `new` bootstraps the group with `members`. `existing` joins a group that other hosts run, and waits until a member
+   * adds this host (see `RaftGroup.changeMembership`).
    */
   readonly initial: 'new' | 'existing';
-  /** The founding members, this host among them, the same list on each of them. Any hosts of the cluster. */
+  /** The initial members: any hosts of the cluster, including this one. Each must get the same list. */
   readonly members?: readonly MemberOption[];
   /**
    * @internal The number of this replica: 0 by default. A group that was removed from this host can return with
@@ -52,35 +52,35 @@ export interface HostOptions {
   readonly id: string;
   readonly cluster: ClusterOption;
   /**
-   * `new` founds the cluster with `members` unless this store was founded before. `existing` never founds: a fresh store joins,
-   * and waits until a member adds it (see `RaftGroup.changeMembership`).
+   * `new` bootstraps the cluster with `members`, unless this store is already bootstrapped. `existing` never
+   * bootstraps: a fresh store joins, and waits until a member adds it (see `RaftGroup.changeMembership`).
    */
   readonly initial: 'new' | 'existing';
-  /** The founding members, the same list on each of them. One that joins may name them instead of the cluster's id. */
+  /** The initial members. Each must get the same list. A joining node may pass them instead of the cluster's id. */
   readonly members?: readonly MemberOption[];
-  /** The groups to run, by id, each with its own app. None, where all of them are created later. */
+  /** The groups to run, by id, each with its own app. May be empty if all groups are created later. */
   readonly groups: Readonly<Record<string, GroupOptions>>;
   /**
-   * Asked for each other group that the storage holds, such as those that were created while the host ran: with what it starts. By
-   * default, and where the answer is undefined, it stays stopped until `RaftHost.startGroup`.
+   * Returns the options for a stored group that is not in `groups`, such as one created at run time. If this is absent
+   * or returns undefined, the group stays stopped until `RaftHost.startGroup`.
    */
   readonly storedGroups?: (group: GroupId) => GroupOptions | undefined;
-  /** Owned by the host from here on: it starts and closes it. */
+  /** The host takes ownership, and starts and closes it. */
   readonly transport: Transport;
-  /** Owned by the host from here on: it closes it. */
+  /** The host takes ownership, and closes it. */
   readonly storage: RaftStorage;
-  /** Owned by the host from here on: it closes it. Without one no group takes snapshots, and logs grow for ever. */
+  /** The host takes ownership, and closes it. Without a store there are no snapshots, and logs grow forever. */
   readonly snapshots?: SnapshotStore;
   /** When groups take snapshots and what they keep. */
   readonly compaction?: Partial<CompactionOptions>;
   /**
-   * What the members of each group agree on when it is founded, the same on each founding member; later it is changed in the
-   * group. Not read any more once it is founded.
+   * The initial replicated settings of each group, which must be the same on each initial member. Ignored after the
+   * bootstrap: change them with `RaftGroup.tune` then.
    */
   readonly settings?: Partial<FoundingSettings>;
   /**
-   * Writes, changes of membership and transfers that reach a node which does not lead are passed on to the leader; by default their
-   * caller is told who leads (`NotLeaderError`).
+   * Makes a follower forward writes, membership changes and leadership transfers to the leader. By default they fail
+   * with a `NotLeaderError` that names the leader.
    */
   readonly forward?: ForwardOptions;
   readonly clock?: Clock;
@@ -95,7 +95,7 @@ export interface CheckedHostOptions {
   readonly members: readonly MemberOption[];
   readonly groups: ReadonlyMap<GroupId, GroupOptions>;
   readonly storedGroups: (group: GroupId) => GroupOptions | undefined;
-  /** Of a group that comes later: with what the host has for all. @throws {InvalidArgumentError} */
+  /** Validates the options of a group added later, and fills in the host's defaults. @throws {InvalidArgumentError} */
   readonly checkGroup: (name: string, options: GroupOptions) => GroupOptions;
   readonly transport: Transport;
   readonly storage: RaftStorage;
@@ -108,7 +108,7 @@ export interface CheckedHostOptions {
 
 const GROUP_OPTIONS: OptionNames<GroupOptions> = { app: REQUIRED, compaction: true, settings: true, restore: true };
 
-/** Of a group that the host starts with, or of one that comes later and has more. */
+/** The option names of a group, including those that only `createGroup` uses. */
 const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = {
   ...GROUP_OPTIONS,
   initial: true,
@@ -116,7 +116,7 @@ const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = 
   replica: true,
 };
 
-/** With what `RaftHost` and `RaftNode` have beside them: one object may be the options of either. */
+/** Includes `services`, which `RaftHost` and `RaftNode` add, so that one object can serve as the options of either. */
 const HOST_OPTIONS: OptionNames<HostOptions & { readonly services?: unknown }> = {
   ...{ id: REQUIRED, cluster: REQUIRED, initial: REQUIRED, members: true },
   ...{ groups: REQUIRED, transport: REQUIRED, storage: REQUIRED },
@@ -135,7 +135,7 @@ function checkCluster(cluster: ClusterOption): void {
     throw new InvalidArgumentError('cluster needs a name and a token, both strings, or the id of a cluster to join');
 }
 
-/** The options of one group, with what the host has for all. @throws {InvalidArgumentError} */
+/** Validates a group's options, and fills in the host's defaults. @throws {InvalidArgumentError} */
 function checkedGroup(
   name: string,
   group: GroupOptions,
@@ -164,7 +164,7 @@ function checkedGroup(
 /** @throws {InvalidArgumentError} that says which option is wrong. */
 export function checkedOptions(options: HostOptions): CheckedHostOptions {
   checkOptionNames('a node', options, HOST_OPTIONS);
-  // They may be asked for later: what they are must not change until then.
+  // Copy the options: `checkGroup` reads them later, when the caller may have changed its object.
   const common = { ...options };
   const checkGroup = (name: string, group: GroupOptions): GroupOptions => checkedGroup(name, group, common);
   const groups = new Map<GroupId, GroupOptions>();
@@ -174,7 +174,7 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
   const realm = options.snapshots?.realm;
   if (realm !== undefined && (realm.length === 0 || realm.length > MAX_REALM))
     throw new InvalidArgumentError(`the realm of the snapshot store must have 1 to ${MAX_REALM} characters`);
-  // They are looked at once the storage has answered: what they are must not change until then.
+  // Copy the members: they are read after the storage has loaded, when the caller may have changed them.
   const members = (options.members ?? []).map((member) => ({ ...member }));
   const carried = options.transport.capabilities.maxMessageBytes;
   checkCarried(carried, options.limits ?? {}, options.consensus ?? {});

@@ -24,23 +24,23 @@ export interface ConnectedPeer {
   readonly build: PeerBuild;
 }
 
-/** What a host gives to each of its groups. A group names its peers by their member ids, never by their hosts. */
+/** The services that a host provides to its groups. A group names its peers by member id, never by host. */
 export interface HostServices {
   readonly clock: Clock;
-  /** @throws {InvalidArgumentError} where nobody can reach a member there (see `Transport`). */
+  /** @throws {InvalidArgumentError} if the address cannot be dialled (see `Transport`). */
   checkAddress(address: string): void;
   readonly storage: GroupStorage;
-  /** The largest message that the own transport and those of all peers carry, as far as they tell. */
+  /** The smallest message size limit of this host's transport and of the peers that have announced one. */
   readonly maxMessageBytes: number;
   /** Undefined: no group takes snapshots. */
   readonly snapshots: SnapshotStore | undefined;
-  /** Snapshots that are fetched at once, over all groups. */
+  /** Limits concurrent snapshot fetches over all groups. */
   readonly fetches: Slots;
-  /** As they are now. */
+  /** The current limits. */
   readonly limits: HostLimits;
-  /** Undefined: who does not lead says who does. */
+  /** Undefined if followers redirect calls instead of forwarding them. */
   readonly forwarder: Forwarder | undefined;
-  /** Other limits from now on, for all groups. */
+  /** Replaces the limits for all groups. */
   tuneLimits(limits: HostLimits): void;
   readonly events: Events<HostEvents>;
   readonly clusterId: ClusterId;
@@ -51,7 +51,7 @@ export interface HostServices {
   readonly peersUp: Pick<ReadonlySet<NodeId>, 'has'>;
   /** The host of a member, if it is connected. */
   peerOf(member: NodeId): ConnectedPeer | undefined;
-  /** Monotonic and equal for everything that is judged within one input. */
+  /** The monotonic time. Read it once per input, so that all decisions on that input use the same value. */
   now(): number;
   wake(group: Wakeable): void;
   readonly turns: Turns;
@@ -60,13 +60,13 @@ export interface HostServices {
   write(group: GroupId, effect: Extract<Effect, { type: 'write' }>): void;
   dropWrites(group: GroupId): void;
   diskFull(): boolean;
-  /** See `DiskWriter.tidy`. */
+  /** See `DiskWriter.addHousekeeping`. */
   tidy(group: GroupId, housekeeping: Housekeeping): void;
   send(to: NodeId, group: GroupId, message: GroupMessage): void;
   /** See `HostLiveness.set`. */
   companionsChanged(group: Vouched, peers: readonly NodeId[]): void;
-  /** What was heard of a host; undefined if no group may rest because of it. */
+  /** The liveness of the peer's host. Undefined if it is disconnected or does not support resting groups. */
   beatsOf(peer: NodeId): Beats | undefined;
-  /** Whom the group is to be connected with, itself perhaps among them. */
+  /** Sets the members that the group must connect to. The list may include this node. */
   contactsChanged(group: GroupId, members: readonly Member[]): void;
 }

@@ -48,7 +48,7 @@ import { RecordedStart } from './start-history.js';
 import { Turns } from './turns.js';
 import { waitFor } from './wait-for.js';
 
-/** What the groups begin with that this store does not know yet. */
+/** The restore sources of the groups that are not in the storage yet. */
 function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
   const known = new Set(stored.groups.map(({ group }) => group));
   const restores = new Map<GroupId, RestoreSource>();
@@ -57,15 +57,15 @@ function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<Group
   return restores;
 }
 
-/** A host, and what is called on its transport beside the service that every node has. */
+/** The options of a host, plus the services to mount beside the built-in one. */
 export interface MountingHostOptions extends HostOptions {
-  /** Services of the app; a function is called once the groups are there, before the host listens. */
+  /** The app's services. A function is called after the groups are loaded and before the host listens. */
   readonly services?: Mounting<RaftHost>;
 }
 
 /**
- * One node: a transport, a storage and any number of groups on them. Inputs step the groups' cores as they come; at the
- * end of each turn of the event loop, what they caused leaves together: one send per peer, one write to the disk.
+ * One node: a transport, a storage and any number of groups. Inputs step the groups' consensus immediately. Their
+ * effects are flushed together at the end of each turn of the event loop: one send per peer, and one disk write.
  */
 export class RaftHost {
   readonly id: NodeId;
@@ -87,7 +87,7 @@ export class RaftHost {
   readonly #groups: HostGroups;
   readonly #liveness: HostLiveness;
   readonly #contacts: Contacts;
-  /** Where members may be besides, by what this node was started with and told since. */
+  /** Fallback addresses of members, from the options and from `lookFor`. */
   readonly #otherPlaces: Map<NodeId, string>;
   readonly #found: FoundMembers;
   readonly #service: Service;
@@ -96,7 +96,7 @@ export class RaftHost {
   #limits: HostLimits;
   #peers: ReadonlyMap<NodeId, string> = new Map();
   readonly #peersUp = new Set<NodeId>();
-  /** The largest message that each node receives which has connected, where it has told. */
+  /** The message size limit that each peer announced when it connected, if any. */
   readonly #receives = new Map<NodeId, number>();
   #maxMessageBytes: number;
   #peersChanged = false;
@@ -199,10 +199,10 @@ export class RaftHost {
   }
 
   /**
-   * Loads, founds where it is asked to, listens, and begins. When it resolves, the node takes part; a leader may not be known
-   * yet.
-   * @param build the cluster versions that this node is to know; for tests of clusters in which builds meet.
-   * @throws {RaftError} that says what to do; everything it was given is closed then.
+   * Loads the storage, bootstraps if configured to, listens, and starts the groups. When it resolves, the node
+   * participates, but a leader may not be known yet.
+   * @param build the cluster versions that this node supports, for tests of mixed-version clusters.
+   * @throws {RaftError} that says what to do. The transport and the stores are closed then.
    */
   static async start(given: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
     let host: RaftHost | undefined;
@@ -262,7 +262,9 @@ export class RaftHost {
     this.#turns.ask();
   }
 
-  /** Programs rely on a sole voter leading right after its start. A clock of their own may not advance meanwhile. */
+  /**
+   * Programs rely on a sole voter leading right after its start. Skipped with a custom clock, which may not advance.
+   */
   async #awaitListening(signal?: AbortSignal): Promise<void> {
     const listening = this.#groups.soleVoterListensUntil - this.#clock.now();
     if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening, signal);
@@ -360,7 +362,8 @@ export class RaftHost {
         this.#peersUp.add(peer.node);
         this.#liveness.peerUp(peer);
         this.#requests.peerUp(peer);
-        // A copy without groups cannot note its refusal. The disk writer reports a failure, and stops the host.
+        // A copied data directory without groups cannot record its refusal. The disk writer reports a failure, and
+        // stops the host.
         if (this.#start.isUnmet && this.#groups.drivers.size > 0)
           this.#disk.exclusively(() => this.#start.noteMet()).catch(() => undefined);
         this.#groups.peerUp(peer);
@@ -425,7 +428,7 @@ export class RaftHost {
     }
   }
 
-  /** Where others reach this node. */
+  /** The address at which others reach this node. */
   get address(): string {
     return this.#transport.address;
   }
@@ -449,7 +452,7 @@ export class RaftHost {
   }
 
   /**
-   * Calls a method of a service that is mounted on this host, as a client of the host would: for what the app serves in other ways.
+   * Calls a method of a mounted service as a client would. Use it to expose the service over another protocol.
    * @throws {MethodNotFoundError | RaftError}
    */
   async invoke(service: string, method: string, payload: Uint8Array, caller: CallContext): Promise<Uint8Array> {
@@ -462,11 +465,11 @@ export class RaftHost {
   }
 
   /**
-   * Begins a group that this host does not have: a new one, on each of its founding members, or a member's part of one that runs elsewhere.
-   * Resolves when the group runs here; a leader may not be known yet.
-   * @throws {GroupExistsError} where the host has it, running or not.
-   * @throws {GroupRemovedError} where it was removed from this host before: an id is for one group for ever.
-   * @throws {StorageFullError | InvalidArgumentError} Nothing was done.
+   * Creates a group on this host: either a new group, on each of its initial members, or a replica of a group that
+   * runs elsewhere. Resolves when the group runs here. A leader may not be known yet.
+   * @throws {GroupExistsError} if the host already has the group, running or not.
+   * @throws {GroupRemovedError} if the group was removed from this host: group ids are never reused.
+   * @throws {StorageFullError | InvalidArgumentError} Nothing was changed.
    */
   createGroup(id: GroupId | string, options: NewGroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
     const created = this.#groups.create(id, options, call);
@@ -487,8 +490,9 @@ export class RaftHost {
   }
 
   /**
-   * Hands over what this host leads of a group, and stops it here. Its data stays. Its members elsewhere go on as if this host were down.
-   * Resolves when nothing of it is under way any more; one that does not run is no error.
+   * Transfers the group's leadership if this host has it, and stops the group here. Its data stays, and the other
+   * members continue as if this host were down. Resolves when all its work has ended. Does nothing if it is already
+   * stopped.
    * @throws {GroupNotFoundError}
    */
   stopGroup(id: GroupId | string): Promise<void> {
@@ -506,11 +510,12 @@ export class RaftHost {
   }
 
   /**
-   * Stops a group on this host and deletes all that the host has of it: log, votes and snapshots. For ever: neither does it come back, nor
-   * is its id used again. If its other members are to go on, take this host out of the membership first (see `RaftGroup.changeMembership`).
-   * Once begun, a removal is gone on with by the next call, or the next start of the host. One that is complete is no error.
+   * Stops a group on this host and permanently deletes its log, votes and snapshots. Its id cannot be used here again.
+   * If the other members should continue, remove this host from the membership first (see
+   * `RaftGroup.changeMembership`). An interrupted removal resumes at the next call or host start. Does nothing if the
+   * group is already removed.
    * @throws {GroupNotFoundError}
-   * @throws {SnapshotStoreError} where its snapshots cannot be deleted now.
+   * @throws {SnapshotStoreError} if its snapshots cannot be deleted now.
    */
   removeGroup(id: GroupId | string, call: GroupCallOptions = {}): Promise<void> {
     return this.#groups.remove(id, call);
@@ -557,14 +562,15 @@ export class RaftHost {
     return this.#mounts.services;
   }
 
-  /** What went to and came from each peer since the start; undefined where the transport does not count. */
+  /** The traffic to and from each peer since the start. Undefined if the transport does not count it. */
   traffic(): ReadonlyMap<NodeId, PeerTraffic> | undefined {
     return this.#transport.traffic?.();
   }
 
   /**
-   * Says where members may be that do not answer at their addresses in the configuration, as after a network was renumbered. `members` of the
-   * options say the same from the start. Who is found there is moved in the configuration.
+   * Adds fallback addresses for members that do not respond at their configured ones, such as after a network was
+   * renumbered. The `members` option supplies the first fallbacks. A member that is found at one is moved there in the
+   * configuration.
    */
   lookFor(members: ReadonlyMap<NodeId, string>): void {
     for (const [id, address] of members) this.#otherPlaces.set(hostOfReplica(id), address);
@@ -581,7 +587,9 @@ export class RaftHost {
     this.#forwarder?.keep(new Set(peers.values()));
   }
 
-  /** What one of the peers cannot receive would be sent to it for ever. */
+  /**
+   * Adopts the smallest message size limit of all peers. A message that a peer cannot receive would be resent forever.
+   */
   #fitMessages(): void {
     let most = this.#transport.capabilities.maxMessageBytes;
     for (const [peer, bytes] of this.#receives) if (this.#peers.has(peer)) most = Math.min(most, bytes);
@@ -607,11 +615,11 @@ export class RaftHost {
   }
 
   /**
-   * Hands over what this node leads, so that others go on at once, and closes. A leader first has its last writes
-   * compared. Each of the two steps takes no longer than its group's electionTimeoutMin.
+   * Transfers leadership, so that the other nodes need not wait for an election timeout, and closes. A leader first
+   * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`.
    */
   shutdown(): Promise<void> {
-    // Closed already, or about to be: whoever asks again waits for the same end.
+    // If the host is already closing, return that promise.
     this.#shuttingDown ??= this.#closing ?? this.#handOverAndClose();
     return this.#shuttingDown;
   }
@@ -622,16 +630,15 @@ export class RaftHost {
   }
 
   /**
-   * Hands over what this node leads, as the first step of `shutdown`, and goes on as a follower: calls that it has can still come to
-   * their end. Where nobody takes over in time it goes on to lead.
+   * Transfers the leadership of all groups, as the first step of `shutdown`. The node keeps running as a follower, so
+   * pending calls can complete. It remains the leader if no other node takes over in time.
    */
   async handOver(): Promise<void> {
     await Promise.all([...this.#groups.drivers.values()].map((group) => group.handOver()));
   }
 
   /**
-   * Ends everything: open calls are settled, the write that is in flight is waited for, transport and storage are closed.
-   * Idempotent.
+   * Settles pending calls, waits for the disk write in flight, and closes the transport and the storage. Idempotent.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -644,9 +651,9 @@ export class RaftHost {
     this.#found.close();
     this.#requests.close();
     this.#turns.close();
-    // A group that ended in this turn may have had a last word, such as whom a removed leader wants to take over.
+    // A group that stopped in this turn may have a final message, such as a removed leader's to its successor.
     this.#outbox.flush();
-    // A turn for the last words of methods that are told of it.
+    // Give aborted service methods one turn to send their final responses.
     if (this.#mounts.close()) await new Promise<void>((resolve) => this.#clock.defer(resolve));
     const results = await Promise.allSettled([
       this.#transport.close(),

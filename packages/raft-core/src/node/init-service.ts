@@ -7,7 +7,7 @@ export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
 /** The cluster id in the handshakes of a waiting node. */
 export const NO_CLUSTER = '0'.repeat(32);
 
-/** What a waiting node says of itself. On the wire it is JSON in UTF-8. */
+/** A waiting node's description of itself. On the wire it is JSON in UTF-8. */
 export interface WaitingNode {
   readonly id: string;
   readonly store: string;
@@ -21,7 +21,7 @@ export interface WaitingNode {
   readonly restored: string;
   /** The id that the cluster must have, if its options name one. */
   readonly clusterId?: string | undefined;
-  /** The address at which it has just reached the member that asks. */
+  /** The address at which it has just reached the calling member. */
   readonly callerAddress?: string | undefined;
 }
 

@@ -25,10 +25,10 @@ import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restor
 import { systemClock } from './system-clock.js';
 import { waitFor } from './wait-for.js';
 
-/** Milliseconds between two searches for the cluster, and that a member has for a response. */
+/** The interval between searches for the cluster, and the timeout of a call to a member. Milliseconds. */
 const SEARCH_INTERVAL = 250;
 const CALL_TIMEOUT = 2_000;
-/** Milliseconds for which a node of another cluster that has dialled this one counts, and how many of them do. */
+/** How many milliseconds a dial from a node of another cluster is remembered, and for how many such nodes. */
 const CALLER_TTL = 5_000;
 const MAX_CALLERS = 16;
 
@@ -161,7 +161,7 @@ class Waiting {
     }
   }
 
-  /** Called after a search. It has not reached this node if that gave neither a result nor a conflict. */
+  /** Reports a connected node that the last search could not reach: it produced neither a result nor a conflict. */
   #reportUnchecked(node: string): void {
     if (this.#result !== undefined || this.#conflicts.has(node) || this.#connected.get(node) !== false) return;
     this.#connected.set(node, true);
@@ -339,7 +339,8 @@ class Waiting {
     const nodes = await Promise.all(
       members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
     );
-    // The record has the address of this node's own list. The others have checked that of theirs.
+    // The record uses this node's address from its own list. The other members have checked only the one in their
+    // lists.
     const own = members.find((member) => member.id === id);
     if (own !== undefined && nodes.some(({ callerAddress = own.address }) => callerAddress !== own.address))
       await this.#describe(own);

@@ -6,15 +6,16 @@ import type { AppliedCommand } from '../ports/app.js';
 import type { SessionTable } from '../sessions/session-table.js';
 import type { Verdict } from '../sessions/session-registry.js';
 
-/** What becomes of the entries of a batch, each in its place, and the commands among them that the app is to see. */
+/** The session table's decision for each entry of a batch, and the commands that the app must apply. */
 export interface JudgedBatch {
   readonly verdicts: readonly Verdict[];
   readonly commands: readonly AppliedCommand[];
 }
 
 /**
- * Has the table judge a committed batch: the same for `apply` and for a fold, which sees exactly the commands that `apply` saw.
- * @throws {UnknownEntryError | CorruptionError} on what this build cannot read.
+ * Checks a committed batch against the session table. `apply` and `fold` both use this, so they see exactly the same
+ * commands.
+ * @throws {UnknownEntryError | CorruptionError} for an entry that this build cannot read.
  */
 export function judgeBatch(table: SessionTable, batch: EntryBatch): JudgedBatch {
   const verdicts: Verdict[] = [];

@@ -13,20 +13,20 @@ export interface HostLimits {
   /** Entries handed to `apply` at once, in bytes. */
   readonly maxApplyBytes: number;
   /**
-   * Entries that are committed and not applied here, beyond which this node, where it leads, takes no further writes: an app that
-   * cannot keep up must not be left behind without end.
+   * The leader refuses writes while more than this many committed entries are unapplied, so that a slow app cannot
+   * fall behind without bound.
    */
   readonly maxApplyLag: number;
-  /** The same in bytes, to within some ten thousand. */
+  /** The same limit in bytes, accurate to a few tens of kilobytes. */
   readonly maxApplyLagBytes: number;
   /**
-   * Durable entries that all groups together keep in memory, in bytes. Over it, the groups that have written nothing for the longest time give up
-   * theirs. One group alone has only its own bound, `consensus.logCacheBytes`.
+   * Bytes of durable entries that all groups together may cache. Beyond it, the groups that wrote least recently evict
+   * theirs. A single group is limited only by `consensus.logCacheBytes`.
    */
   readonly maxCachedLogBytes: number;
   /** Entries read from storage at once, in bytes. */
   readonly maxReadBytes: number;
-  /** How long a read may wait for an index to be applied where the caller names no time, in milliseconds. */
+  /** The default timeout of a read, in milliseconds. */
   readonly readTimeout: number;
   /** Snapshots of other nodes that are fetched at once, over all groups. */
   readonly maxFetches: number;
@@ -46,7 +46,7 @@ export const DEFAULT_HOST_LIMITS: HostLimits = {
   maxFetches: 2,
 };
 
-/** No entry may be larger than this, whatever is configured: it has to pass every frame, disk and peer. */
+/** The upper bound of `maxEntryBytes`: every frame format, storage and peer must be able to handle any entry. */
 export const MAX_ENTRY_BYTES = 33 * 1024 * 1024;
 
 export const LIMITS: SettingDefinitions<HostLimits> = {
@@ -63,7 +63,7 @@ export const LIMITS: SettingDefinitions<HostLimits> = {
   maxFetches: { kind: 'number', unit: 'snapshots', min: 1, max: FINITE, whole: true },
 };
 
-/** Fills in what is not given from `base`. @throws {InvalidArgumentError} */
+/** Validates the limits, with defaults from `base`. @throws {InvalidArgumentError} */
 export function hostLimits(given: Partial<HostLimits> = {}, base: HostLimits = DEFAULT_HOST_LIMITS): HostLimits {
   checkOptionNames('limits', given, LIMITS);
   const limits = { ...base, ...given };

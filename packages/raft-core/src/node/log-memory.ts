@@ -1,30 +1,29 @@
 /** A group whose log has entries in memory. */
 export interface LogOwner {
-  /** Bytes of them. */
   readonly cachedLogBytes: number;
-  /** Gives up those that it can do without. */
+  /** Evicts the entries that the group does not need in memory. */
   uncacheLog(): void;
 }
 
 /**
- * The entries that the groups of a host keep in memory, bounded together: each group has a bound of its own, and with thousands of groups
- * their sum is none. Costs the same for each write, however many groups there are.
+ * Bounds the total log cache of a host, because per-group limits add up to too much with thousands of groups. The cost
+ * per write does not depend on the number of groups.
  */
 export class LogMemory {
   readonly #limit: () => number;
-  /** What each group had when it was last looked at; the one that has written last is the last. */
+  /** The last known cache size of each group, least recently updated first. */
   readonly #owners = new Map<LogOwner, number>();
   #bytes = 0;
 
-  /** @param limit Bytes of all together, as it is now. */
+  /** @param limit Returns the current limit on the total, in bytes. */
   constructor(limit: () => number) {
     this.#limit = limit;
   }
 
-  /** The group has more entries in memory than before, or fewer. */
+  /** Call this when a group's cache size has changed. */
   changed(owner: LogOwner): void {
     this.#look(owner);
-    // Two for each one that has grown: so the sum falls, and no write has to pay for all groups.
+    // Evict at most two groups per call: the total still falls, and no write pays for all groups.
     for (let n = 0; n < 2 && this.#bytes > this.#limit(); n++) {
       const [oldest] = this.#owners.keys();
       if (oldest === undefined || oldest === owner) return;
@@ -33,7 +32,7 @@ export class LogMemory {
     }
   }
 
-  /** The group has nothing to do: who needs its entries later reads them from storage. */
+  /** Evicts the cache of a resting group. Later reads go to the storage. */
   rests(owner: LogOwner): void {
     if (owner.cachedLogBytes === 0) return;
     owner.uncacheLog();

@@ -3,13 +3,13 @@ import type { GroupId } from '../model/ids.js';
 import type { RaftStorage } from '../ports/storage.js';
 
 /**
- * A group's reads of its log, counted: entries are removed only once nobody reads them, as the storage may assume. Whoever removes
- * sees to it that no read of them begins any more.
+ * Tracks a group's log reads in flight, because the storage may assume that entries are not removed while being read.
+ * The code that removes entries must also ensure that no new read of them starts.
  */
 export class LogReads {
   readonly #storage: Pick<RaftStorage, 'read'>;
   readonly #group: GroupId;
-  /** Where each one that is under way begins. */
+  /** The first index of each read in flight. */
   readonly #under: number[] = [];
   #waiting: { to: number; resolve: () => void }[] = [];
 

@@ -2,10 +2,10 @@ import type { GroupId, NodeId } from '../model/ids.js';
 import type { ReceivedEnvelope } from '../model/messages.js';
 import type { Events, HostEvents } from './events.js';
 
-/** Groups of one peer that are remembered: who names more of them is told of no more. */
+/** The maximum number of groups reported per peer. Further ones are ignored. */
 const MAX_TOLD = 1024;
 
-/** Tells of groups that peers take to be here and are not: once for each group and connection, however many messages come. */
+/** Emits `groupMissing` for messages to groups that do not run here, once per group and connection. */
 export class MissingGroups {
   readonly #events: Events<HostEvents>;
   readonly #stateOf: (group: GroupId) => HostEvents['groupMissing']['state'];
@@ -28,7 +28,7 @@ export class MissingGroups {
     this.#events.emit('groupMissing', { group, peer, state, ...(isBootstrapping && { isBootstrapping }) });
   }
 
-  /** It runs here now. */
+  /** Forgets a group that now runs here. */
   found(group: GroupId): void {
     for (const told of this.#told.values()) told.delete(group);
   }

@@ -19,10 +19,10 @@ import { abortable } from './abortable.js';
 import type { Forwarder } from './forwarder.js';
 
 const DEFAULT_MAX_CALLS = 16_384;
-/** Forwarded calls of one method. Those that wait for long must leave room for others, such as renewals. */
+/** The limit on forwarded calls per method, so that long-running calls leave capacity for others, such as renewals. */
 const MAX_FORWARDED = 4_096;
 
-/** The services of the app on one host: finds the method that a call is for, and bounds the calls that are under way. */
+/** The app's services on one host. Routes each call to its method, and limits concurrent calls. */
 export class Mounts {
   readonly services: readonly MountedService[];
   readonly #forwarder: Pick<Forwarder, 'target'> | undefined;
@@ -30,7 +30,7 @@ export class Mounts {
   readonly #forwarded = new Map<object, number>();
   #closed = false;
 
-  /** @throws {InvalidArgumentError} where a service cannot be called by its name. */
+  /** @throws {InvalidArgumentError} if a service has an unusable name or an invalid `maxCalls`. */
   constructor(services: readonly MountedService[], forwarder?: Pick<Forwarder, 'target'>) {
     checkServices(services);
     for (const { name, maxCalls = DEFAULT_MAX_CALLS } of services)
@@ -74,7 +74,8 @@ export class Mounts {
   ): AsyncIterable<InvokeItem> {
     const method = findDuplex(this.services, request);
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
-    // The transport knows nothing of a node that closes, and a method that waits for its caller is to end with it all the same.
+    // A method that waits for the caller's next message must end when the node closes, which the transport cannot
+    // know.
     return this.#answers(request.service, context, (call) =>
       method.handle(abortable(messages, call.signal, asError), call),
     );
@@ -139,8 +140,8 @@ export class Mounts {
   }
 
   /**
-   * Has every call end that is under way, and takes no more.
-   * @returns whether there were any.
+   * Aborts all running calls, and refuses new ones.
+   * @returns whether any were running.
    */
   close(): boolean {
     this.#closed = true;
@@ -154,7 +155,7 @@ function asError(reason: unknown): Error {
   return reason instanceof Error ? reason : new AbortedError('unknown', reason);
 }
 
-/** What a method sees of its call: as the transport says, and it ends with the node too. */
+/** The transport's call context, with a signal that also aborts when the node closes. */
 class MethodCall implements MethodContext {
   readonly #context: CallContext;
   #controller: AbortController | undefined;

@@ -6,8 +6,8 @@ import type { MountedService } from '../ports/mounted-service.js';
 import type { RaftGroup } from './group.js';
 
 /**
- * The role that a request needs at this host: a command may need more than other writes.
- * @throws {RaftError} for bytes that the app does not take for a command.
+ * The role that a request needs at this host. The app may require a higher role for certain commands.
+ * @throws {RaftError} if the app rejects the payload as an invalid command.
  */
 export function neededRole(
   request: AnyRequest,
@@ -20,7 +20,7 @@ export function neededRole(
     return method?.roleOfRequest?.(request.payload) ?? needed;
   }
   if (request.type !== 'write') return needed;
-  // Where the group is not, the call itself says so.
+  // If the group is missing, the call itself reports that.
   const ofCommand = groups.get(request.group)?.roleOfCommand(request.payload) ?? needed;
   return grants(ofCommand, needed) ? ofCommand : needed;
 }
