@@ -2,9 +2,9 @@ import type { Move, MovePhase } from '../directory/shard-map.js';
 import type { Standing } from '../group/orders.js';
 import type { Key } from '../keys/key-range.js';
 
-/** Ranges that may be left for the last round, during which writes wait. */
+/** How many written ranges may be left for the last round, during which writes wait. */
 const FEW = 256;
-/** After so many rounds the last one comes in any case: if writes are faster than copies, another one leaves no less. */
+/** After this many rounds the move switches anyway: if writes outpace the copy, more rounds do not help. */
 const MAX_ROUNDS = 12;
 
 /** What is to be done next for a move. */
@@ -17,24 +17,24 @@ export type MoveStep =
   | { readonly type: 'copy'; readonly round: number; readonly from: Key }
   /** The target begins to serve the range. */
   | { readonly type: 'take'; readonly round: number }
-  /** The directory is told. */
+  /** The directory records the next phase. */
   | { readonly type: 'phase'; readonly phase: Exclude<MovePhase, 'copy' | 'cancel'> | 'done' }
-  /** What was seen does not fit together, since somebody else is at work. */
+  /** The states are inconsistent because of concurrent work. Read them again. */
   | { readonly type: 'look' };
 
 /**
- * The next step of a move, from what the directory and both groups say of it. There is no other memory of how far a move is: whoever looks,
- * on whatever host, goes on from there. They are asked one after the other, and others may be at work meanwhile. Then the step has been made
- * already, and has no effect.
+ * The next step of a move, from its state in the directory and in both groups. There is no other record of its
+ * progress, so a coordinator on any host can continue it. The three are read at different times. If another
+ * coordinator has taken the step meanwhile, repeating it has no effect.
  *
- * No key is ever served by two groups, and nothing that was acknowledged is lost:
- * - The source serves the range up to its entry `round` with `isLast`. Its log has one order: a command stands before that entry, and is copied,
- *   or behind it, and is refused.
- * - The target serves the range from its entry `take` on. That names the round which the entry of the source has begun, and has an effect only if
- *   the target has all of this round.
- * - Each round begins only when the target has all of the one before. So the last one completes the copy.
- * - Both entries are asked for in phase `switch` alone, and the move is given up in phase `cancel` alone. The log of the directory has one of the
- *   two, never both.
+ * No key is ever served by two groups, and no acknowledged write is lost:
+ * - The source serves the range until its `round` entry with `isLast`. In its log, a command is either before that
+ *   entry, and is copied, or after it, and is rejected.
+ * - The target serves the range from its `take` entry on. That names the source's last round, and has an effect only
+ *   if the target has all of that round.
+ * - A round begins only when the target has all of the previous one. So the last round completes the copy.
+ * - Both entries are proposed only in phase `switch`, and a move is rolled back only in phase `cancel`. The
+ *   directory's log commits one of these phases, never both.
  */
 export function nextStep(
   { id, range, phase }: Pick<Move, 'id' | 'range' | 'phase'>,
@@ -44,7 +44,7 @@ export function nextStep(
   const { leaving } = source;
   const { coming } = target;
   if (source.halted !== undefined || target.halted !== undefined) return { type: 'look' };
-  // They are in a later move already, or have not told yet of what the phase shows to be done.
+  // A group is already in a later move, or its status is older than the phase.
   if (source.last > id || target.last > id) return { type: 'look' };
   if ((phase === 'switch' || phase === 'clean') && (source.last < id || target.last < id)) return { type: 'look' };
   switch (phase) {
@@ -73,7 +73,7 @@ export function nextStep(
       if (leaving !== undefined || source.isUnswept) return { type: 'order', to: 'source', order: 'sweep' };
       return { type: 'phase', phase: 'done' };
     case 'cancel':
-      // Also if they have not heard of it: an order to begin that is still under way has no effect from then on.
+      // Also for a group that has not seen the move, so that a delayed order to begin it has no effect.
       if (source.last < id || leaving !== undefined) return { type: 'order', to: 'source', order: 'keep' };
       if (target.last < id || coming !== undefined || target.isUnswept)
         return { type: 'order', to: 'target', order: 'sweep' };

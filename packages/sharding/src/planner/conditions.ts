@@ -1,10 +1,10 @@
 import { hostsOf } from '../directory/shard-map.js';
 import type { ServiceView } from '../survey/service-view.js';
 
-/** The part of its quota up to which a host gets replicas. The rest is for the writes to those that it has. */
+/** A host gets replicas up to this fraction of its quota. The remainder is for growth of its existing replicas. */
 const FILL = 0.9;
 
-/** What is known of the hosts beside the map. */
+/** The observed state of hosts and groups, which the map does not have. */
 export interface Conditions {
   /** Hosts that do not respond. They get nothing, and keep what they have. */
   readonly down: ReadonlySet<string>;
@@ -38,7 +38,7 @@ export function conditionsOf(view: ServiceView): Conditions {
     if (isDiskFull) free.set(id, -1);
     else if (quota !== undefined) free.set(id, quota.limit * FILL - quota.used);
   }
-  // What is on its way to a host is not in its report yet.
+  // Reserve space for data in transit, which the host's report does not include yet.
   const reserve = (host: string, group: string, size: number): void => {
     const missing = Math.max(0, size - (view.replica(group, host)?.bytes ?? 0));
     if (free.has(host)) free.set(host, (free.get(host) ?? 0) - missing);

@@ -1,7 +1,7 @@
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
 import type { Conditions } from './conditions.js';
 
-/** What each group weighs, such as its bytes. A group that is not named weighs 1. */
+/** The weight of each group, such as its size. Default: 1. */
 export type GroupWeights = ReadonlyMap<string, number>;
 
 interface Host {
@@ -12,7 +12,7 @@ interface Host {
   readonly isUp: boolean;
   readonly isAvoided: boolean;
   load: number;
-  /** Bytes. What leaves the host does not count, because it may leave later than others arrive. */
+  /** Free bytes. Departing replicas free nothing, because they may leave after others arrive. */
   free: number;
 }
 
@@ -32,7 +32,9 @@ interface Group {
 
 type Candidate = Pick<Group, 'hosts' | 'left' | 'bytes'>;
 
-/** Where all replicas are, as a plan changes it. It is a function of the map: everything is looked at in the order of ids. */
+/**
+ * A working model of where all replicas are, which a plan modifies. It is deterministic: everything is sorted by id.
+ */
 export class Placement {
   readonly hosts: readonly Host[];
   readonly groups: readonly Group[];
@@ -93,13 +95,13 @@ export class Placement {
     return (preferred.length > 0 ? preferred : able).sort((a, b) => a.load - b.load);
   }
 
-  /** The best of some hosts for a group that has these: one in a new zone, and then the least loaded. */
+  /** The best candidate for a group on `hosts`: preferably in a new zone, and then the least loaded. */
   best(hosts: readonly string[], candidates: readonly Host[]): Host | undefined {
     const zones = new Set(hosts.map((id) => this.#byId.get(id)?.zone));
     return candidates.find(({ zone }) => !zones.has(zone)) ?? candidates[0];
   }
 
-  /** A replica goes from one host to another; `undefined`: it comes anew, or just goes. */
+  /** Moves a replica. Without `from` it adds one, and without `to` it removes one. */
   change(group: Group, from: string | undefined, to: string | undefined): void {
     group.hosts = [...group.hosts.filter((id) => id !== from), ...(to === undefined ? [] : [to])].sort();
     if (from !== undefined) {

@@ -2,12 +2,12 @@ import { replicasWanted, type ShardMap } from '../directory/shard-map.js';
 import { type Conditions, NOTHING_KNOWN } from './conditions.js';
 import { type GroupWeights, Placement } from './placement.js';
 
-/** One replica of a group comes, goes, or goes to another host. */
+/** The addition, removal or move of one replica. */
 export interface PlannedChange {
   readonly group: string;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
-  /** Of the group from then on. */
+  /** The group's hosts after the change. */
   readonly hosts: readonly string[];
   readonly reason: 'host leaves' | 'replica is missing' | 'replica is too many' | 'zones' | 'load';
 }
@@ -15,11 +15,11 @@ export interface PlannedChange {
 type Group = Placement['groups'][number];
 
 /**
- * What has to change so that each group has as many replicas as the map asks for, on hosts that stay, in as many zones as possible, and so
- * that the hosts carry alike. In this order of importance. Nothing moves that need not.
+ * Plans replica changes with these goals, by priority: each group has the configured number of replicas, on hosts that
+ * are not drained, in as many zones as possible; and the hosts have equal load. Nothing moves needlessly.
  *
- * A function of its arguments alone. Make the changes one after the other: none leaves a group with fewer replicas than it had, unless it had
- * too many. It ends, since each change for the load lowers the sum of the squares of all loads.
+ * This is a pure function. Apply the changes in order: none reduces a group's replicas, unless it has too many.
+ * Planning terminates, since each change for load lowers the sum of the squared loads.
  */
 export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedChange[] {
   return planWith(map, NOTHING_KNOWN, weights);
@@ -30,12 +30,12 @@ export function planWith(map: ShardMap, conditions: Conditions, weights: GroupWe
   return carryOut(new Placement(map, weights, conditions), map.replicas);
 }
 
-/** As `planWith`, with at most so many changes for the load: each of those looks through all groups. */
+/** Like `planWith`, but limits the changes for load, since finding each one scans all groups. */
 export function planAhead(map: ShardMap, conditions: Conditions, maxForLoad: number): PlannedChange[] {
   return carryOut(new Placement(map, new Map(), conditions), map.replicas, maxForLoad);
 }
 
-/** What is still wrong after the plan, for people. Empty if replicas are then where they should be. */
+/** Describes what is still wrong after the plan. Empty if the plan reaches its goal. */
 export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): string[] {
   const placement = new Placement(map, weights, conditions);
   carryOut(placement, map.replicas, 0);
@@ -95,8 +95,8 @@ export function placeNew(map: ShardMap, weights: GroupWeights = new Map()): stri
 }
 
 /**
- * As `placeNew`, on hosts that are up and have room. If there are too few of those, hosts that are down but not dead
- * fill a minority of the places, so that a restart costs no replica. Empty if there are too few hosts even then.
+ * Like `placeNew`, on hosts that are up and have capacity. If there are too few, hosts that are down but not dead get
+ * a minority of the replicas, so that a restart costs no replica. Empty if there are too few hosts even then.
  */
 export function placeNewWith(
   map: ShardMap,
@@ -129,7 +129,7 @@ function repair(placement: Placement, group: Group, replicas: number, make: Make
   const hasFailed = (id: string): number => Number(group.failed.includes(id));
   for (const from of group.hosts.filter(isLeaving).sort((a, b) => hasFailed(b) - hasFailed(a))) {
     const to = bestOf(group.hosts.filter((id) => id !== from));
-    // What has nowhere to go stays, unless there are enough others.
+    // A replica without a possible target stays, unless the group has enough others.
     if (group.hosts.length > replicas) make(group, from, undefined, 'host leaves');
     else if (to !== undefined) make(group, from, to.id, 'host leaves');
   }
@@ -162,7 +162,7 @@ function mostSpare(placement: Placement, { hosts, failed }: Group): string | und
   )[0];
 }
 
-/** The change that evens out most: from the most loaded host that can give to the least loaded one that can take. */
+/** The move that best evens out the load: from the most loaded possible source to the least loaded possible target. */
 function lighten(
   placement: Placement,
 ): { readonly group: Group; readonly from: string; readonly to: string } | undefined {
@@ -176,7 +176,7 @@ function lighten(
       const room = from.load - to.load;
       if (room <= lightest) break;
       if (to.isAvoided || !to.isUp) continue;
-      // The nearest to half of the difference.
+      // Choose the group whose weight is closest to half the difference.
       const [group] = placement.groups
 
         .filter((each) => {
@@ -200,8 +200,8 @@ export interface PlannedLeader {
 }
 
 /**
- * Spreads leaders over hosts: whoever leads has most of the work.
- * @param leaders of the groups, as far as they are known.
+ * Spreads leaders over hosts, since a leader does most of its group's work.
+ * @param leaders The leader's host for each group, if known.
  */
 export function planLeaders(map: ShardMap, leaders: ReadonlyMap<string, string>): PlannedLeader[] {
   const current = new Map([...leaders].sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -11,7 +11,7 @@ import type { ServiceView } from '../survey/service-view.js';
 import type { ReconcilerClients } from './reconcile-group.js';
 import { policyOf, type WantedSplit } from './scheduler.js';
 
-/** Makes changes that were decided for this map. If anything else changes it meanwhile, the rest is decided anew. */
+/** Applies changes that were planned for this map. After a concurrent change, it drops the rest for replanning. */
 export async function makeChanges(
   map: ShardMap,
   changes: readonly MapChange[],

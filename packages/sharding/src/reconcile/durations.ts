@@ -1,4 +1,4 @@
-/** For how long conditions have held without a break. It forgets those that are not asked about in a round. */
+/** Tracks how long conditions have held continuously. It forgets a condition that a round does not check. */
 export class Durations {
   #since = new Map<string, number>();
   #asked = new Map<string, number>();

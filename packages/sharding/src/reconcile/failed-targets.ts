@@ -1,6 +1,6 @@
 import { groupOf, type ShardMap } from '../directory/shard-map.js';
 
-/** The hosts whose placements were cancelled. A host that responds but takes no replica stays the least loaded one. */
+/** Tracks hosts whose placements were cancelled. Such a host stays the least loaded, and would be chosen again. */
 export class FailedTargets {
   #arriving: readonly (readonly [group: string, host: string])[] = [];
   readonly #failedAt = new Map<string, number>();

@@ -8,7 +8,7 @@ import { reconcileGroup, type ReconcilerClients } from './reconcile-group.js';
 import { policyOf } from './scheduler.js';
 import type { Tasks } from './tasks.js';
 
-/** A placement is cancelled after so many attempts that a new replica has not caught up in, or that were refused. */
+/** A placement is cancelled after this many attempts that were rejected, or whose new replica did not catch up. */
 const MAX_ATTEMPTS = 3;
 const HOPELESS: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'INVALID_ARGUMENT']);
 
@@ -34,7 +34,7 @@ export class GroupReconciler {
       const [name, goal] = [`group ${id}`, group.wanted?.join() ?? ''];
       this.#tasks.abortUnless(name, goal);
       if (this.#tasks.has(name)) continue;
-      // A report only says that it is worth asking the group. Placements were counted when they began.
+      // A report is only a hint to query the group. Placements were counted against the limit when they began.
       const state = view.leader(id)?.leadership;
       const isDue =
         state !== undefined && running < maxChanges && nextGroupStep(view, id, state, mayRepair) !== undefined;

@@ -78,9 +78,9 @@ function repairsOf(
     if (store === undefined || !(isVoter || isLearner) || !mayRepair(host)) return [];
     const promotion = isVoter && member.role === 'learner' ? [{ type: 'promote', id: member.id } as const] : [];
     if (member.store === store) return promotion;
-    // A member states a new address by itself only with the store that its group knows.
+    // A member can announce a new address itself only if it has the store that its group knows.
     const address = view.map.hosts[host]?.address ?? member.address;
-    // A replica with entries may be the last good copy, so only an administrator gives it up.
+    // A replica with entries may be the last good copy, so only an administrator may discard it.
     const isEmpty = (view.replica(id, host)?.lastIndex ?? 0) === 0;
     if (isEmpty && address !== member.address) return [{ type: 'move', id: member.id, address }];
     if (member.store === undefined) return promotion;

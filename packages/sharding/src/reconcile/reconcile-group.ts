@@ -36,9 +36,9 @@ export async function readGroupState(
 }
 
 /**
- * Takes the next step for a group. It keeps nothing, so any host or administrator can take the one after it.
- * @returns False if there was none.
- * @throws {RaftError} What is reached stays.
+ * Takes the next step for a group. It is stateless, so any host or administrator can take the following one.
+ * @returns False if there was no step to take.
+ * @throws {RaftError} Progress is kept.
  */
 export async function reconcileGroup(
   view: ServiceView,

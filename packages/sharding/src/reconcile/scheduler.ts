@@ -12,7 +12,7 @@ import { FailedTargets } from './failed-targets.js';
 
 /** Milliseconds after which a move or a placement is cancelled, if it cannot reach its target. */
 export const GIVE_UP_AFTER = 30_000;
-/** Shards are merged below this part of the limits for a split, so that the merged one is far from a new split. */
+/** Shards are merged below this fraction of the split limits, so that the merged shard is far from a new split. */
 const MERGE_BELOW = 1 / 4;
 
 /** A shard that is to be split. Its leader has to be asked for the key. */
@@ -33,8 +33,8 @@ export function policyOf({ policy }: ShardMap): ShardPolicy {
 }
 
 /**
- * Decides what a service changes by itself. It remembers only for how long things have been as they are. A new leader
- * of the directory begins without that, so it acts later, never earlier.
+ * Decides a service's automatic changes. It remembers only how long conditions have held. A new leader of the
+ * directory starts without that, so it acts later, never earlier.
  */
 export class Scheduler {
   readonly #durations = new Durations();
@@ -81,7 +81,7 @@ export class Scheduler {
     };
   }
 
-  /** These are no new work, so they are made whatever the policy says: a change that cannot end blocks all others. */
+  /** Cancels stuck changes even if automation is off, because a change that cannot finish blocks all others. */
   #cancellations(view: ServiceView, { automatic, replaceAfter }: ShardPolicy): MapChange[] {
     const { hosts, groups, moves } = view.map;
     const timeout = automatic ? Math.min(GIVE_UP_AFTER, replaceAfter) : GIVE_UP_AFTER;
@@ -100,7 +100,9 @@ export class Scheduler {
     return changes;
   }
 
-  /** Dead replicas are replaced at once. All else waits until nobody has changed anything for a while. */
+  /**
+   * Dead replicas are replaced at once. Other changes wait until the hosts and the map have been stable for a while.
+   */
   #plan(view: ServiceView, conditions: Conditions, { balanceAfter, maxChanges }: ShardPolicy): PlannedChange[] {
     const { map } = view;
     const { down, dead, lost } = conditions;

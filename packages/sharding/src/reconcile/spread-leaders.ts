@@ -5,8 +5,8 @@ import { planLeaders, type PlannedLeader } from '../planner/plan.js';
 import type { ServiceView } from '../survey/service-view.js';
 
 /**
- * The transfers after which hosts lead alike many groups. A group stays if its members have priorities, or change: a
- * transfer would end that change.
+ * The transfers that balance leaders over the hosts. It skips groups whose members have priorities, and groups in a
+ * membership change, which a transfer would abort.
  */
 export function leaderTransfers(view: ServiceView): PlannedLeader[] {
   const { map } = view;
@@ -19,7 +19,7 @@ export function leaderTransfers(view: ServiceView): PlannedLeader[] {
     const { members, committed } = leader.leadership.membership;
     const isChanging =
       !committed || group.wanted !== undefined || group.hosts.some((host) => !view.voters(id).includes(host));
-    // Without its hosts, a group counts for the host of its leader, and stays there.
+    // A group that is left out of `groups` still counts for its leader's host, but is not moved.
     if (!isChanging && members.every(({ priority }) => priority === 0))
       groups[id] = { ...group, hosts: view.liveVoters(id) };
   }
@@ -38,10 +38,10 @@ export async function transferLeader(
 }
 
 /**
- * Hands over leaderships from hosts that lead more groups than others. A busy host loses its leaders to others, so
- * without this one host would lead nearly all after a while. It makes only a quarter of the transfers, because a host
- * may be slow for a moment only.
- * @throws {RaftError} if a group keeps its leader. Others have gone nevertheless.
+ * Transfers leaderships away from hosts that lead more groups than others. A busy host loses its leaders, so without
+ * this one host would eventually lead nearly all. Each call makes only a quarter of the transfers, because a host may
+ * be slow only briefly.
+ * @throws {RaftError} if a transfer fails. The others are still made.
  */
 export async function spreadLeaders(view: ServiceView, groups: Pick<GroupClients, 'call'>): Promise<void> {
   if (view.map.directory === undefined) return;
@@ -54,7 +54,7 @@ export async function spreadLeaders(view: ServiceView, groups: Pick<GroupClients
       await transferLeader(view.map, groups, transfer);
       left--;
     } catch (error) {
-      // One that cannot go, such as to a host that still loads its state, keeps no other from going.
+      // A failed transfer, such as to a host that is still loading its state, must not block the others.
       failures.push(error);
     }
   }

@@ -41,8 +41,9 @@ export async function amendMap(
 }
 
 /**
- * Whether the edit must be in the first entry, which ends the moves and raises the epoch. Then each map in between has
- * all groups and hosts that it names. The other edits may wait: the groups stay halted, so a repeated recovery makes them.
+ * Whether the edit must be in the first entry, which ends the moves and raises the epoch. Then each intermediate map
+ * has all groups and hosts that it names. Other edits may wait: the groups stay halted, so a repeated recovery makes
+ * them.
  */
 function isStructural({ table, key, value }: MapEdit, before: ShardMap): boolean {
   if (table === 'shards') return true;

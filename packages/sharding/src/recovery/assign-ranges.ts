@@ -7,7 +7,7 @@ export interface Assignment {
   readonly shards: readonly Shard[];
   /** What each group is to serve. A group that has to wait for the recovery of another one is left out. */
   readonly held: ReadonlyMap<string, readonly KeyRange[]>;
-  /** Those that wait for a group without a majority. All others end. */
+  /** The moves that wait for a group without a majority. All other moves end. */
   readonly moves: readonly Move[];
   /** Ranges of which no group has a complete copy. */
   readonly missing: readonly ShardRange[];

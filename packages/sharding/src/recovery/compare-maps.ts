@@ -13,7 +13,7 @@ const ROTATION_INTERVALS = 20;
 const TIMEOUT = 2_000;
 /** Intervals without a response of the directory, after which its hosts may have lost their disks. */
 const UNCONFIRMED_INTERVALS = 3;
-/** Hosts that are asked then. The note begins with those of the directory, and goes on with the oldest ones. */
+/** How many hosts are polled in that case. The note lists the directory's hosts first, then the oldest ones. */
 const FIRST_HOSTS = 8;
 /** Milliseconds between two dials. An empty host listens for about a second before it bootstraps. */
 const BACKOFF = { max: 250 };
@@ -68,7 +68,7 @@ function isUnconfirmed({ steward, caller, interval }: CompareMapsOptions): boole
   return caller.clock.now() - steward.confirmedAt > UNCONFIRMED_INTERVALS * interval;
 }
 
-/** Asks each host once, and again after each interval while `repeats` holds. A dead host delays no other. */
+/** Polls each host once, and again after each interval while `repeats` holds. A dead host delays no other. */
 async function askAll(
   addresses: readonly string[],
   options: CompareMapsOptions,
@@ -103,7 +103,7 @@ async function ask(client: RaftClient, address: string, options: CompareMapsOpti
     const other = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
     if (other.id !== undefined && other.id === note.mapId) {
       await steward.stopIfExcluded(other.generation);
-      // A later generation may have gone on from a member that an earlier one has declared lost.
+      // A later generation may have been recovered from a member that an earlier one declared lost.
       if ((other.generation ?? 0) >= note.generation) await stopLost(other.lostMembers, options);
       // The other host may know only former hosts of the directory, and would then report the directory as lost.
       const map = directory.known;

@@ -8,8 +8,8 @@ import { askHost, type HostState } from './recovery-service.js';
 const TIMEOUT = 3_000;
 
 /**
- * Asks the endpoints, and every address that one of the hosts knows. It needs no map.
- * @param silent Addresses that are not asked. Those that do not respond are added.
+ * Discovers hosts from the endpoints, following every address that a host knows. It needs no map.
+ * @param silent Addresses to skip. Addresses that do not respond are added to it.
  */
 export async function findHosts(
   client: Pick<RaftClient, 'call'>,

@@ -1,8 +1,8 @@
 /** What a host stores about recoveries of the directory. Each recovery begins a generation. */
 export interface HostGenerations {
-  /** The highest that the host knows to have begun. The directory of an earlier one has been replaced. */
+  /** The highest generation that the host knows to have begun. The directory of an earlier one has been replaced. */
   readonly latest: number;
-  /** Those whose recoveries have inspected the host. Such a recovery may never have ended. */
+  /** The generations whose recoveries have inspected the host. Such a recovery may never have ended. */
   readonly inspectedFor: readonly number[];
   /** Whether the host has replicas from any map. */
   readonly hasReplicas: boolean;
