@@ -42,7 +42,7 @@ describe('the examples', function () {
     expect(page).to.include(`\`\`\`ts\n${program}\`\`\``);
   });
 
-  it('many-groups has a group for each customer, for as long as there is one', async () => {
+  it('many-groups keeps a group for each customer until the customer is removed', async () => {
     await using shop = await Example.prepare('many-groups', folder);
     const said = async (...args: readonly string[]): Promise<string> => {
       shop.output = '';
@@ -68,7 +68,7 @@ describe('the examples', function () {
     }
   });
 
-  it('counter counts on when a node is killed', async () => {
+  it('counter keeps counting when a node is killed', async () => {
     await using counter = await Example.prepare('counter', folder);
     const [first] = NODES.map((id) => counter.start(id));
     await counter.says(/the counter is 3\n/);
@@ -77,13 +77,13 @@ describe('the examples', function () {
     await counter.says(new RegExp(`the counter is ${last + 5}\n`));
   });
 
-  it('job-queue does every job, whoever added it', async () => {
+  it('job-queue runs the jobs added by every node', async () => {
     await using queue = await Example.prepare('job-queue', folder);
     for (const id of NODES) queue.start(id);
     for (const id of NODES) await queue.says(new RegExp(`has sent letter \\d+ of ${id};`));
   });
 
-  it('config-store tells every node of a change, and refuses one that has not seen the last', async () => {
+  it('config-store notifies every node of a change, and rejects a stale change', async () => {
     await using config = await Example.prepare('config-store', folder);
     for (const id of NODES) config.start(id);
     expect(await config.run('set', 'colour', 'blue')).to.equal(0);
@@ -108,7 +108,7 @@ describe('the examples', function () {
     expect(events).to.equal('data: ["hello"]\n\n');
   });
 
-  it('http-server counts, ends by itself, and knows its number afterwards', async () => {
+  it('http-server counts, shuts down by itself, and keeps its count after a restart', async () => {
     await using server = await Example.prepare('http-server', folder);
     const url = `http://127.0.0.1:${server.port(8001)}/visits`;
     for (const visits of [1, 2]) {

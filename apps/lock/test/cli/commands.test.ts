@@ -41,7 +41,7 @@ describe('the command line', function () {
     return program;
   }
 
-  /** What starts a command or waits for signals gets a process; the others run in this one. */
+  /** Commands that start a child or wait for signals run in their own process. The others run in this one. */
   async function run(...args: readonly string[]): Promise<Ended> {
     if (args[0] === 'run' || args[0] === 'elect') return start(...args).ended;
     const { code, stdout, stderr } = await callProgram(wholeProgram(), args);
@@ -55,11 +55,11 @@ describe('the command line', function () {
   }
 
   const isFree = async (name: string): Promise<boolean> => (await client.describe(name)) === undefined;
-  /** What the command prints first: its process id. */
+  /** The process id that the child prints first. */
   const pidOf = ({ out }: Program): number => Number(/pid (\d+)/.exec(out)?.[1]);
 
   describe('lock run', () => {
-    it('runs the command while it holds the lock, tells it the token, and ends as the command does', async () => {
+    it('runs the command under the lock, passes it the token, and exits with its code', async () => {
       const script = 'echo "$LOL_LOCK_NAME $LOL_LOCK_TOKEN"; exit 7';
       const { code, out, err } = await run('run', 'jobs', '--', 'sh', '-c', script);
       expect([code, err]).to.deep.equal([7, '']);
@@ -88,7 +88,7 @@ describe('the command line', function () {
       expect(err).to.include('--at-least 3 has no unit, so it means 3ms; for seconds write 3s');
     });
 
-    it('ends with 75 where others hold it, at once or in the time that it waits', async () => {
+    it('exits with 75 if the lock is not granted immediately or within the wait time', async () => {
       await using lock = await client.acquire('busy');
       for (const how of [['--try'], ['--wait', '100ms']]) {
         const { code, out, err } = await run('run', ...how, 'busy', '--', 'echo', 'never');
@@ -101,7 +101,7 @@ describe('the command line', function () {
       expect(lock.isHeld).to.equal(true);
     });
 
-    it('passes signals on to the command; before there is one, they end the wait', async () => {
+    it('forwards signals to the command, and aborts the wait on a signal before it starts', async () => {
       const program = start(
         'run',
         'signals',
@@ -120,7 +120,7 @@ describe('the command line', function () {
       await until(() => isFree('signals'), 'it is free');
     });
 
-    it('ends the command and all that it has started when the lock is lost, by force where it must', async () => {
+    it('terminates the command and its descendants when the lock is lost, with SIGKILL if necessary', async () => {
       const stubborn = 'trap "" TERM; sleep 1000 & echo "pid $!"; wait; while :; do sleep 0.05; done';
       const program = start('run', '--grace', '200ms', 'lost', '--', 'sh', '-c', stubborn);
       await program.prints(/pid \d+\n/);
@@ -135,7 +135,7 @@ describe('the command line', function () {
       await until(() => !lives(pid), 'what the command has started ends too');
     });
 
-    it('that was stopped has lost the lock, and ends the command when it goes on', async () => {
+    it('loses the lock while suspended, and terminates the command on resuming', async () => {
       // A busy machine must not lose the session before it is stopped.
       const program = start(
         'run',
@@ -163,7 +163,7 @@ describe('the command line', function () {
       expect(lock.isHeld).to.equal(true);
     });
 
-    it('shares what may be shared', async () => {
+    it('allows concurrent holders of shared locks', async () => {
       const held: Lock[] = [await client.readLock('book'), await client.semaphore('pool', { permits: 3, weight: 2 })];
       expect((await run('run', '--shared', '--try', 'book', '--', 'true')).code).to.equal(0);
       expect((await run('run', '--exclusive', '--try', 'book', '--', 'true')).code).to.equal(75);
@@ -197,7 +197,7 @@ describe('the command line', function () {
   });
 
   describe('lock elect', () => {
-    it('runs the command while it leads, and tells who watches', async () => {
+    it('runs the command while it leads, and notifies observers', async () => {
       expect(await run('elect', 'boss', '--once')).to.deep.include({ code: 3, out: 'nobody leads\n' });
       const observer = start('elect', 'boss', '--json');
       await observer.prints('null\n');
@@ -222,8 +222,8 @@ describe('the command line', function () {
     });
   });
 
-  describe('what people look at', () => {
-    it('are the locks and sessions, in tables and in JSON', async () => {
+  describe('inspection and administration', () => {
+    it('shows locks and sessions as tables and as JSON', async () => {
       await using named = new LockClient({
         ...{ transport: new WsClientTransport(), endpoints: cluster.addresses, ttl: 60_000, namespace: 'team' },
         owner: 'tester',
@@ -267,7 +267,7 @@ describe('the command line', function () {
       await until(() => !lock.isHeld, 'its holder hears of it');
     });
 
-    it('are quotas, which are changed one by one', async () => {
+    it('shows quotas, and changes them individually', async () => {
       const before = await says('quota', '--namespace', 'small');
       expect(before)
         .to.match(/^QUOTA +LIMIT +USED\nsessions +20000 +0\n/)
@@ -295,7 +295,7 @@ describe('the command line', function () {
       expect(ends.map(({ code }) => code)).to.deep.equal(wrong.map(() => 2));
     });
 
-    it('and help', async () => {
+    it('prints help', async () => {
       const help = await says('--help');
       expect(await start('--help').ended, 'of a process').to.deep.equal({ code: 0, out: help, err: '' });
       for (const word of ['run', 'elect', 'ls', 'info', 'sessions', 'break', 'quota', 'Exit codes', 'LOCK_ENDPOINTS'])
@@ -305,7 +305,7 @@ describe('the command line', function () {
         .and.include('LOL_LOCK_TOKEN');
     });
 
-    it('and nobody breaks a lock by accident', async () => {
+    it('requires confirmation to break a lock', async () => {
       const answering = (answer: string) => ({ canAsk: true, ask: async () => answer }) as unknown as Terminal;
       for (const [answer, expected] of [
         ['y', true],
@@ -322,7 +322,7 @@ describe('the command line', function () {
   });
 
   describe('a client', () => {
-    it('keeps what it holds when the leader goes, and its place in the queue', async () => {
+    it('keeps its holds and its queue position when the leader stops', async () => {
       const held = await client.acquire('kept');
       const waiting = client.acquire('kept', { session: await client.session({ ttl: 60_000 }) });
       await until(async () => (await client.describe('kept'))?.waiting.length === 1, 'it waits');

@@ -10,12 +10,12 @@ import { holding } from '../../src/cli/run-holding.js';
 import { until } from './support/live-cluster.js';
 import { lives } from './support/programs.js';
 
-/** A lock that is held until it is told otherwise. */
+/** A lock that stays held until the test ends it. */
 class FakeLock implements Lock {
   readonly name = 'fake';
   readonly token = 41;
   readonly #lost = new AbortController();
-  /** As after a pause of the process: nobody has noticed yet, and who looks is told. */
+  /** Simulates a process pause: the loss is detected only at the next check. */
   wasPaused = false;
   releases = 0;
 
@@ -49,7 +49,7 @@ describe('a command that runs while a lock is held', function () {
   let folder = '';
   let lock: FakeLock;
   let interruptions: Interruptions;
-  /** What was said on the standard error. */
+  /** The output on stderr. */
   let said = '';
   const write = process.stderr.write.bind(process.stderr);
 
@@ -83,14 +83,14 @@ describe('a command that runs while a lock is held', function () {
   };
   const LOOP = 'echo $$ > ready; while :; do sleep 0.05; done';
 
-  it('is told the name and the token, ends with its own exit code, and the lock is given back', async () => {
+  it('receives the name and token, returns its own exit code, and the lock is released', async () => {
     expect(await run('exit 0')).to.equal(0);
     expect(await run('[ "$LOL_LOCK_NAME $LOL_LOCK_TOKEN" = "fake 41" ] && exit 7')).to.equal(7);
     expect(await run('kill -KILL $$')).to.equal(137);
     expect([lock.releases, said]).to.deep.equal([3, '']);
   });
 
-  it('gets the signals of its parent, also the one that came while it was about to begin', async () => {
+  it('receives the signals of its parent, including one that arrived while it was starting', async () => {
     const trapping = run(`trap 'exit 5' TERM; trap 'exit 6' HUP; ${LOOP}`);
     await ready();
     process.emit('SIGHUP', 'SIGHUP');
@@ -104,7 +104,7 @@ describe('a command that runs while a lock is held', function () {
     expect([lock.releases, said]).to.deep.equal([2, '']);
   });
 
-  it('does not begin where a signal has come before, or the lock is gone', async () => {
+  it('does not start after a signal, or if the lock is already lost', async () => {
     process.emit('SIGTERM', 'SIGTERM');
     const error: unknown = await run('echo > ready').catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(Error);
@@ -112,7 +112,7 @@ describe('a command that runs while a lock is held', function () {
     expect(existsSync(path.join(folder, 'ready'))).to.equal(false);
   });
 
-  it('is asked to end when the lock is lost, whatever its own exit code is then', async () => {
+  it('gets SIGTERM when the lock is lost, and its own exit code is ignored', async () => {
     const running = run(`trap 'exit 0' TERM; ${LOOP}`);
     const pid = await ready();
     lock.lose();
@@ -122,7 +122,7 @@ describe('a command that runs while a lock is held', function () {
     expect(lock.releases).to.equal(0);
   });
 
-  it('is ended by force where it does not end in time', async () => {
+  it('is killed if it does not exit within the grace period', async () => {
     const running = run(`trap '' TERM; ${LOOP}`, 100);
     const pid = await ready();
     lock.lose();
@@ -130,7 +130,7 @@ describe('a command that runs while a lock is held', function () {
     expect(lives(pid)).to.equal(false);
   });
 
-  it('that has ended by itself after the lock was lost has not held it all the time', async () => {
+  it('is reported as having lost the lock if it exits after an unnoticed loss', async () => {
     const running = run('sleep 0.1; exit 0');
     lock.wasPaused = true;
     expect(await running).to.equal(76);

@@ -6,7 +6,7 @@ import { type HoldOptions, holdTerms } from '../../src/cli/run-command.js';
 describe('the times of lock run', () => {
   const options = { ttl: '10s', grace: '5s' } as HoldOptions;
 
-  it('are milliseconds, or have a unit; a wait and a grace may be none', () => {
+  it('are in milliseconds unless they have a unit, and wait and grace may be zero', () => {
     const { ttl, grace, wait } = holdTerms({ ...options, ttl: '30s', grace: '0', wait: '2m' });
     expect([ttl, grace, wait]).to.deep.equal([30_000, 0, { wait: 120_000 }]);
     expect(holdTerms({ ...options, wait: '0' }).wait).to.deep.equal({ wait: 0 });

@@ -13,7 +13,7 @@ const README = readFileSync(
   'utf8',
 );
 
-/** A store as the README asks for: it refuses a token below the newest that it has seen. */
+/** The fenced store that the README requires: it rejects a token below the newest that it has seen. */
 const STORE = `
 let newest = 0;
 const store = {
@@ -49,7 +49,7 @@ describe('the example of the client', function () {
     expect(stdout).to.match(/^holding the lock, with the fencing token \d+\n$/);
   });
 
-  it('does as it says, on three nodes', async () => {
+  it('behaves as documented, on three nodes', async () => {
     let example = /```ts\n([\s\S]*?)```/.exec(README)?.[1] ?? '';
     for (const [i, address] of cluster.addresses.entries()) {
       expect(example).to.include(`ws://127.0.0.1:700${i + 1}`);
@@ -60,7 +60,7 @@ describe('the example of the client', function () {
     });
     const file = path.join(folder, 'example.mjs');
     writeFileSync(file, outputText);
-    // Numbers in colours, where the tests have colours, would not be what the page shows.
+    // Coloured numbers would not match the output that the README shows.
     const env = { ...process.env, FORCE_COLOR: '0' };
     const ended = await new Promise<object>((resolve) => {
       execFile(process.execPath, [file], { env }, (error, out, err) => resolve({ code: error?.code ?? 0, out, err }));

@@ -35,7 +35,7 @@ const stateOf = ({ app }: World): Buffer => Buffer.concat([...(app.snapshot().re
 const deadlines = ({ store }: LockApp): number[] => [...store.trees.checkpoints.values()];
 
 describe('checkpoints of sessions in the state', () => {
-  it('need cluster version 5, and whole numbers', () => {
+  it('require cluster version 5 and integer values', () => {
     const validate = (clusterVersion: number) => () =>
       new LockApp().validate(encodeCommand(COMMAND), { clusterVersion });
     expect(validate(4)).to.throw(ClusterVersionError);
@@ -80,7 +80,7 @@ describe('checkpoints of sessions in the state', () => {
     }
   });
 
-  it('leave a state of version 1 behind, which former builds read', () => {
+  it('leave a version 1 state once cleared, which older builds can read', () => {
     const world = checkpointed();
     world.run({ ...COMMAND, sessions: [], cleared: [1, 2].map(sessionId) });
     expect([stateOf(world)[0], hex(stateOf(world))]).to.deep.equal([1, hex(stateOf(opened()))]);

@@ -66,7 +66,7 @@ describe('the formats of the lock machine', () => {
     expect(app.digest()).to.equal(sampleWorld().app.digest());
   });
 
-  it('have one form for each command: what does not decode is refused, and never read as something else', () => {
+  it('have one encoding for each command, and reject malformed bytes instead of misreading them', () => {
     const app = new LockApp();
     const all = commands.map(encodeCommand);
     fc.assert(
@@ -86,7 +86,7 @@ describe('the formats of the lock machine', () => {
     );
   });
 
-  it('tell a later version from nonsense', () => {
+  it('distinguish a newer version from malformed bytes', () => {
     const [one = new Uint8Array()] = commands.map(encodeCommand);
     expect(() => decodeCommand(one.with(0, 2))).to.throw(UnknownEntryError, 'version 2');
     expect(() => decodeCommand(one.with(1, 99))).to.throw(UnknownEntryError, '99');
@@ -97,7 +97,7 @@ describe('the formats of the lock machine', () => {
     );
   });
 
-  it('refuse what makes no sense before it is sent', () => {
+  it('reject invalid input before it is sent', () => {
     const [open, , expire, acquire] = commands as [Command, Command, Command, Command];
     const bad: readonly Command[] = [
       { ...open, session: 'nobody' } as never,
@@ -121,7 +121,7 @@ describe('the formats of the lock machine', () => {
 });
 
 describe('a stored state of locks', () => {
-  it('is refused where it is damaged anywhere, and the old state stays', async () => {
+  it('is rejected if any part is corrupt, and the old state is kept', async () => {
     const bytes = stateBytes();
     const app = sampleWorld().app;
     const before = app.digest();

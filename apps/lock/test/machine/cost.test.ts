@@ -5,12 +5,12 @@ import { type LockApp, MAX_EXPIRY_BATCH, type Want } from '../../src/index.js';
 import { fill, WAITERS_OF_EACH } from './support/large.js';
 import { expectType, sessionId, type World } from './support/world.js';
 
-/** So many that a step for each of them, or of those who wait, would be seen. */
+/** Large enough that one step per session or per waiter would show. */
 const SESSIONS = 2_000;
 
 const mutex: Want = { kind: 'mutex' };
 
-/** Steps in the trees: each look-up or change of an entry, and each entry that is passed over. */
+/** Counts tree steps: each lookup, each change, and each entry iterated. */
 let steps = 0;
 
 type Method = (...values: unknown[]) => unknown;
@@ -27,7 +27,7 @@ function count(): void {
       return result;
     };
   }
-  // What goes through everything is counted as everything.
+  // A full scan counts as one step per entry.
   const entries = prototype['entries'] as Method;
   originals.set('entries', entries);
   prototype['entries'] = function (this: { size: number }, ...values: unknown[]): unknown {
@@ -63,7 +63,7 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
   });
 
   it('takes a bounded number of steps for each command', () => {
-    // As many as with nobody there, but for the depth of trees, which is not counted.
+    // As many steps as in an empty state, apart from tree depth, which is not counted.
     const few = 150;
     const last = SESSIONS;
     expect(stepsOf(() => expectType(world.open(last + 1), 'opened'))).to.be.below(few);
@@ -77,7 +77,7 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
     expect(stepsOf(() => world.ask({ type: 'objects', namespace: 'ns', after: '', limit: 3 }))).to.be.below(few);
   });
 
-  it('ends sessions at the cost of what they hold and wait for', () => {
+  it('ends sessions at a cost proportional to their holds and waiters', () => {
     const each = 40 * (WAITERS_OF_EACH + 2);
     expect(stepsOf(() => expectType(world.close(1_000), 'closed'))).to.be.below(each);
     const batch = Array.from({ length: MAX_EXPIRY_BATCH }, (_, i) => 1_100 + i);
@@ -85,7 +85,7 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
     expect(world.app.session(sessionId(1_100))).to.equal(undefined);
   });
 
-  it('takes a view without a step, and it stays as it is', () => {
+  it('takes a snapshot view without tree steps, and the view does not change', () => {
     const read = (view: ReturnType<LockApp['snapshot']>): Buffer =>
       Buffer.concat([...(view.read() as Iterable<Uint8Array>)]);
     const before = read(world.app.snapshot());

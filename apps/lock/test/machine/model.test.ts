@@ -9,7 +9,7 @@ import { sessionId, stored, World } from './support/world.js';
 
 const NAMESPACES = ['blue', 'red'];
 
-/** What observers believe of who holds and who waits, by the events alone. */
+/** Reconstructs holders and waiters from the events alone. */
 class Observer {
   /** Token by session and request. */
   readonly holds = new Map<string, number>();
@@ -50,12 +50,12 @@ class Observer {
 
 const holding = (places: readonly Place[]): Place[] => places.filter(({ token }) => token > 0);
 
-/** What chai says, which takes long to find that two values are the same. */
+/** A faster deep-equal assertion: chai is slow when the values are equal. */
 function expectEqual(actual: unknown, expected: unknown): void {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).to.deep.equal(expected);
 }
 
-/** Every object of a state, with who holds it and who waits, by its namespace and name. */
+/** All objects of a state with their holders and waiters, by namespace and name. */
 function objectsOf(world: World) {
   return new Map(
     NAMESPACES.flatMap((namespace) =>
@@ -104,18 +104,18 @@ function expectSameState(world: World, objects: Objects, naive: Naive): void {
   );
 }
 
-/** What must hold of every state, whoever computed it. */
+/** Checks the invariants that every state must satisfy. */
 function expectSafe(objects: Objects, newest: Map<string, number>, before: ReadonlyMap<string, number>): void {
   for (const [key, { kind, size, holds, waiters, holders, waiting }] of objects) {
     if (kind === 'mutex' || kind === 'election') expect(holds).to.be.at.most(1);
     if (kind === 'rwlock' && holders.some(({ mode }) => mode === 'write')) expect(holds).to.equal(1);
     if (kind === 'semaphore') expect(holders.reduce((sum, { weight }) => sum + weight, 0)).to.be.at.most(size);
-    // Nobody waits for what is free.
+    // A free object has no waiters.
     if (kind === 'barrier') expect(holds > 0 || waiters < size).to.equal(true);
     else expect(holds + waiters === 0 || holds > 0).to.equal(true);
     if (kind === 'semaphore' && waiting[0] !== undefined)
       expect(holders.reduce((sum, { weight }) => sum + weight, waiting[0].weight)).to.be.above(size);
-    // Tokens of later commands are larger than all before, of this object and of those of its name that are forgotten.
+    // A new token exceeds all earlier tokens of this name, including those of deleted objects.
     for (const { token, session } of holders) {
       const mark = `${key} ${session} ${token}`;
       if (!before.has(mark)) expect(token).to.be.above(newest.get(key) ?? 0);
@@ -147,7 +147,7 @@ async function playAndTell(drafted: readonly DraftedStep[], told: string[]): Pro
   const newest = new Map<string, number>();
   let world = new World();
   let grants = new Map<string, number>();
-  // All but one can meet.
+  // All sessions but one share a namespace, so that they contend.
   for (let n = 1; n <= 5; n++) {
     const options = { namespace: n === 5 ? 'red' : 'blue', owner: 'an owner', ttlMs: 1_000 };
     world.open(n, options);
@@ -207,11 +207,11 @@ async function installed(world: World): Promise<World> {
 }
 
 describe('the lock machine against a naive one', () => {
-  it('gives the same results and states, safe ones, whatever is asked of it, also from snapshots', async function () {
+  it('gives the same results and safe states for any commands, also after snapshots', async function () {
     this.timeout(300_000);
     await fc.assert(fc.asyncProperty(steps, play), {
       numRuns: Number(process.env.RUNS ?? 50),
-      // A failure tells its commands. `SHRINK=1` looks for a short one, for minutes.
+      // A failure prints its commands. `SHRINK=1` searches for a shorter sequence, which takes minutes.
       endOnFailure: process.env.SHRINK === undefined,
     });
   });

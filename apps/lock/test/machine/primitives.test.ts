@@ -18,7 +18,7 @@ function world(sessions = 5): World {
 }
 
 describe('a mutex', () => {
-  it('is granted to one after the other, in the order of asking, with the index as token', () => {
+  it('is granted in request order, with the log index as token', () => {
     const w = world();
     expect(w.acquire(1, 1, 'm', mutex)).to.deep.equal({ type: 'granted', token: 6 });
     expect(w.acquire(2, 1, 'm', mutex)).to.deep.equal({ type: 'queued', position: 1 });
@@ -34,7 +34,7 @@ describe('a mutex', () => {
     expect(w.look('m').object).to.equal(undefined);
   });
 
-  it('gives the same answer to the same request, also when it is over', () => {
+  it('gives a retried request the same result, even after it has ended', () => {
     const w = world();
     const { token } = expectType(w.acquire(1, 1, 'm', mutex), 'granted');
     w.acquire(2, 7, 'm', mutex);
@@ -43,14 +43,14 @@ describe('a mutex', () => {
     expect(w.acquire(3, 1, 'm', mutex)).to.deep.equal({ type: 'queued', position: 2 });
     expect(w.line('m')).to.deep.equal({ holders: [1], waiting: [2, 3] });
     w.release(1, 1);
-    // What was delayed on its way does not take it again.
+    // A delayed duplicate does not acquire the mutex again.
     expect(w.acquire(1, 1, 'm', mutex)).to.deep.equal({ type: 'ended', how: 'released', token });
     expect(w.release(1, 1)).to.deep.equal({ type: 'ended', how: 'released', token });
     expect(w.run({ type: 'releaseToken', session: sessionId(1), floor: 0, name: 'm', token })).to.deep.equal({
       type: 'notHeld',
     });
     expect(w.line('m')).to.deep.equal({ holders: [2], waiting: [3] });
-    // Nor one that was given up before it came, or that found it busy.
+    // Nor does a request that was cancelled before it arrived, or that found the mutex busy.
     expect(w.cancel(4, 1)).to.deep.equal({ type: 'cancelled' });
     expect(w.acquire(4, 1, 'm', mutex)).to.deep.equal({ type: 'ended', how: 'cancelled', token: 0 });
     w.acquire(4, 2, 'm', mutex, { wait: false });
@@ -58,7 +58,7 @@ describe('a mutex', () => {
     w.release(3, 1);
     expect(w.acquire(4, 2, 'm', mutex, { wait: false })).to.deep.equal({ type: 'busy' });
     expect(w.acquire(4, 2, 'm', mutex)).to.deep.equal({ type: 'busy' });
-    // Below the floor nothing is remembered, and nothing is begun.
+    // Requests below the floor are neither remembered nor started.
     w.acquire(4, 3, 'm', mutex, { floor: 3 });
     expect(w.acquire(4, 2, 'm', mutex)).to.deep.equal({ type: 'ended', how: 'forgotten', token: 0 });
     expect(w.app.session(sessionId(4))?.requests).to.equal(1);
@@ -81,7 +81,7 @@ describe('a mutex', () => {
     });
   });
 
-  it('goes on to the next where its holder is gone, or is broken', () => {
+  it('passes to the next waiter if the session of its holder ends or the hold is broken', () => {
     const w = world();
     const { token } = expectType(w.acquire(1, 1, 'm', mutex), 'granted');
     w.acquire(2, 1, 'm', mutex);
@@ -98,7 +98,7 @@ describe('a mutex', () => {
 });
 
 describe('an expiry', () => {
-  it('takes only sessions of which nothing was heard since, and only in the term of its leader', () => {
+  it('removes only sessions that sent no command since, and only in the term of its leader', () => {
     const w = world(3);
     w.acquire(1, 1, 'm', mutex);
     w.acquire(2, 1, 'm', mutex);
@@ -111,7 +111,7 @@ describe('an expiry', () => {
     expect(w.line('m').holders).to.deep.equal([2]);
   });
 
-  it('grants nothing to a session that it takes as well', () => {
+  it('grants nothing to a session that it also removes', () => {
     const w = world(4);
     w.acquire(1, 1, 'm', mutex);
     w.acquire(2, 1, 'm', mutex);
@@ -127,7 +127,7 @@ describe('an expiry', () => {
     ]);
   });
 
-  it('of an opened session, opened again, is void', () => {
+  it('has no effect on a session that was opened again', () => {
     const w = world(1);
     const { epoch } = w.app.session(sessionId(1))!;
     expect(w.open(1)).to.deep.equal({ type: 'opened', epoch: w.index });
@@ -144,7 +144,7 @@ describe('a read-write lock', () => {
     expectType(w.acquire(3, 1, 'rw', write), 'queued');
     expectType(w.acquire(4, 1, 'rw', read), 'queued');
     expectType(w.acquire(5, 1, 'rw', read), 'queued');
-    // Who reads already may go on to: it would wait for itself.
+    // An existing reader may read again; otherwise it would wait for itself.
     expect(w.acquire(1, 2, 'rw', read)).to.deep.equal(first);
     expect(w.acquire(1, 3, 'rw', write)).to.deep.equal({ type: 'upgradeRefused' });
     w.release(1, 1);
@@ -176,7 +176,7 @@ describe('a semaphore', () => {
     expect(w.acquire(4, 2, 's', permits(1, 5))).to.deep.equal({ type: 'sizeMismatch', size: 4 });
     w.release(1, 1);
     expect(w.line('s')).to.deep.equal({ holders: [2, 3], waiting: [] });
-    // Each request has its own, also of one session.
+    // Each request has its own permits, even within one session.
     expectType(w.acquire(2, 2, 's', permits(1)), 'granted');
     expectType(w.acquire(2, 3, 's', permits(1)), 'queued');
   });
@@ -213,7 +213,7 @@ describe('an election', () => {
 });
 
 describe('a barrier', () => {
-  it('lets all in at once, and out at once', () => {
+  it('admits all parties together, and releases them together', () => {
     const w = world();
     w.acquire(1, 1, 'b', barrier(2));
     const { token } = expectType(w.acquire(2, 1, 'b', barrier(2)), 'granted');
@@ -226,7 +226,7 @@ describe('a barrier', () => {
     expect(w.line('b')).to.deep.equal({ holders: [3, 4], waiting: [5] });
   });
 
-  it('does not wait for who is gone', () => {
+  it('does not wait for a party that is gone', () => {
     const w = world();
     w.acquire(1, 1, 'b', barrier(3));
     w.close(1);
@@ -239,7 +239,7 @@ describe('a barrier', () => {
 });
 
 describe('namespaces', () => {
-  it('are apart, and refuse what is over their quotas, also small ones of their own', () => {
+  it('are isolated, and enforce their quotas, including small custom ones', () => {
     const w = world(2);
     w.open(8, { namespace: 'other' });
     expectType(w.acquire(1, 1, 'm', mutex), 'granted');
@@ -271,7 +271,7 @@ describe('namespaces', () => {
     expect(w.app.digest()).to.equal(new LockApp().digest());
   });
 
-  it('are no more than there may be', () => {
+  it('are limited in number', () => {
     const w = new World();
     for (let n = 1; n <= 1_024; n++) w.open(n, { namespace: `n${n}` });
     expect(w.open(2_000, { namespace: 'more' })).to.deep.include({ type: 'quotaExceeded', which: 'namespaces' });
@@ -285,7 +285,7 @@ describe('namespaces', () => {
 });
 
 describe('queries', () => {
-  it('list names and sessions in pages, and tell of requests', () => {
+  it('list names and sessions in pages, and report the state of requests', () => {
     const w = world(3);
     for (const name of ['b', 'a', 'c', 'a\0']) w.acquire(1, w.index, name, mutex);
     const page = (after: string, limit: number) => w.ask({ type: 'objects', namespace: 'ns', after, limit });

@@ -6,7 +6,7 @@ import { DEFAULT_QUOTAS, LockApp } from '../../src/index.js';
 import { restoredState } from '../../src/machine/snapshot/restored-state.js';
 import { stored, storedBytes, World } from './support/world.js';
 
-/** Somebody holds, somebody waits, and one namespace of two has quotas of its own. */
+/** A state with a holder, a waiter, and custom quotas in one of two namespaces. */
 function busyWorld(): World {
   const world = new World();
   world.run({ type: 'setQuotas', namespace: 'ns', quotas: { ...DEFAULT_QUOTAS, sessions: 3 } });
@@ -26,7 +26,7 @@ async function restored(world: World): Promise<Buffer> {
 }
 
 describe('a backup of the lock machine', () => {
-  it('is read through, and counted', async () => {
+  it('is read completely, and its records are counted', async () => {
     const world = busyWorld();
     const counts = await LOCK_BACKUP.read(stored(world.app, world.index).read());
     expect(counts).to.deep.equal({ namespaces: 2, sessions: 3, objects: 2, holds: 2, waiters: 1 });
@@ -36,7 +36,7 @@ describe('a backup of the lock machine', () => {
     expect(error).to.be.instanceOf(CorruptionError);
   });
 
-  it('leaves a new cluster the quotas, and nothing that anybody holds or waits for', async () => {
+  it('restores the quotas, but no holds or waiters', async () => {
     const world = busyWorld();
     const app = new LockApp();
     const bytes = await restored(world);
@@ -47,7 +47,7 @@ describe('a backup of the lock machine', () => {
     expect(await restored(world), 'the same at each founder').to.deep.equal(bytes);
   });
 
-  it('leaves an empty state where there are none', async () => {
+  it('restores an empty state if there are no custom quotas', async () => {
     const app = new LockApp();
     await app.install(storedBytes(await restored(new World()), 1));
     expect(app.digest()).to.equal(new LockApp().digest());

@@ -9,7 +9,7 @@ const FIRST = Number(process.env.FIRST ?? 1);
 describe('the lock machine in simulated clusters', function () {
   this.timeout(300_000);
 
-  it('excludes, fences, keeps its order and forgets nobody, through crashes, pauses and partitions', async () => {
+  it('preserves exclusion, fencing, queue order and liveness through crashes, pauses and partitions', async () => {
     const seen = new Map<string, number>();
     let grants = 0;
     for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
@@ -20,14 +20,14 @@ describe('the lock machine in simulated clusters', function () {
       grants += simulation.grants;
       for (const [key, count] of simulation.ledger.seen) seen.set(key, (seen.get(key) ?? 0) + count);
     }
-    // Otherwise nothing was tried.
+    // Otherwise the run has tested too little.
     expect(grants).to.be.above(20 * SEEDS);
     for (const what of ['acquire queued', 'acquire granted', 'expireSessions expired', 'cancel cancelled'])
       expect(seen.get(what) ?? 0, what).to.be.above(0);
   });
 
-  it('finds a machine that takes an expiry whatever has happened since it was decided', async () => {
-    // One seed in thirty does.
+  it('detects a faulty machine that applies stale expiries', async () => {
+    // About one seed in thirty detects it.
     for (let seed = 3; seed <= 400; seed++) {
       try {
         await new LockSimulation(seed, 'expires whatever has happened').run(40_000);

@@ -5,14 +5,14 @@ import { describe, it } from 'mocha';
 import { until } from '../cli/support/live-cluster.js';
 import { ThreeProcesses } from './support/three-processes.js';
 
-/** LOL_COST_SESSIONS=10000 measures ten thousand sessions and fifty thousand who wait, LOL_QUIET_MS for how long nothing is asked of them. */
+/** LOL_COST_SESSIONS=10000 measures 10,000 sessions and 50,000 waiters. LOL_QUIET_MS sets the idle period. */
 const SESSIONS = Number(process.env['LOL_COST_SESSIONS'] ?? 60);
 const QUIET_MS = Number(process.env['LOL_QUIET_MS'] ?? 0);
 const WAITS = 5;
 const TTL = SESSIONS > 1_000 ? 60_000 : 15_000;
-/** Of those who come to wait, that come together. */
+/** How many waiters are started concurrently. */
 const AT_ONCE = 1_000;
-/** Of one client: with all that they wait for, no more calls than a connection may have. */
+/** Sessions per client: few enough that their waiting calls fit within one connection's limit. */
 const SESSIONS_OF_CLIENT = 500;
 const MEMORY = 'process_resident_memory_bytes';
 const CPU = 'process_cpu_user_seconds_total';
@@ -31,7 +31,7 @@ interface Member {
 describe('cost of the lock service, in three processes', function () {
   this.timeout(600_000);
 
-  it('keeps sessions and those who wait in memory, without an entry of the log, also over a change of leaders', async () => {
+  it('keeps sessions and waiting calls alive without log entries, also across a leader change', async () => {
     await using cluster = await ThreeProcesses.start();
     const { endpoints } = cluster;
     const before = await cluster.metrics(MEMORY);
@@ -52,7 +52,7 @@ describe('cost of the lock service, in three processes', function () {
         await Promise.all(sessions.map((session, i) => client.acquire(`lock ${first + i}`, { session, wait: 60_000 })));
       }
       const all = { lol_lock_sessions: SESSIONS, lol_lock_objects: SESSIONS, lol_lock_holds: SESSIONS };
-      /** Whether so many wait, and their calls are where somebody leads. */
+      /** Whether there are this many waiters, with their calls at the leader. */
       const waitsFor = async (waiters: number): Promise<boolean> => {
         if (failures.length > 0) throw new Error('somebody does not wait any more', { cause: failures[0] });
         const nodes = await cluster.metrics('lol_lock_waiters', 'lol_lock_waiting_requests');
@@ -73,7 +73,7 @@ describe('cost of the lock service, in three processes', function () {
       for (const node of await cluster.metrics(...STATE)) expect(node).to.include(all);
       const full = await cluster.metrics(MEMORY);
 
-      // Nothing is asked but signs of life, until each session has given one; again where an election falls into it.
+      // Send only keep-alives until each session has sent one. Repeat if an election interferes.
       let quiet: { took: number; signs: number; busy: number[] } | undefined;
       for (let attempt = 1; quiet === undefined; attempt++) {
         await until(
@@ -108,7 +108,7 @@ describe('cost of the lock service, in three processes', function () {
         quiet = { took, signs, busy };
       }
 
-      // Whoever waits finds its place again at the next leader, and no session is lost.
+      // Waiters keep their positions at the next leader, and no session is lost.
       const former = (await cluster.led()) ?? 0;
       const { lastIndex: lastBefore } = await cluster.status(former);
       const moved = performance.now();

@@ -13,7 +13,7 @@ const RELEASED = process.env['LOL_RELEASED_LOCK'];
 (RELEASED === undefined ? describe.skip : describe)('locks of a released build', function () {
   this.timeout(300_000);
 
-  it('are held through a rolling upgrade, the way back, and the raise of the cluster version', async () => {
+  it('are held through a rolling upgrade, a rollback, and a raise of the cluster version', async () => {
     await using cluster = await ThreeProcesses.start([], RELEASED);
     const options = { transport: new WsClientTransport(), endpoints: cluster.endpoints, timeout: 60_000 };
     await using admin = new RaftClient(options);
@@ -27,7 +27,7 @@ const RELEASED = process.env['LOL_RELEASED_LOCK'];
           throw error;
         },
       );
-    /** From a snapshot, which the former process has written. */
+    /** Restarts a node from a snapshot that its previous process wrote. */
     const restart = async (n: number, program?: string): Promise<void> => {
       await admin.takeSnapshot(cluster.endpoints[n]);
       await cluster.restart(n, program);

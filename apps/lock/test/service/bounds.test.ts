@@ -24,7 +24,7 @@ describe('a request to the lock service', () => {
     return method.handle(bytes, {} as MethodContext).catch((error: unknown) => error);
   };
 
-  it('is refused by its length, before anything is made of it', async () => {
+  it('is rejected before decoding if it is too long', async () => {
     expect(await keep(MAX_KEPT_SESSIONS)).to.be.instanceOf(Uint8Array);
     expect(await keep(1_900_000))
       .to.be.instanceOf(InvalidArgumentError)

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { Cluster, type Node, sessionOf, sid } from './support/cluster.js';
 
 const TTL = 20_000;
-/** What a new leader gives a client at least to find it. */
+/** The grace period in which a client can find a new leader. */
 const GRACE = 5_000;
 
 /** Session 1 holds a lock, and has been idle for long enough to have a checkpoint. */

@@ -2,25 +2,25 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Cluster, sessionOf } from './support/cluster.js';
 
-/** LOL_COST_SESSIONS=10000 measures ten thousand sessions and fifty thousand who wait. */
+/** LOL_COST_SESSIONS=10000 measures 10,000 sessions and 50,000 waiters. */
 const SESSIONS = Number(process.env['LOL_COST_SESSIONS'] ?? 1_000);
 const WAITERS = 5 * SESSIONS;
 const TTL = 30_000;
 
-/** Bytes in use; without garbage only where node was started with --expose-gc. */
+/** Bytes in use. Includes garbage unless Node was started with --expose-gc. */
 function heap(): number {
   globalThis.gc?.();
   return process.memoryUsage().heapUsed;
 }
 
 describe('cost of the lock service', () => {
-  it('keeps sessions without an entry of the log, and tells those who wait without looking at all of them', async function () {
+  it('keeps sessions alive without log entries, and notifies waiters without scanning them', async function () {
     this.timeout(300_000);
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const { clock } = cluster;
     const lastIndex = (): number => leader.group.consensusState.log.lastIndex;
-    // A batch is what comes in together: one turn of the loop.
+    // The calls of a batch arrive in one event loop turn.
     const together = async (count: number, call: (n: number) => Promise<unknown>, batch = 1_000): Promise<void> => {
       for (let from = 0; from < count; from += batch)
         await cluster.done(
@@ -40,11 +40,11 @@ describe('cost of the lock service', () => {
     const keptIn = performance.now() - begun;
     expect(leader.service.tally.keepAlives).to.equal(4 * SESSIONS);
     expect(lastIndex(), 'the two entries that compare the replicas').to.equal(opened + 2);
-    // One read for each turn, whatever has come in.
+    // One read per turn, regardless of the number of calls.
     expect(leader.service.status().confirmations - confirmations).to.equal((4 * SESSIONS) / 1_000);
     expect(leader.service.status().sessions).to.equal(SESSIONS);
 
-    // Five who wait for each of the objects that another one holds.
+    // Five waiters for each held object.
     const objects = SESSIONS;
     await together(objects, (n) => cluster.acquire(leader, n, 1, `lock ${n}`));
     const before = heap();
@@ -63,14 +63,14 @@ describe('cost of the lock service', () => {
     const after = heap();
     const { waiters, waitingRequests } = leader.service.status();
     expect({ waiters, waitingRequests }).to.deep.equal({ waiters: WAITERS, waitingRequests: WAITERS });
-    // All deadlines of half of them share one timer.
+    // Half of the waiters have deadlines, which all share one timer.
     expect(clock.pendingTimers).to.be.below(20);
 
     const freed = performance.now();
     await cluster.ask(leader, 'CloseSession', { session: sessionOf(0) });
     const oneIn = performance.now() - freed;
     expect(leader.service.status().waitingRequests).to.equal(WAITERS - 1 - wanted);
-    // They are not heard of any more: all end, and who waits is told.
+    // Without keep-alives, all sessions expire and the waiters are notified.
     const ended = performance.now();
     await clock.advance(TTL * 2);
     const results = await Promise.allSettled(ends);

@@ -2,8 +2,8 @@ import { type Dated, Deadlines } from '@lolraft/app-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 
-describe('Deadlines', () => {
-  it('gives the earliest, whatever was put, moved and removed before', () => {
+describe('DeadlineHeap', () => {
+  it('returns the earliest item after any insertions, updates and removals', () => {
     let seed = 7;
     const random = (below: number): number => {
       seed = (seed * 48_271) % 0x7fff_ffff;

@@ -53,7 +53,7 @@ class Web {
 }
 
 describe('lock service over HTTP', () => {
-  it('opens, keeps, acquires, looks, releases and closes', async () => {
+  it('opens, renews, acquires, describes, releases and closes', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const web = new Web(cluster);
@@ -93,7 +93,7 @@ describe('lock service over HTTP', () => {
     expect([gone.status, gone.json.code]).to.deep.equal([410, 'SESSION_GONE']);
   });
 
-  it('waits, queues, or does not', async () => {
+  it('supports waiting, queuing and not waiting', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const web = new Web(cluster);
@@ -163,7 +163,7 @@ describe('lock service over HTTP', () => {
     expect((await web.ask(leader, 'GET', '/v1/namespaces/default')).json).to.deep.include({ own: false });
   });
 
-  it('sends to the leader, where it knows the way', async () => {
+  it('redirects to the leader if its address is known', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     const [other] = cluster.others(leader);
@@ -178,7 +178,7 @@ describe('lock service over HTTP', () => {
     expect(lost.json.leader.id).to.equal(leader.id);
   });
 
-  it('asks who it is, with the role that the method wants', async () => {
+  it('authorizes the caller for the role that the method requires', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const asked: MethodRole[] = [];
@@ -196,7 +196,7 @@ describe('lock service over HTTP', () => {
     expect(leader.service.status().sessions).to.equal(0);
   });
 
-  it('refuses what is malformed, and writes nothing', async () => {
+  it('rejects malformed requests without writing', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const web = new Web(cluster);

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ANY_QUERY, type LockGroup } from '../../src/service/lock-group.js';
 
-/** A group of which the test decides who leads, and when a read is answered. */
+/** A fake group. The test controls its leader and when reads complete. */
 function groupOf() {
   const state = { role: 'leader', term: 4, leaderElsewhere: undefined as { id: string; address: string } | undefined };
   const reads: (() => void)[] = [];
@@ -29,7 +29,7 @@ const failure = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 describe('Leadership', () => {
-  it('is confirmed by one read for all who ask within a turn, and by another one for those behind', async () => {
+  it('is confirmed by one read for all calls in a turn, and by a new read for later calls', async () => {
     const { reads, clock, leadership } = groupOf();
     const first = [leadership.confirm(), leadership.confirm()];
     await clock.settle();
@@ -49,7 +49,7 @@ describe('Leadership', () => {
     expect(await late).to.equal(4);
   });
 
-  it('is not confirmed where it was lost meanwhile, or won again', async () => {
+  it('is not confirmed if it was lost meanwhile, even if it was regained', async () => {
     const { state, reads, clock, leadership } = groupOf();
     const lost = failure(leadership.confirm());
     await clock.settle();

@@ -8,7 +8,7 @@ const said = (error: unknown): string | undefined => lockErrorCode(error);
 const details = (error: unknown): proto.ErrorDetails => lockErrorDetails(error as AppError)!;
 
 describe('LockService', () => {
-  it('opens and closes sessions, however often it is asked', async () => {
+  it('opens and closes sessions idempotently', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     expect((await cluster.open(leader, 1)).ttl).to.equal(10_000);
@@ -22,7 +22,7 @@ describe('LockService', () => {
     expect(await cluster.keep(leader, 1)).to.deep.equal([0]);
   });
 
-  it('grants, releases, and says what is wrong', async () => {
+  it('grants, releases, and reports errors', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1);
@@ -62,7 +62,7 @@ describe('LockService', () => {
     expect(await cluster.ask(leader, 'Release', byToken)).to.include({ left: 0 });
   });
 
-  it('refuses what makes no sense, before anything is written', async () => {
+  it('rejects invalid requests before writing', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1);
@@ -92,7 +92,7 @@ describe('LockService', () => {
     expect(leader.group.consensusState.log.lastIndex).to.equal(before);
   });
 
-  it('waits: for a time, openly, or in the queue only', async () => {
+  it('supports timed waits, unlimited waits, and queuing without waiting', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     for (const n of [1, 2, 3, 4]) await cluster.open(leader, n, 600_000);
@@ -106,7 +106,7 @@ describe('LockService', () => {
     await cluster.clock.advance(200);
     expect(await cluster.done(timed)).to.include({ busy: true });
     expect(leader.service.status()).to.include({ waiters: 2, waitingRequests: 1 });
-    // Repeated, it gets the same answer.
+    // A retry gets the same response.
     const again = cluster.acquire(leader, 2, 1, 'a', { waitFor: 5_000 });
     expect(await cluster.done(again)).to.include({ busy: true });
     await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
@@ -115,13 +115,13 @@ describe('LockService', () => {
     await cluster.ask(leader, 'CloseSession', { session: sessionOf(3) });
     const described = await cluster.ask(leader, 'Describe', { name: 'a' });
     expect(described.holders.map(({ owner }) => owner)).to.deep.equal(['owner 4']);
-    // It was granted while nobody waited: who asks again gets it.
+    // The request was granted while no call was waiting, so a retry gets the grant.
     const asked = await cluster.done(cluster.acquire(leader, 4, 1, 'a', { waitOpen: true }));
     expect(asked.token).to.be.above(token!);
     expect(leader.service.tally.waits.count).to.equal(1);
   });
 
-  it('tells who waits that its session ended, or that somebody withdrew its request', async () => {
+  it('notifies a waiting call that its session ended or its request was withdrawn', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     for (const n of [1, 2, 3]) await cluster.open(leader, n, 600_000);
@@ -138,7 +138,7 @@ describe('LockService', () => {
     expect(leader.service.status()).to.include({ waiters: 0, waitingRequests: 0 });
   });
 
-  it('withdraws a request in its time where its caller has gone, and leaves one that has none', async () => {
+  it('withdraws a request at its deadline after its caller aborts, and keeps one without a deadline', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     for (const n of [1, 2, 3]) await cluster.open(leader, n, 600_000);
@@ -154,7 +154,7 @@ describe('LockService', () => {
     for (const caller of callers) caller.abort();
     expect((await cluster.fails(timed)).code).to.equal('ABORTED');
     expect((await cluster.fails(open)).code).to.equal('ABORTED');
-    // This one was gone before its command was applied.
+    // This caller aborted before its command was applied.
     expect((await cluster.fails(gone)).code).to.equal('ABORTED');
     expect(leader.service.status()).to.include({ waiters: 3, waitingRequests: 2 });
     await cluster.clock.advance(5_100);
@@ -164,7 +164,7 @@ describe('LockService', () => {
     expect(token).to.be.above(0);
   });
 
-  it('tells who waits of a grant that comes in the same batch', async () => {
+  it('notifies a waiting call of a grant in the same batch', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     for (const n of [1, 2]) await cluster.open(leader, n, 600_000);
@@ -176,7 +176,7 @@ describe('LockService', () => {
     expect(leader.service.status().waitingRequests).to.equal(0);
   });
 
-  it('bounds what waits', async () => {
+  it('limits the number of waiting requests', async () => {
     await using cluster = await Cluster.start(1, { maxWaiting: 3 });
     const leader = await cluster.leader();
     for (const n of [1, 2]) await cluster.open(leader, n, 600_000);
@@ -193,7 +193,7 @@ describe('LockService', () => {
     await cluster.clock.until(() => leader.service.status().waitingRequests === 3, 'there is room again');
   });
 
-  it('answers who repeats a request without another entry of the log, also the next leader', async () => {
+  it('responds to a retry without a new log entry, also at the next leader', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     for (const n of [1, 2, 3]) await cluster.open(first, n, 600_000);
@@ -220,13 +220,13 @@ describe('LockService', () => {
     await repeat(second);
     await cluster.done(handed);
     expect(end(second)).to.equal(begun);
-    // What has become of it since is told as well.
+    // A retry also reports later changes to the request.
     await cluster.ask(second, 'Release', { session: sessionOf(1), request: 1 });
     expect((await cluster.done(cluster.acquire(second, 2, 1, 'a'))).token).to.be.above(token!);
     expect(details(await cluster.fails(cluster.acquire(second, 1, 1, 'a'))).ending).to.equal('released');
   });
 
-  it('repeats nothing that it remembers where another one leads, which may have granted it to somebody else', async () => {
+  it('does not repeat a stored grant once deposed, because the new leader may have granted the lock again', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     await cluster.open(first, 1, 600_000);
@@ -241,7 +241,7 @@ describe('LockService', () => {
     ]);
   });
 
-  it('waits on through a change of leaders, at the same place of the queue', async () => {
+  it('keeps queue positions across a leader change', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     for (const n of [1, 2, 3]) await cluster.open(first, n, 600_000);
@@ -255,7 +255,7 @@ describe('LockService', () => {
     expect(await cluster.fails(cluster.acquire(first, 2, 1, 'a'))).to.include({ code: 'NOT_LEADER' });
     const hint = await cluster.fails(cluster.acquire(first, 2, 1, 'a'));
     expect(hint instanceof NotLeaderError && hint.leader?.address).to.equal(`mem:${second.id}`);
-    // The other way round; their places are as they were.
+    // Retry in reverse order. The positions are unchanged.
     const third = cluster.acquire(second, 3, 1, 'a', { waitOpen: true });
     const next = cluster.acquire(second, 2, 1, 'a', { waitFor: 60_000 });
     await cluster.clock.until(() => second.service.status().waitingRequests === 2, 'both wait again');
@@ -286,7 +286,7 @@ describe('LockService', () => {
     expect(said(await cluster.fails(again))).to.equal('NOT_HELD');
   });
 
-  it('has elections, with values, and an administrator', async () => {
+  it('supports elections with values, and administrative calls', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     for (const n of [1, 2]) await cluster.open(leader, n, 600_000);
@@ -310,7 +310,7 @@ describe('LockService', () => {
     expect([said(broken), details(broken).ending]).to.deep.equal(['ENDED', 'broken']);
   });
 
-  it('lists, and keeps to quotas', async () => {
+  it('serves lists, and enforces quotas', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     const follower = cluster.others(leader)[0]!;

@@ -7,7 +7,7 @@ import { LOCK_METRICS, lockMetricSource } from '../../src/index.js';
 import { Cluster, sessionOf } from './support/cluster.js';
 
 describe('metrics of the lock service', () => {
-  it('are what a registry shows', async () => {
+  it('appear in a registry', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const registry = new Registry();
@@ -34,7 +34,7 @@ describe('metrics of the lock service', () => {
       'lol_lock_wait_seconds_bucket{le="+Inf"} 1',
     ])
       expect(text.split('\n'), line).to.include(line);
-    // The same to those who ask otherwise.
+    // Reading the source directly gives the same values.
     const source = lockMetricSource(leader.service);
     expect(source.metrics.map(({ name, type, help }) => ({ name, type, help }))).to.deep.equal(
       LOCK_METRICS.map(({ name, type, help }) => ({ name, type, help })),
@@ -53,7 +53,7 @@ describe('metrics of the lock service', () => {
     expect((await registry.metrics()).trim()).to.equal('');
   });
 
-  it('are documented, each with what it says', () => {
+  it('are documented with their help texts', () => {
     const text = readFileSync(new URL('../../../../../docs/lock.md', import.meta.url), 'utf8');
     for (const { name, type, help } of LOCK_METRICS) expect(text).to.include(`| \`${name}\` | ${type} | ${help} |`);
     expect([...text.matchAll(/^\| `lol_lock_/gm)]).to.have.length(LOCK_METRICS.length);

@@ -102,7 +102,7 @@ async function until(holds: () => boolean, what: string): Promise<void> {
 
 for (const kind of KINDS)
   describe(`lock service over ${kind.name}`, () => {
-    it('serves a client through the end of a leader', async () => {
+    it('serves a client across a leader shutdown', async () => {
       const { nodes, addresses } = await start(kind);
       const client = new RaftClient({ transport: kind.client(), endpoints: addresses });
       const call = async <Q, A>(
@@ -182,7 +182,7 @@ for (const kind of KINDS)
   });
 
 describe('the client of the lock service', () => {
-  it('holds locks, waits for them and leads, through the end of a leader', async () => {
+  it('holds locks, waits for them and leads elections across a leader shutdown', async () => {
     const [kind] = KINDS;
     const { nodes, addresses } = await start(kind!);
     const options = { endpoints: addresses, ttl: 20_000 };
@@ -224,7 +224,7 @@ describe('the client of the lock service', () => {
   });
 });
 
-/** With nothing of ours but the .proto: by the service's own name, at the node that leads. */
+/** Calls the service by name at the leader, as a third-party client that has only the .proto file. */
 async function asStrangersDo(nodes: readonly Running[], addresses: readonly string[]): Promise<void> {
   const leader = nodes.find(({ service }) => service.status().keepsSessions)!;
   const at = addresses[IDS.findIndex((id) => id === leader.host.id)]!.replace('grpc://', '');

@@ -6,7 +6,7 @@ import { describe, it } from 'mocha';
 import { LOCK_BACKUP } from '../../src/node-app.js';
 import { Cluster, type Node, sessionOf } from './support/cluster.js';
 
-/** What the leader has applied, as `lock serve --restore` takes it from a file. */
+/** A backup of the leader's applied state, as `lock serve --restore` would read it from a file. */
 async function backupOf(cluster: Cluster, { group }: Node): Promise<RestoreSource> {
   await cluster.done(group.takeSnapshot(), 'the snapshot', 60_000);
   const pieces: Uint8Array[] = [];
@@ -21,7 +21,7 @@ async function backupOf(cluster: Cluster, { group }: Node): Promise<RestoreSourc
 }
 
 describe('a restored lock service', () => {
-  it('grants tokens above all of the old cluster, also those after the backup; and old sessions are gone', async () => {
+  it('grants tokens above all tokens of the old cluster, even those after the backup, and drops old sessions', async () => {
     let source: RestoreSource;
     let newest = 0;
     {
@@ -33,7 +33,7 @@ describe('a restored lock service', () => {
       const queued = await old.done(old.acquire(leader, 2, 1, 'a', { queue: true }));
       expect(queued.position).to.equal(1);
       source = await backupOf(old, leader);
-      // What the backup does not know: the holder has given the lock back, and the next one holds it under a newer token.
+      // After the backup, the holder releases the lock and the next waiter gets a newer token.
       await old.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
       const { token: second } = await old.done(old.acquire(leader, 2, 1, 'a'));
       newest = second ?? 0;
@@ -44,7 +44,7 @@ describe('a restored lock service', () => {
     await using restored = await Cluster.start(3, {}, source);
     const leader = await restored.leader();
     expect(leader.app.store.trees.sessions.size).to.equal(0);
-    // Those of the backup, and that of after it: each client hears that its session is over, and is never granted what it held once.
+    // Sessions from before and after the backup are all reported as gone, and never regain their holds.
     expect(await restored.keep(leader, 1, 2, 149)).to.deep.equal([0, 0, 0]);
     for (const n of [1, 2]) {
       const error = await restored.fails(restored.acquire(leader, n, 2, 'a'));

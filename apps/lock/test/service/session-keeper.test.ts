@@ -14,7 +14,7 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** A node of which the test decides everything: who leads, and what becomes of each write. */
+/** A fake node. The test controls its leadership and the outcome of each write. */
 class Node {
   readonly clock = new VirtualClock();
   readonly sessions = new Map<SessionId, SessionInfo>();
@@ -52,7 +52,7 @@ class Node {
     await this.clock.settle();
   }
 
-  /** A session that is in the state, and has not been told of. */
+  /** Adds a session to the state without notifying the keeper. */
   add(n: number, ttlMs = TTL): SessionInfo {
     const session = sid(n);
     const info = { session, namespace: 'default', owner: '', ttlMs, epoch: 100 + n, requests: 0 };
@@ -60,7 +60,7 @@ class Node {
     return info;
   }
 
-  /** As the machine does: what it has applied, it tells at once. */
+  /** Applies a command and reports its events synchronously, as the state machine does. */
   apply({ command, resolve }: Pending): void {
     let expired = 0;
     for (const { session, epoch } of command.sessions) {
@@ -77,7 +77,7 @@ class Node {
   }
 }
 
-/** Settled or not, once everything has happened that needs no time. */
+/** Whether the promise settles without advancing the clock. */
 async function isSettled(clock: VirtualClock, promise: Promise<unknown>): Promise<boolean> {
   let settled = false;
   const end = (): void => {
@@ -89,7 +89,7 @@ async function isSettled(clock: VirtualClock, promise: Promise<unknown>): Promis
 }
 
 describe('SessionKeeper', () => {
-  it('expires who is not heard of for the whole time, and nobody earlier', async () => {
+  it('expires a session after a full TTL without a keep-alive, and never earlier', async () => {
     const node = new Node();
     node.add(1);
     node.add(2);
@@ -108,14 +108,14 @@ describe('SessionKeeper', () => {
     expect(await node.keeper.keepAlive([sid(1), sid(2)])).to.deep.equal([0, TTL]);
   });
 
-  it('knows nothing, and expires nobody, before it has confirmed that it leads', async () => {
+  it('tracks and expires no session before leadership is confirmed', async () => {
     const node = new Node();
     node.add(1);
     node.autoConfirm = false;
     await node.lead(1);
     await node.clock.advance(TTL * 2);
     expect([node.expiries.length, node.keeper.hasBegun]).to.deep.equal([0, false]);
-    // The whole time from then on: what a former leader promised is not known.
+    // The full TTL starts at the confirmation, because the previous leader's promises are unknown.
     for (const { resolve } of node.confirmations.splice(0)) resolve();
     await node.clock.advance(TTL - 1);
     expect(node.expiries).to.have.length(0);
@@ -123,7 +123,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.deep.equal([sid(1)]);
   });
 
-  it('tries again to confirm where that fails', async () => {
+  it('retries a failed confirmation', async () => {
     const node = new Node();
     node.add(1);
     node.autoConfirm = false;
@@ -135,7 +135,7 @@ describe('SessionKeeper', () => {
     expect(node.keeper.hasBegun).to.equal(true);
   });
 
-  it('answers a sign of life only once leadership is confirmed after it', async () => {
+  it('acknowledges a keep-alive only after a later confirmation of leadership', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -152,7 +152,7 @@ describe('SessionKeeper', () => {
     expect(error).to.be.instanceOf(NotLeaderError);
   });
 
-  it('lets a sign of life wait for an expiry that is on its way', async () => {
+  it('makes a keep-alive wait for an expiry in flight', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -179,7 +179,7 @@ describe('SessionKeeper', () => {
     expect(node.expiries[1]!.command.sessions).to.deep.equal([{ session: sid(1), epoch: 500 }]);
   });
 
-  it('gives a session the whole time whose epoch shows a command that it was not told of', async () => {
+  it('restarts the TTL of a session whose epoch reveals an unreported command', async () => {
     const node = new Node();
     const info = node.add(1);
     await node.lead(1);
@@ -191,7 +191,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.deep.equal([sid(1)]);
   });
 
-  it('does not answer before an expiry is decided that may have been appended', async () => {
+  it('does not respond until a possibly appended expiry is decided', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -201,7 +201,7 @@ describe('SessionKeeper', () => {
     first!.reject(Object.assign(new StorageFullError('full'), { outcome: 'unknown' }));
     await node.clock.advance(100);
     expect(node.expiries).to.have.length(2);
-    // Refused, and the first one is still in the log perhaps.
+    // The retry is rejected, but the first attempt may still be in the log.
     node.expiries[1]!.reject(new OverloadedError('too many writes'));
     await node.clock.advance(100);
     expect(await isSettled(node.clock, lost)).to.equal(false);
@@ -211,7 +211,7 @@ describe('SessionKeeper', () => {
     expect(await lost).to.deep.equal([0]);
   });
 
-  it('keeps a session whose expiry was refused, if it is heard of by then', async () => {
+  it('keeps a session whose expiry was rejected, if a keep-alive has arrived by then', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -223,7 +223,7 @@ describe('SessionKeeper', () => {
     expect(node.expiries).to.have.length(1);
   });
 
-  it('asks again where an expiry was refused', async () => {
+  it('retries a rejected expiry', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -233,7 +233,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.deep.equal([sid(1), sid(1)]);
   });
 
-  it('forgets everything with its leadership, also where it leads again later', async () => {
+  it('discards its state when it loses leadership, even if it leads again later', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -258,7 +258,7 @@ describe('SessionKeeper', () => {
     expect([node.expiries.length, node.keeper.size, node.clock.pendingTimers]).to.deep.equal([2, 0, 0]);
   });
 
-  it('hears who has come in, and gives a stall back to all, before it expires anybody', async () => {
+  it('handles queued keep-alives and extends all deadlines after a stall, before expiring any session', async () => {
     const node = new Node();
     node.add(1);
     node.add(2);
@@ -271,12 +271,12 @@ describe('SessionKeeper', () => {
     await node.clock.advance(700);
     expect(node.named).to.deep.equal([sid(2)]);
     expect(node.keeper.stoodStill).to.be.within(59_000, 60_000);
-    // Nobody has more than that.
+    // No session gets more time than that.
     await node.clock.advance(TTL);
     expect(node.named).to.deep.equal([sid(2), sid(1)]);
   });
 
-  it('hears who comes in for a beat after a stall, also where a deadline is next', async () => {
+  it('accepts keep-alives for one tick after a stall, even if a deadline is due', async () => {
     const node = new Node();
     node.add(1);
     node.add(2);
@@ -290,7 +290,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.deep.equal([sid(2)]);
   });
 
-  it('hears in the turn of a deadline what has come in with it', async () => {
+  it('handles a keep-alive that arrives in the same turn as its deadline', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -309,7 +309,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.deep.equal([sid(1)]);
   });
 
-  it('gets on where each beat is late', async () => {
+  it('makes progress even if every tick is late', async () => {
     const node = new Node();
     node.add(1);
     await node.lead(1);
@@ -320,7 +320,7 @@ describe('SessionKeeper', () => {
     expect(node.named).to.include(sid(1));
   });
 
-  it('expires many in batches, a few at once', async () => {
+  it('expires many sessions in batches, with limited concurrency', async () => {
     const node = new Node();
     for (let n = 1; n <= 5_000; n++) node.add(n);
     await node.lead(1);
@@ -336,7 +336,7 @@ describe('SessionKeeper', () => {
     expect(node.keeper.size).to.equal(0);
   });
 
-  it('is told of sessions that come and go', async () => {
+  it('tracks sessions as they open and end', async () => {
     const node = new Node();
     await node.lead(1);
     node.add(1);

@@ -8,7 +8,7 @@ const lastIndex = ({ group }: { group: { consensusState: { log: { lastIndex: num
   group.consensusState.log.lastIndex;
 
 describe('sessions of the lock service', () => {
-  it('live by signs of life, which are no entries of the log, and end without them', async () => {
+  it('are renewed by keep-alives without log entries, and expire without them', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 3_000);
@@ -18,7 +18,7 @@ describe('sessions of the lock service', () => {
       await cluster.clock.advance(1_000);
       expect(await cluster.keep(leader, 1, 3)).to.deep.equal([3_000, 0]);
     }
-    // One entry is the end of the other one. Two compare the replicas after the opening, and two after that end.
+    // One entry expires the other session. Two compare the replicas after the opening, and two after the expiry.
     expect(lastIndex(leader)).to.equal(before + 1 + 4);
     expect([leader.app.session(sid(1)), leader.app.session(sid(2))].map((one) => one !== undefined)).to.deep.equal([
       true,
@@ -27,7 +27,7 @@ describe('sessions of the lock service', () => {
     expect(leader.service.tally).to.include({ expiredSessions: 1, keepAlives: 20 });
   });
 
-  it('live by commands as well', async () => {
+  it('are also renewed by commands', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 3_000);
@@ -41,7 +41,7 @@ describe('sessions of the lock service', () => {
     expect(leader.app.session(sid(1))).to.equal(undefined);
   });
 
-  it('frees what they hold when they end, for who waits', async () => {
+  it('release their holds to waiters when they end', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 2_000);
@@ -75,7 +75,7 @@ describe('sessions of the lock service', () => {
     expect(writes).to.be.within(1, 3);
   });
 
-  it('do not live on by what the service does for them', async () => {
+  it('are not renewed by commands that the service writes for them', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 600_000);
@@ -89,7 +89,7 @@ describe('sessions of the lock service', () => {
     expect(leader.app.session(sid(2))).to.equal(undefined);
   });
 
-  it('are forgotten with their node, also where nobody closes the service', async () => {
+  it('are no longer tracked after their node stops, even if the service is not closed', async () => {
     const cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 3_000);
@@ -100,7 +100,7 @@ describe('sessions of the lock service', () => {
     expect(cluster.clock.pendingTimers).to.equal(0);
   });
 
-  it('are told by a node that does not lead where the leader is', async () => {
+  it('get a leader hint from a non-leader', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     const error = await cluster.fails(
@@ -109,7 +109,7 @@ describe('sessions of the lock service', () => {
     expect(error instanceof NotLeaderError && error.leader?.id).to.equal(leader.id);
   });
 
-  it('have their whole time under the next leader', async () => {
+  it('get their full TTL under the next leader', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     await cluster.open(first, 1, 5_000);
@@ -123,7 +123,7 @@ describe('sessions of the lock service', () => {
     expect(second.app.session(sid(1))).to.equal(undefined);
   });
 
-  it('do not end by a deposed leader that does not know it', async () => {
+  it('are not expired by a deposed leader that has not noticed', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     await cluster.open(first, 1, 1_000);
@@ -148,7 +148,7 @@ describe('sessions of the lock service', () => {
     for (const { app } of cluster.nodes.values()) expect(app.session(sid(1))).not.to.equal(undefined);
   });
 
-  it('are not answered by a deposed leader', async () => {
+  it('are not renewed by a deposed leader', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     await cluster.open(first, 1, 600_000);
@@ -159,7 +159,7 @@ describe('sessions of the lock service', () => {
     expect(error.code).to.be.oneOf(['NOT_LEADER', 'DEADLINE_EXCEEDED']);
   });
 
-  it('do not end by what their leader decided in a former term of its own', async () => {
+  it('are not expired by a decision from an earlier term of the same leader', async () => {
     await using cluster = await Cluster.start(3);
     const first = await cluster.leader();
     await cluster.open(first, 1, 600_000);
@@ -178,7 +178,7 @@ describe('sessions of the lock service', () => {
     expect(await cluster.keep(first, 1)).to.deep.equal([600_000]);
   });
 
-  it('share one read among all the signs of life of a turn', async () => {
+  it('share one read among all keep-alives of a turn', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 600_000);

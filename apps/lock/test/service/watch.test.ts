@@ -60,7 +60,7 @@ describe('Watch', () => {
     expect(await reader.ends()).to.include({ code: 'UNAVAILABLE' });
   });
 
-  it('tells the state and then what happens, at any node, in order', async () => {
+  it('sends the state and then events in order, at any node', async () => {
     await using cluster = await Cluster.start(3);
     const leader = await cluster.leader();
     for (const n of [1, 2]) await cluster.open(leader, n, 600_000);
@@ -84,14 +84,14 @@ describe('Watch', () => {
     expect(granted.granted?.token).to.be.above(token!);
     expect(granted.index).to.equal(released.index);
     expect(granted.granted?.requests).to.deep.equal([1]);
-    // What happens to other objects is not told.
+    // Events of other objects are not sent.
     await cluster.done(cluster.acquire(leader, 1, 2, 'b'));
     await cluster.ask(leader, 'CloseSession', { session: sessionOf(2) });
     expect((await reader.next()).released).to.include({ cause: proto.Released.Cause.SESSION_ENDED });
     await reader.return();
   });
 
-  it('tells who leads an election', async () => {
+  it('reports the leader of an election', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 600_000);
@@ -108,7 +108,7 @@ describe('Watch', () => {
     await reader.return();
   });
 
-  it('tells of a session until its end, and ends with it', async () => {
+  it('reports the events of a session, and ends with it', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 2_000);
@@ -125,7 +125,7 @@ describe('Watch', () => {
     expect(leader.service.status().watches).to.equal(0);
   });
 
-  it('gives a slow reader the state instead of what it has missed', async () => {
+  it('gives a slow reader the state instead of the missed events', async () => {
     await using cluster = await Cluster.start(1, { maxWatchEvents: 8 });
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 600_000);
@@ -145,7 +145,7 @@ describe('Watch', () => {
     await reader.return();
   });
 
-  it('begins again with the state where that was replaced', async () => {
+  it('sends the state again after it was replaced', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     await cluster.open(leader, 1, 600_000);
@@ -167,7 +167,7 @@ describe('Watch', () => {
     await reader.return();
   });
 
-  it('bounds how many watch, ends with its caller and its node, and knows what it is asked', async () => {
+  it('limits the number of watches, ends on abort or close, and rejects an invalid request', async () => {
     await using cluster = await Cluster.start(1, { maxWatches: 2 });
     const leader = await cluster.leader();
     const first = new Reader(cluster, leader, { name: 'a' });

@@ -9,7 +9,7 @@ import { LockWorld, type Seen } from './support/world.js';
 const DEFAULT_SEEDS = 10;
 const SEEDS = Number(process.env['LOL_LOCK_SEEDS'] ?? DEFAULT_SEEDS);
 const FIRST = Number(process.env['FIRST'] ?? 1);
-/** Of seeds in one test: so that whoever watches hears of progress. */
+/** Seeds per test, so that a long run shows progress. */
 const BLOCK = 5;
 
 async function run(
@@ -35,7 +35,7 @@ describe('the lock service in the simulator', function () {
 
   for (let from = FIRST; from < FIRST + SEEDS; from += BLOCK) {
     const to = Math.min(from + BLOCK, FIRST + SEEDS) - 1;
-    it(`keeps its word, whatever befalls leaders, links and clocks, and forgets nobody: seeds ${from} to ${to}`, async () => {
+    it(`stays safe and live under faults of leaders, links and clocks: seeds ${from} to ${to}`, async () => {
       for (let seed = from; seed <= to; seed++) {
         const seen: Readonly<Record<string, number>> = { ...(await run(seed)).seen };
         for (const [what, count] of Object.entries(seen)) all.set(what, (all.get(what) ?? 0) + count);
@@ -43,8 +43,8 @@ describe('the lock service in the simulator', function () {
     });
   }
 
-  it('was put to the test', function () {
-    // Where only some seeds are run, little may happen; or those before have failed.
+  it('has covered the expected situations', function () {
+    // Skip if too few seeds were run, or if the earlier tests failed.
     if (SEEDS < DEFAULT_SEEDS || all.size === 0) this.skip();
     if (SEEDS > DEFAULT_SEEDS) console.log(`    ${SEEDS} seeds: ${told()}`);
     for (const [what, least] of [
@@ -56,28 +56,29 @@ describe('the lock service in the simulator', function () {
     ] as const)
       expect(all.get(what), told()).to.be.above(least * SEEDS);
     for (const what of ['expired', 'spared', 'installs', 'checkpoints']) expect(all.get(what), told()).to.be.above(0);
-    // Histories that no search of seconds can judge; two of the first 5,000 seeds have one. Everything else is checked there too.
+    // Histories that the checker cannot decide within seconds: two of the first 5,000 seeds. All other checks still
+    // apply to them.
     expect(all.get('undecided'), told()).to.be.at.most(SEEDS / 1_000);
   });
 
-  it('goes the same way for the same seed', async () => {
+  it('is deterministic for a seed', async () => {
     expect(await run(7)).to.deep.equal(await run(7));
   });
 
-  /** Holders often stand still for longer than their leases live. */
+  /** Holders often pause for longer than their TTL. */
   const pausing = { stops: 0.2, holdMax: 3, ttls: [300], users: 5, names: ['a'], duration: 6_000 };
 
-  it('refuses what holders write that have stood still for too long', async () => {
+  it('rejects writes of holders that have paused for too long', async () => {
     let refused = 0;
-    // Some seeds in ten do so.
+    // A few seeds in ten produce such a write.
     for (let seed = 1; refused === 0 && seed <= 60; seed++) ({ refused } = (await run(seed, pausing)).seen);
     expect(refused).to.be.above(0);
   });
 
-  it('finds what is lost where older tokens are not refused: a pause is enough', async () => {
+  it('detects lost updates without fencing, caused by pauses alone', async () => {
     const unfenced = { ...pausing, isFenced: false };
     const found: string[] = [];
-    // The first one that does; if that changes, another one will.
+    // Start at the first seed known to show it. If that changes, a later seed will.
     for (let seed = 5; found.length === 0 && seed <= 60; seed++)
       await run(seed, unfenced).catch((error: unknown) => void found.push(String(error)));
     expect(found.join()).to.match(/additions: one was lost/);

@@ -11,7 +11,7 @@ interface Span {
   /** The first commands, with the responses of the replay. */
   readonly first: { readonly step: Step; readonly response: Uint8Array }[];
   count: number;
-  /** Those whose results are not compared yet. */
+  /** The number of commands whose results have not been compared yet. */
   uncompared: number;
   lastIndex: number;
 }
@@ -64,7 +64,7 @@ export class RecordedResults {
     this.#results = ResultDigest.resume(base?.index ?? 0, this.#format, base?.results);
   }
 
-  /** @param cached what the session table of the snapshot knows of the response. */
+  /** @param cached The response cached in the snapshot's session table, if any. */
   applied(step: Step, response: Uint8Array, cached: ReturnType<SessionTable['answered']>): void {
     this.#results.add(step.index, response, this.#instance.app.comparison);
     if (!isCommand(step)) return;
@@ -79,7 +79,7 @@ export class RecordedResults {
     }
   }
 
-  /** Takes an entry that is no command. */
+  /** Handles an entry that is not a command. */
   async passed(batch: EntryBatch, index: number): Promise<void> {
     const check = checkAt(batch, index);
     if (check?.type === 'mark') await this.#mark(index, check.withState);

@@ -108,7 +108,7 @@ async function checkStates(complete: Run): Promise<void> {
 /** One pass over the log, with the new code and, if it is given, with the old code. */
 class Run {
   commands = 0;
-  /** Of the last entry that was applied. */
+  /** The index of the last applied entry. */
   index: number;
   lastStep: Step | undefined;
   readonly firstIndex: number;
@@ -118,7 +118,10 @@ class Run {
   readonly #base: SnapshotData | undefined;
   readonly #new: Instance;
   readonly #old: Instance | undefined;
-  /** It checks the old code if there is one, which proves that it is the code that has written the data. */
+  /**
+   * Checks the old code, if supplied, to verify that it is the code that wrote the data. Otherwise checks the new
+   * code.
+   */
   readonly #recorded: RecordedResults;
   #violation: AppTestError | undefined;
 
@@ -162,7 +165,7 @@ class Run {
     return this;
   }
 
-  /** Between the old and the new code. */
+  /** The first difference between the states of the old and the new code. */
   async stateDifference(): Promise<Difference | undefined> {
     const [old, state] = this.#old === undefined ? [] : [this.#old.state(), this.#new.state()];
     try {

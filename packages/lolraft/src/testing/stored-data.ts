@@ -41,7 +41,7 @@ const BATCH_BYTES = 256 * 1024;
 /** A running node may delete a file while it is copied. */
 const COPY_ATTEMPTS = 3;
 
-/** Never changes `source`. @throws {RaftError} if it is no data of lol, or is damaged. */
+/** Never changes `source`. @throws {RaftError} if it is not lol data, or is corrupt. */
 export async function openData(source: string): Promise<StoredData> {
   const info = await stat(source).catch((error: unknown) => {
     throw new InvalidArgumentError(`replay needs a data directory or a backup file: ${errorMessage(error)}`);

@@ -8,11 +8,11 @@ import { ClusterClient } from './cluster-client.js';
 import { checkCode, type Code } from './instance.js';
 
 export interface TestClusterOptions {
-  /** The date at the start: 2030-01-01T00:00:00Z. A number is in milliseconds since 1970. */
+  /** The initial date. A number is in milliseconds since 1970. Default: 2030-01-01T00:00:00Z. */
   readonly now?: Date | number | undefined;
-  /** Decides what `random()` and `uuid()` of the context return: 0. */
+  /** The seed for the context's `random()` and `uuid()`. Default: 0. */
   readonly seed?: number | string | undefined;
-  /** Real milliseconds that one call may take, with its handlers: 4,000. */
+  /** Real milliseconds that one call may take, including its handlers. Default: 4,000. */
   readonly timeout?: number | undefined;
   /** Gets the log lines of the app on all nodes. By default they are dropped. */
   readonly log?: ((line: string) => void) | undefined;

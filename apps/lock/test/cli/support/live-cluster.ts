@@ -82,7 +82,7 @@ export class LiveCluster {
   }
 }
 
-/** Looks until it is so. */
+/** Polls until the condition holds. */
 export async function until(isSo: () => boolean | Promise<boolean>, what: string, within = 120_000): Promise<void> {
   const end = Date.now() + within;
   while (!(await isSo())) {

@@ -8,7 +8,7 @@ export interface Ended {
   readonly err: string;
 }
 
-/** A `lock` program that runs. */
+/** A running `lock` process. */
 export class Program {
   readonly #child: ChildProcess;
   readonly ended: Promise<Ended>;

@@ -5,7 +5,10 @@ export const WAITERS_OF_EACH = 5;
 
 const mutex: Want = { kind: 'mutex' };
 
-/** Each session holds a mutex of its own, and waits for five of those that one more session holds: one for ten sessions. */
+/**
+ * Each session holds its own mutex and waits for five contended ones. An extra session holds the contended mutexes, of
+ * which there is one per ten sessions.
+ */
 export function fill(sessions: number): World {
   const world = new World();
   const objects = sessions / 10;

@@ -11,7 +11,7 @@ import {
   type Want,
 } from '../../../src/index.js';
 
-/** Somebody at an object: holding where it has a token, else waiting. */
+/** A holder of an object if it has a token; otherwise a waiter. */
 export interface Place {
   readonly session: SessionId;
   want: Want;
@@ -34,7 +34,7 @@ interface Member {
   readonly ttlMs: number;
   epoch: number;
   floor: number;
-  /** What is over; of the others it is at a place. */
+  /** The results of finished requests. Live requests belong to a `Place`. */
   over: Map<RequestId, Result>;
 }
 
@@ -48,8 +48,8 @@ const quota = (which: Extract<Result, { type: 'quotaExceeded' }>['which'], limit
 });
 
 /**
- * The lock service told once more, in lists that are searched from end to end: what it should do, as plainly as it can be said. No
- * command is thought of as changing a count; everything is counted anew.
+ * A reference model of the lock service, as simple as possible. It scans lists, and recomputes every count instead of
+ * maintaining it.
  */
 export class Naive {
   readonly sessions = new Map<SessionId, Member>();
@@ -112,9 +112,9 @@ export class Naive {
     return { type: 'queued', position: line.indexOf(place) + 1 };
   }
 
-  // ---- objects by themselves ----
+  // ---- object rules ----
 
-  /** Whether the next in the line may come in. */
+  /** Whether the next waiter can be granted. */
   #mayEnter(thing: Thing, want: Want): boolean {
     const holders = thing.places.filter(({ token }) => token > 0);
     switch (want.kind) {
@@ -289,7 +289,7 @@ export class Naive {
     return true;
   }
 
-  /** `queued` where the request has found a place; whether that is granted at once is seen afterwards. */
+  /** Returns `queued` if the request was accepted. The caller then checks whether it is granted immediately. */
   #ask({ session, request, name, want, wait }: Command & { type: 'acquire' }, member: Member): Result {
     const { namespace } = member;
     const limits = this.quotasOf(namespace);
@@ -304,7 +304,7 @@ export class Naive {
     if (known !== undefined && sizeOf(known.want) !== sizeOf(want))
       return { type: 'sizeMismatch', size: sizeOf(known.want) };
     const mine = known?.places.filter((place) => place.session === session && place.leaves.length === 0) ?? [];
-    // A place in the line comes before one inside, which only a barrier allows besides.
+    // Prefer the session's waiter to its hold. Only a barrier allows both.
     const own = want.kind === 'semaphore' ? undefined : (mine.find(({ token }) => token === 0) ?? mine[0]);
     if (own !== undefined) {
       if (!this.#serves(own.want, want)) return { type: 'upgradeRefused' };

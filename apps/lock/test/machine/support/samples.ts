@@ -9,7 +9,7 @@ const name = 'jobs/nächtlich';
 const value = Uint8Array.of(0, 1, 255);
 const ask = { session, request, floor: 3 };
 
-/** One of each, and of each form. */
+/** One sample of each command type and variant. */
 export const commands: readonly Command[] = [
   { type: 'openSession', session, namespace, owner: 'pod-7', ttlMs: 30_000 },
   { type: 'closeSession', session },
@@ -87,7 +87,7 @@ export const answers: readonly Answer[] = [
   { type: 'namespace', quotas: DEFAULT_QUOTAS, isOwn: true, sessions: 1, objects: 2, waiters: 3, requests: 4 },
 ];
 
-/** A state with something of everything. */
+/** A state with a variety of records. */
 export function sampleWorld(): World {
   const world = new World();
   for (let n = 1; n <= 4; n++) world.open(n);

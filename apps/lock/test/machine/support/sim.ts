@@ -14,29 +14,29 @@ import {
 } from '../../../src/index.js';
 import { Naive } from './naive.js';
 
-/** Milliseconds of a session without a sign of life. */
+/** How long a session lives without a keep-alive, in milliseconds. */
 export const TTL = 3_000;
-/** How often a leader looks for sessions to expire, and clients say that they live. */
+/** The interval of the leader's expiry checks and of client keep-alives. */
 const WATCH = 200;
 
 export type Variant =
   | 'right'
-  /** The machine takes an expiry whatever has happened since it was decided. */
+  /** A faulty machine that applies stale expiries. */
   | 'expires whatever has happened';
 
-/** The machine, or one that is wrong on purpose. */
+/** Implements the correct machine or a deliberately faulty variant. */
 function variantOf(app: LockApp, command: Command, { term }: AppliedCommand, variant: Variant): Command {
   if (variant !== 'expires whatever has happened' || command.type !== 'expireSessions') return command;
   const sessions = command.sessions.map((each) => ({ ...each, epoch: app.session(each.session)?.epoch ?? each.epoch }));
   return { ...command, term, sessions };
 }
 
-/** What the log has made of locks, told by the first node that applies an entry, and held against all the others. */
+/** Records each entry's outcome on the first node that applies it, and compares the other nodes with that. */
 export class LockLedger {
   readonly naive = new Naive();
   readonly #results = new Map<number, string>();
   readonly #kernel: Kernel;
-  /** Commands by their results, for the test to see that there was something to see. */
+  /** Command counts by result, so that the test can check its coverage. */
   readonly seen = new Map<string, number>();
 
   constructor(kernel: Kernel) {
@@ -61,7 +61,7 @@ export class LockLedger {
   }
 }
 
-/** Who a client believes to hold what: two that exclude each other never overlap. */
+/** Tracks the locks that clients believe they hold, and checks that conflicting holds never overlap. */
 class Beliefs {
   readonly #kernel: Kernel;
   readonly #held = new Map<string, { holder: Client; session: SessionId; isShared: boolean; token: number }[]>();
@@ -93,7 +93,7 @@ class Beliefs {
   }
 }
 
-/** The leader's watch over sessions, as the server will have it: in memory, and begun anew with each leadership. */
+/** The leader's session deadlines. As in the real service, they are in memory and reset in each leader term. */
 class SessionWatch {
   readonly #simulation: LockSimulation;
   readonly #node: SimNode;
@@ -106,7 +106,7 @@ class SessionWatch {
     this.#tick();
   }
 
-  /** Its client lives. */
+  /** Records a keep-alive. */
   heard(session: SessionId): void {
     this.#heard.set(session, this.#node.clock?.now() ?? 0);
   }
@@ -140,7 +140,7 @@ class SessionWatch {
     }
     if (dead.length === 0) return;
     const command: Command = { type: 'expireSessions', term: state.term, sessions: dead };
-    // Between the decision and the log there may be anything, another leadership too.
+    // Anything may happen between the decision and the append, including a leader change.
     const { random, cluster } = this.#simulation;
     const delay = random.chance(0.5) ? 0 : random.between(0, 2 * TTL);
     cluster.kernel.after(delay, () => {
@@ -149,14 +149,14 @@ class SessionWatch {
   }
 }
 
-/** A client that opens a session, takes locks, holds them for a while, and gives them back; with doubts and retries. */
+/** A client that opens a session, acquires locks, holds them for a while and releases them, with retries. */
 class Client {
   readonly id: string;
   readonly #simulation: LockSimulation;
   readonly #random: SimRandom;
   #session: SessionId | undefined;
   #request = 0;
-  /** Until then the session is certainly not expired: its last confirmed sign of life, and its time to live. */
+  /** The session cannot expire before this time: its last confirmed keep-alive plus its TTL. */
   #sureUntil = 0;
   #stopped = false;
   #lives = 0;
@@ -185,7 +185,7 @@ class Client {
     this.#simulation.cluster.kernel.after(this.#random.between(1, most), run);
   }
 
-  /** Sends a command until it is answered, now and then twice, to whoever may lead. */
+  /** Sends a command to the presumed leader until it gets a response, sometimes with a duplicate. */
   #persist(command: Command, done: (result: Result) => void): void {
     let isDone = false;
     const attempt = (): void => {
@@ -220,7 +220,7 @@ class Client {
     });
   }
 
-  /** A sign of life counts once a leader has been confirmed after it, and from when it was sent. */
+  /** A keep-alive counts from when it was sent, once leadership has been confirmed after it. */
   #keepAlive(): void {
     this.#after(2 * WATCH, () => {
       const session = this.#session;
@@ -247,7 +247,7 @@ class Client {
         });
         return;
       }
-      // Some leave without a word.
+      // Some clients abandon their session without closing it.
       if (this.#random.chance(0.03)) {
         this.#gone();
         return;
@@ -256,7 +256,7 @@ class Client {
     });
   }
 
-  /** Its session is over, or it does not care any more: another one. */
+  /** Opens a new session after the old one has ended or was abandoned. */
   #gone(): void {
     this.#session = undefined;
     this.#after(500, () => this.#begin());
@@ -271,7 +271,7 @@ class Client {
     const shared = name === 'rw' && isShared;
     const command: Command = { type: 'acquire', session, request, floor: request, name, want, wait: true };
     const granted = (token: number): void => {
-      // Who is not sure of its session does nothing under the lock.
+      // A client whose session may have expired does nothing under the lock.
       if (!this.isSureOf(session)) {
         giveBack();
         return;
@@ -328,7 +328,7 @@ class Client {
   }
 }
 
-/** A cluster of lock machines, clients, the watch over sessions, and faults, all decided by a seed. */
+/** A cluster of lock machines with clients, session expiry and faults, all determined by a seed. */
 export class LockSimulation {
   readonly cluster: SimCluster;
   readonly random: SimRandom;
@@ -377,17 +377,17 @@ export class LockSimulation {
     };
   }
 
-  /** Of the node's present life. */
+  /** The node's app since its last restart. */
   appOf(node: SimNode): LockApp | undefined {
     return node.host === undefined ? undefined : this.#apps.get(node);
   }
 
-  /** Mostly the leader. */
+  /** Picks a node, usually the leader. */
   guess(random: SimRandom): SimNode {
     return (random.chance(0.8) ? this.cluster.leader() : undefined) ?? random.pick(this.cluster.nodes);
   }
 
-  /** `done` is given nothing where the call came to nothing; never where the process dies. */
+  /** `done` receives undefined if the call fails, and is not called if the process crashes. */
   call(node: SimNode, command: Command, done: (result: Result | undefined) => void): void {
     const { process } = node;
     const group = node.group(0);
@@ -473,7 +473,10 @@ export class LockSimulation {
     }
   }
 
-  /** Load and faults for so long (simulated milliseconds); then all must come to an end. @throws where a rule was broken. */
+  /**
+   * Runs load and faults for this much simulated time, then checks that all work ends.
+   * @throws if an invariant fails.
+   */
   async run(milliseconds: number): Promise<void> {
     await this.cluster.pass(milliseconds);
     this.heal();

@@ -10,7 +10,7 @@ import {
 import type { Naive } from './naive.js';
 import { asToken, requestId, sessionId } from './world.js';
 
-/** A command that is made up when its turn comes, of what there is then. */
+/** Builds a command from the state at the time that it runs. */
 export type Draft = (state: Naive, term: number) => Command;
 
 const NAMESPACES = ['blue', 'red'];
@@ -37,7 +37,7 @@ const want: fc.Arbitrary<Want> = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: 2, max: 3 }).map((parties): Want => ({ kind: 'barrier', parties })) },
 );
 
-/** Mostly nothing said; else as high as it may be. */
+/** Usually no floor; otherwise up to the highest valid one. */
 const floorUpTo = (most: number): fc.Arbitrary<number> =>
   fc.oneof({ weight: 5, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(most) });
 
@@ -58,7 +58,7 @@ function pick(all: Quotas, keys: readonly (keyof Quotas)[]): Quotas {
   return { ...DEFAULT_QUOTAS, ...Object.fromEntries(keys.map((key) => [key, all[key]])) };
 }
 
-/** Mostly one that is held now. */
+/** Usually a token that is currently held. */
 function tokenOf(state: Naive, choice: number): number {
   const tokens = state.things.flatMap(({ places }) => places.map(({ token }) => token)).filter((token) => token > 0);
   return tokens.length === 0 || choice % 5 === 0 ? 1 + (choice % 40) : (tokens[choice % tokens.length] as number);
@@ -74,7 +74,7 @@ interface Found {
   readonly leaves: readonly RequestId[];
 }
 
-/** Mostly a place that is there and is of this kind. */
+/** Usually an existing stake that matches the predicate. */
 function place(state: Naive, choice: number, isMeant: (found: Found) => boolean): Found | undefined {
   const found = state.things
     .flatMap((thing) => thing.places.map((each) => ({ ...each, name: thing.name, namespace: thing.namespace })))
@@ -88,7 +88,7 @@ function held(state: Naive, choice: number): Found | undefined {
   return place(state, choice, holds);
 }
 
-/** A request that the session has not made yet, as far as can be seen. */
+/** A request id that the session does not appear to have used. */
 function fresh(state: Naive, id: SessionId): RequestId {
   const member = state.sessions.get(id);
   const places = state.things.flatMap((thing) => thing.places).filter((one) => one.session === id);
@@ -96,7 +96,7 @@ function fresh(state: Naive, id: SessionId): RequestId {
   return requestId(1 + Math.max(member?.floor ?? 0, 0, ...used, ...(member?.over.keys() ?? [])));
 }
 
-/** Mostly a session that is there. */
+/** Usually an existing session. */
 function alive(state: Naive, id: SessionId, choice: number): SessionId {
   const ids = [...state.sessions.keys()];
   return state.sessions.has(id) || choice === 0 ? id : (ids[choice % Math.max(ids.length, 1)] ?? id);
@@ -109,7 +109,7 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
       ({ owner, ...rest }): Draft =>
         (state) => {
           const known = state.sessions.get(rest.session);
-          // Mostly what a client would do: the same again.
+          // Usually repeat the same arguments, as a real client would.
           const same = known === undefined || owner === 'me' ? {} : { namespace: known.namespace };
           return { type: 'openSession', owner: 'an owner', ttlMs: 1_000, ...rest, ...same };
         },
@@ -127,7 +127,7 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
             const rest = { ...drawn, session: one, ...(retries > 0 && { request: fresh(state, one) }) };
             if (rest.floor > rest.request) rest.floor = 0;
             const member = state.sessions.get(rest.session);
-            // Mostly of the kind that is there, or hardly anybody would ever wait.
+            // Usually match the existing object's kind; otherwise few requests would ever wait.
             const thing = state.things.find((each) => each.name === rest.name && each.namespace === member?.namespace);
             const alike = thing?.want.kind === rest.want.kind || seed < 1 ? rest.want : (thing?.want ?? rest.want);
             return { type: 'acquire', ...rest, want: alike, wait: seed > 0 || rest.wait };
@@ -240,11 +240,11 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
 
 export interface DraftedStep {
   readonly draft: Draft;
-  /** Entries of others in between. */
+  /** The number of unrelated entries before the command. */
   readonly gap: number;
-  /** The leadership changes before. */
+  /** Whether the leader changes before the command. */
   readonly elects: boolean;
-  /** The state is taken and installed anew before. */
+  /** Whether the state is snapshotted and reinstalled before the command. */
   readonly installs: boolean;
 }
 

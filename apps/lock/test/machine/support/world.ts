@@ -22,7 +22,7 @@ export const sessionId = (n: number): SessionId => n.toString(16).padStart(32, '
 export const requestId = (n: number): RequestId => n as RequestId;
 export const asToken = (n: number): Token => n as Token;
 
-/** An app with a log before it, by its public face: bytes in, bytes out. */
+/** Drives a `LockApp` with a simulated log, through its encoded interface. */
 export class World {
   readonly app: LockApp;
   readonly events: LockEvent[] = [];
@@ -45,7 +45,7 @@ export class World {
     return decodeAnswer(this.app.query(encodeQuery(query))) as never;
   }
 
-  // ---- in short ----
+  // ---- shorthands ----
 
   open(n: number, options: { namespace?: string; owner?: string; ttlMs?: number } = {}): ResultOf['openSession'] {
     const { namespace = 'ns', owner = `owner ${n}`, ttlMs = 10_000 } = options;
@@ -92,7 +92,7 @@ export class World {
     return this.ask({ type: 'check', namespace: 'ns', name, token: asToken(token) }).isCurrent;
   }
 
-  /** Those who hold, and those who wait, by their numbers. */
+  /** The session numbers of the holders and waiters. */
   line(name: string): { holders: number[]; waiting: number[] } {
     const number = ({ session }: { session: SessionId }): number => Number.parseInt(session, 16);
     const { holders, waiting } = this.look(name);
@@ -103,7 +103,7 @@ export class World {
     return this.events.splice(0);
   }
 
-  /** What the events tell, in few words. */
+  /** Short descriptions of the events. */
   told(): string[] {
     return this.takeEvents().map((event) => {
       const who = 'session' in event ? ` ${Number.parseInt(event.session, 16)}` : '';
@@ -113,7 +113,7 @@ export class World {
   }
 }
 
-/** The state as it would be stored, in pieces that are cut anew. */
+/** The state as a stored snapshot, split into chunks of `pieceBytes`. */
 export function stored(app: LockApp, index: number, pieceBytes = 1_000): StoredSnapshot {
   const bytes = Buffer.concat([...(app.snapshot().read() as Iterable<Uint8Array>)]);
   return storedBytes(bytes, index, pieceBytes);

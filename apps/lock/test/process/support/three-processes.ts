@@ -19,7 +19,7 @@ function valueOf(page: string, name: string): number {
   return values.reduce((sum, value) => sum + value, 0);
 }
 
-/** A node that is busy answers late, or that it cannot now. */
+/** A busy node may respond late, or with a temporary error. */
 async function textOf(page: string): Promise<string> {
   let text: string | undefined;
   let said = '';
@@ -49,7 +49,7 @@ export class ThreeProcesses implements AsyncDisposable {
     this.#client = new RaftClient({ transport: new WsClientTransport(), endpoints: this.endpoints, session: false });
   }
 
-  /** @param flags of each node, besides those that it needs. */
+  /** @param flags Extra flags for each node. */
   static async start(flags: readonly string[] = [], program = PROGRAM): Promise<ThreeProcesses> {
     const base = await findFreePorts(2 * NODES.length);
     const cluster = new ThreeProcesses(base);
@@ -80,7 +80,7 @@ export class ThreeProcesses implements AsyncDisposable {
     await until(async () => (await this.led()) !== undefined, 'somebody leads, and all follow', 60_000);
   }
 
-  /** The number of the node that all say leads; undefined where they do not agree. */
+  /** The index of the leader, or undefined if the nodes disagree. */
   async led(): Promise<number | undefined> {
     const statuses = await Promise.all(NODES.map((n) => this.status(n).catch(() => undefined)));
     const [first] = statuses;
@@ -100,7 +100,7 @@ export class ThreeProcesses implements AsyncDisposable {
     await this.#client.transferLeadership(found.id);
   }
 
-  /** What each node says of these metrics. */
+  /** Each node's values of these metrics. */
   async metrics<N extends string>(...names: readonly N[]): Promise<Record<N, number>[]> {
     return Promise.all(
       this.#pages.map(async (page) => {

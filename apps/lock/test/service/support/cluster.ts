@@ -76,7 +76,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** @param restore what it is founded from. */
+  /** @param restore The backup to bootstrap from. */
   static async start(count = 3, options: Partial<LockServiceOptions> = {}, restore?: RestoreSource): Promise<Cluster> {
     const cluster = new Cluster(count, options, restore);
     for (const id of cluster.ids) await cluster.startNode(id);
@@ -125,7 +125,7 @@ export class Cluster {
     return node;
   }
 
-  /** The node that keeps sessions; of several, the one of the newest term. */
+  /** The node that tracks sessions. If there are several, the one with the highest term. */
   find(): Node | undefined {
     return [...this.nodes.values()]
       .filter(({ service }) => service.status().keepsSessions)
@@ -141,7 +141,7 @@ export class Cluster {
     return [...this.nodes.values()].filter((one) => one !== node);
   }
 
-  /** A call, as a transport brings it; settles only while the clock goes on. */
+  /** Delivers a call as a transport would. It settles only while the clock runs. */
   call<N extends Name>(node: Node, name: N, request: RequestOf<N>, context = contextOf()): Promise<ResponseOf<N>> {
     const [requestType, responseType] = TYPES[name];
     const method: MountedMethod | undefined = node.service.mounted.methods[name];
@@ -150,12 +150,12 @@ export class Cluster {
     const answer = method
       .handle(bytes, context)
       .then((value) => decodeMessage<ResponseOf<N>>(name, responseType as never, value));
-    // Whoever looks later still sees it.
+    // Avoid an unhandled rejection. A later `await` still sees the error.
     answer.catch(() => undefined);
     return answer;
   }
 
-  /** A call that needs no time but that of the network. */
+  /** Runs the clock until a call settles. For calls that wait only for the network. */
   async done<T>(call: Promise<T>, what = 'the call', within = 5_000): Promise<T> {
     let over = false;
     const end = (): void => {

@@ -1,8 +1,8 @@
 import type { Kernel } from '@lolraft/raft-testkit';
 
 /**
- * What a lock protects: a number that knows the newest token and refuses those that are older, as a store ought to. Whoever holds the
- * lock reads it and writes one more; where two did so at once, an addition would be lost.
+ * The resource that a lock protects: a counter that rejects tokens older than the newest it has seen. Each holder
+ * reads and increments it, so two concurrent holders would lose an increment.
  */
 export class FencedRegister {
   readonly #name: string;
@@ -13,14 +13,14 @@ export class FencedRegister {
   refused = 0;
   readonly #isFenced: boolean;
 
-  /** `isFenced`: where false, it takes any token, as a store that does not know them. */
+  /** If `isFenced` is false, any token is accepted, as by a store without fencing. */
   constructor(name: string, kernel: Kernel, isFenced: boolean) {
     this.#name = name;
     this.#kernel = kernel;
     this.#isFenced = isFenced;
   }
 
-  /** Undefined: refused. */
+  /** Returns undefined if the token is rejected. */
   read(token: number): number | undefined {
     return this.#admits(token) ? this.#value : undefined;
   }

@@ -5,7 +5,9 @@ import type { OpenSession, SessionId } from '../../../src/index.js';
 import { tapped } from './promise-tap.js';
 import type { Site } from './site.js';
 
-/** Gives signs of life of sessions whose clients do not, at the worst moments: whoever knows the id of a session may. */
+/**
+ * Sends keep-alives for other clients' sessions at the worst moments. Any caller that knows a session id may do that.
+ */
 export class Ghost {
   readonly #sim: SimClient;
   readonly #transport: ClientTransport;
@@ -18,14 +20,14 @@ export class Ghost {
     this.#transport = tapped(this.#sim, world.cluster.kernel, (...promise) => world.promised(...promise));
   }
 
-  /** At this node, whether it leads or not. */
+  /** Sends a keep-alive to this node, whether or not it leads. */
   keep(node: string, sessions: readonly SessionId[]): void {
     if (sessions.length === 0) return;
     const ids = sessions.map((id) => sessionBytes(id));
     this.#ask(node, 'KeepAlive', encodeMessage(proto.KeepAliveRequest, { sessions: ids }));
   }
 
-  /** Opens a session that is open: an entry of the log, unlike other signs of life. */
+  /** Reopens an open session. Unlike a keep-alive, this renews it through a log entry. */
   open(node: string, { session, namespace, owner, ttlMs: ttl }: OpenSession): void {
     const terms = { session: sessionBytes(session), namespace, owner, ttl };
     this.#ask(node, 'OpenSession', encodeMessage(proto.OpenSessionRequest, terms));

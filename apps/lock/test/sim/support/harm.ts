@@ -5,19 +5,19 @@ import type { HarmWeights } from './scenario.js';
 import type { Site } from './site.js';
 import type { User } from './user.js';
 
-/** What harm is done to. */
+/** The parts of the simulation that faults act on. */
 export interface HarmSite extends Site {
   readonly users: readonly User[];
   readonly ghost: Ghost;
-  /** One dies, and another one takes its place. */
+  /** Kills a client and starts a replacement. */
   replaceUser(place: number): void;
 }
 
-/** Does harm at random moments, and at those where a leader is about to do what cannot be taken back. All of it ends with `stop`. */
+/** Injects faults at random times, and when a leader is about to do something irreversible. `stop` ends all faults. */
 export class Harm {
   readonly #world: HarmSite;
   readonly #random: SimRandom;
-  /** Nodes that are to lead once they have the state of a snapshot. */
+  /** Nodes that will be made leader once they have installed a snapshot. */
   readonly #heirs = new Set<SimNode>();
   #isOver = false;
 
@@ -65,7 +65,7 @@ export class Harm {
     return leader ?? this.#random.pick(this.#world.cluster.nodes);
   }
 
-  /** A time that a session, or an election, is long or short against. */
+  /** A random duration on the scale of a session TTL or an election timeout. */
   #while(): number {
     const { ttls, consensus } = this.#world.scenario;
     return this.#random.pick([...ttls, consensus.electionTimeoutMax]) * this.#random.between(0.3, 2.5);
@@ -73,12 +73,12 @@ export class Harm {
 
   // ---- at the worst moments ----
 
-  /** A node is about to write that these sessions are over. */
+  /** Called when a node is about to write the expiry of these sessions. */
   expires(node: SimNode, sessions: readonly SessionId[]): void {
     const { atExpiry, lateExpiry } = this.#world.scenario;
     if (this.#isOver || !this.#random.chance(atExpiry)) return;
     const within = Math.max(500, lateExpiry);
-    // What is written late meets what came before it in the log, or another leadership of the same node.
+    // A delayed expiry races with earlier log entries, or with a later term of the same node.
     switch (lateExpiry > 0 ? this.#random.pick(['commands', 'pingPong', 'any'] as const) : 'any') {
       case 'commands':
         this.#areHeard(sessions, within, true);
@@ -93,7 +93,7 @@ export class Harm {
     }
   }
 
-  /** They are heard of after all, before it is decided; here, or at who follows. */
+  /** Renews the sessions before their expiry is decided, at this leader or its successor. */
   #areHeard(sessions: readonly SessionId[], within: number, byCommands: boolean): void {
     const { ghost, cluster, log } = this.#world;
     const open = (node: string, session: SessionId): void => {
@@ -108,7 +108,7 @@ export class Harm {
         });
   }
 
-  /** Somebody was answered that a session lives. */
+  /** Called when a session's renewal was acknowledged. */
   promised(session: SessionId, ttl: number): void {
     const { scenario, cluster, users } = this.#world;
     if (this.#isOver || !this.#random.chance(scenario.atAnswer)) return;
@@ -118,7 +118,7 @@ export class Harm {
       case 'befall':
         if (leader !== undefined) this.#befall(leader);
         return;
-      // It is not heard of again.
+      // No further keep-alive arrives.
       case 'block':
         user?.sim.process.block(this.#while());
         return;
@@ -127,7 +127,7 @@ export class Harm {
     }
   }
 
-  /** A node has the state of a snapshot. */
+  /** Called when a node has installed a snapshot. */
   installed(node: SimNode): void {
     if (this.#isOver || !this.#heirs.delete(node)) return;
     this.#handOver(node);
@@ -145,7 +145,7 @@ export class Harm {
     });
   }
 
-  // ---- the kinds ----
+  // ---- fault types ----
 
   crash(): void {
     this.#crash(this.#victim());
@@ -165,7 +165,7 @@ export class Harm {
     const others = nodes.filter((other) => other !== node).map(({ index }) => index);
     const links = others.flatMap((other) => [[node.index, other] as const, [other, node.index] as const]);
     for (const [from, to] of links) network.cut(from, to);
-    // The others find out at once, and elect while it still believes itself the leader.
+    // The other nodes notice immediately, and hold an election while this node still believes that it leads.
     if (isNoticed) for (const other of others) network.reset(node.index, other);
     this.#later(time, () => {
       for (const [from, to] of links) network.heal(from, to);
@@ -217,7 +217,7 @@ export class Harm {
     const ttl = log.session(session)?.terms.ttlMs ?? 0;
     const time = 1.5 * scenario.consensus.electionTimeoutMax + ttl * this.#random.between(0.9, 2);
     leader.process?.block(time);
-    // It hears of its successor later than of its clients.
+    // The old leader receives client requests before it learns of its successor.
     if (this.#random.chance(0.7)) this.#cutOff(leader, time + 100, false);
     for (const user of users) if (user.has(session)) user.sim.process.block(time);
     for (let at = 0; at < time + ttl / 2; at += ttl / 6) this.#later(at, () => ghost.keep(leader.id, [session]));
@@ -237,7 +237,7 @@ export class Harm {
     const user = this.#random.pick(users);
     const { drift } = scenario;
     const rate = this.#random.pick([1 - drift, 1, 1 + drift]);
-    // A clock that leaps while its node leads runs faster than any bound.
+    // A clock jump on a leader would exceed any drift bound.
     const isFree = scenario.isWild || node.group(0)?.consensusState.role !== 'leader';
     this.#random.pick([
       () => node.clock?.setRate(rate),
@@ -261,7 +261,7 @@ export class Harm {
     this.#cutClient(this.#random.pick(this.#world.users), this.#while(), this.#random.chance(0.5));
   }
 
-  /** From all nodes, or from most. */
+  /** Disconnects a client from all nodes, or from most. */
   #cutClient({ sim }: User, time: number, isWhole: boolean): void {
     for (const { index } of this.#world.cluster.nodes) {
       if (!isWhole && this.#random.chance(0.4)) continue;

@@ -9,10 +9,10 @@ import type { Kernel } from '@lolraft/raft-testkit';
 
 type LockOperation = Operation<LockInput, LockOutput>;
 
-/** Steps of the search for each lock; what needs more is not decided here, and counted. */
+/** The search limit per lock. A history that needs more steps is counted as undecided. */
 const BOUND = 2_000_000;
 
-/** What clients saw of each lock, in true time, for the model of a lock. A session is a holder. */
+/** The client-observed history of each lock, in true time, for checking against a lock model. Holders are sessions. */
 export class LockHistory {
   readonly #kernel: Kernel;
   readonly #operations = new Map<string, LockOperation[]>();
@@ -37,12 +37,12 @@ export class LockHistory {
     this.size++;
   }
 
-  /** A request is sent. */
+  /** Records the start of an acquire. */
   asks(name: string, holder: string) {
     const called = this.#kernel.now;
     const release = (at: number): void => this.#add(name, { type: 'release', holder }, at);
     return {
-      /** Nobody knows whether it was granted, and given back or expired since. */
+      /** The outcome is unknown: the lock may have been granted, and released or expired since. */
       fails: (): void => {
         this.#add(name, { type: 'acquire', holder }, called);
         release(called);
@@ -51,13 +51,13 @@ export class LockHistory {
         this.#add(name, { type: 'acquire', holder }, called, { done: true, token });
         let seen = this.#kernel.now;
         return {
-          /** It is held now. */
+          /** The lock was observed as held. */
           isSeen: (): void => {
             seen = this.#kernel.now;
           },
-          /** It has expired, some time after it was last seen. */
+          /** The hold has expired, some time after it was last observed. */
           isLost: (): void => release(seen),
-          /** It is being given back; returns what says that it was. */
+          /** Records the start of a release. Returns a function that records its completion. */
           gives: () => {
             const at = this.#kernel.now;
             const operations = this.#operations.get(name) ?? [];
@@ -78,7 +78,7 @@ export class LockHistory {
     };
   }
 
-  /** Somebody looks who has it. */
+  /** Records a read of the current holder. */
   sees(name: string, called: number, owner: string | null, token: number | undefined): void {
     this.#add(name, { type: 'owner' }, called, { owner, ...(token === undefined ? undefined : { token }) });
   }

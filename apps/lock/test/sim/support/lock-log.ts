@@ -7,7 +7,7 @@ interface Place {
   readonly request: number;
 }
 
-/** A mutex, as the log has made it. */
+/** The state of a mutex according to the log. */
 interface Mutex {
   holder: { readonly session: SessionId; readonly token: number } | undefined;
   newest: number;
@@ -15,9 +15,9 @@ interface Mutex {
 }
 
 interface Known {
-  /** As it was opened. */
+  /** The command that opened the session. */
   readonly terms: OpenSession;
-  /** By what was answered, it lives until then at least, in simulated milliseconds; and since when that is known. */
+  /** The simulated time until which responses have promised that the session lives, and since when that is known. */
   promised: number;
   ended: { readonly at: number; readonly how: 'closed' | 'expired' } | undefined;
 }
@@ -28,19 +28,19 @@ export interface LogWatcher {
 }
 
 /**
- * What the log has made of locks and sessions, as the first node that applies an entry tells it, and held against what the others
- * make of it: mutexes exclude, tokens grow, queues keep their order, and nobody waits for what is free.
+ * Tracks locks and sessions from the first node that applies each entry, and compares the other nodes with that.
+ * Checks mutual exclusion, increasing tokens, queue order, and that free locks have no waiters.
  */
 export class LockLog {
   readonly #kernel: Kernel;
-  /** What each entry has made, by index. */
+  /** The outcome of each entry, by index. */
   readonly told: string[] = [];
   readonly #mutexes = new Map<string, Mutex>();
   readonly #sessions = new Map<SessionId, Known>();
   watcher: LogWatcher | undefined;
   grants = 0;
   expired = 0;
-  /** Sessions that an expiry named in vain: they were heard of in time. */
+  /** The number of sessions that survived an expiry because they were renewed in time. */
   spared = 0;
   checkpoints = 0;
   #applied = 0;
@@ -163,7 +163,7 @@ export class LockLog {
     this.watcher?.expired(id);
   }
 
-  /** Somebody was answered that the session lives until then. */
+  /** Records that a response promised the session would live until `until`. */
   promises(id: SessionId, until: number): void {
     const known = this.#sessions.get(id);
     if (known === undefined) return;

@@ -9,10 +9,10 @@ import type {
 import type { Kernel } from '@lolraft/raft-testkit';
 import type { SessionId } from '../../../src/index.js';
 
-/** `sentAt` in simulated milliseconds; `ttl` as the service says it, undefined where it says only that the session lived. */
+/** `sentAt` is in simulated milliseconds. `ttl` is from the response; undefined if that only shows a live session. */
 export type Promised = (session: SessionId, sentAt: number, ttl: number | undefined) => void;
 
-/** A transport that tells what the service promises to those who use it: that a session lives for so long. */
+/** Wraps a transport to report each session lifetime that the service promises. */
 export function tapped(transport: ClientTransport, kernel: Kernel, onPromise: Promised): ClientTransport {
   const call = async (
     connection: ClientConnection,
@@ -59,7 +59,7 @@ function promisesOf(request: ServiceRequest, response: ServiceResponse): readonl
       const kept = decodeMessage('an answer', proto.KeepAliveResponse, value).sessions;
       return sessions.map((session, i) => ({ session: id(session), ttl: kept[i]?.ttl ?? 0 }));
     }
-    // Any other command of the session is a sign of life as well.
+    // Any other command also renews the session.
     case 'Acquire':
       return [{ session: id(decodeMessage('a request', proto.AcquireRequest, payload).session), ttl: undefined }];
     case 'Release':

@@ -1,6 +1,6 @@
 import type { ClockSettings, NetworkSettings, SimRandom } from '@lolraft/raft-testkit';
 
-/** What can befall the service, its leaders before all, and its clients; with how often (weights). */
+/** The relative frequency of each fault. Faults affect nodes, mainly leaders, and clients. */
 export interface HarmWeights {
   readonly crash: number;
   readonly pause: number;
@@ -14,11 +14,11 @@ export interface HarmWeights {
   readonly clientPause: number;
   readonly clientKill: number;
   readonly clientCut: number;
-  /** A leader stands still until it is deposed and sessions end at its successor, and goes on with signs of life that have waited for it. */
+  /** A leader pauses until it is deposed and its successor expires sessions, then resumes with queued keep-alives. */
   readonly deposed: number;
   /** Leadership goes to another node, and comes back soon. */
   readonly pingPong: number;
-  /** Signs of life for whoever is there, past the clients. */
+  /** Keep-alives for existing sessions that do not come from their clients. */
   readonly ghost: number;
 }
 
@@ -32,14 +32,14 @@ export interface LockScenario {
   };
   readonly network: Partial<NetworkSettings>;
   readonly clientDelayMax: number;
-  /** How often a leader looks for sessions that are over, and what it takes for a stall. */
+  /** The leader's expiry check interval, and its stall threshold. */
   readonly keeper: { readonly beat: number; readonly tolerance: number };
-  /** Of clients and nodes alike: how far their clocks differ in rate, at most. Where it is more than clients allow for, only tokens help. */
+  /** The maximum clock drift of clients and nodes. Beyond the clients' margin, only fencing tokens give safety. */
   readonly drift: number;
   readonly isWild: boolean;
   /** Clients have the slowest clocks and nodes the fastest. */
   readonly isAdverse: boolean;
-  /** Whether what the locks protect refuses older tokens. */
+  /** Whether the protected resource rejects older tokens. */
   readonly isFenced: boolean;
   /** Whether leaders raise the cluster version to that of checkpoints. */
   readonly hasCheckpoints: boolean;
@@ -50,22 +50,22 @@ export interface LockScenario {
   readonly users: number;
   readonly names: readonly string[];
   readonly ttls: readonly number[];
-  /** In times to live of its session. */
+  /** The longest hold, in multiples of the session's TTL. */
   readonly holdMax: number;
-  /** How often a holder stands still, right after it was granted. */
+  /** The probability that a holder pauses right after its grant. */
   readonly stops: number;
   readonly duration: number;
   readonly harmEvery: number;
   readonly harms: HarmWeights;
-  /** How likely something befalls the leader at the moment when it decides that sessions are over, and right after an answer to a sign of life. */
+  /** The probability of a leader fault at an expiry decision, and right after a keep-alive response. */
   readonly atExpiry: number;
   readonly atAnswer: number;
   readonly afterAnswer: readonly ('befall' | 'block' | 'cut')[];
-  /** From the decision that a session is over until it is written, at most. */
+  /** The maximum delay between an expiry decision and its write. */
   readonly lateExpiry: number;
 }
 
-/** What clients of the service allow for: between the fastest and the slowest clock (`DRIFT_MARGIN` of lock-client). */
+/** The drift between the fastest and the slowest clock that clients tolerate (`DRIFT_MARGIN` of raft-client). */
 const MARGIN = 1 / 50;
 
 function harmsOf(random: SimRandom): HarmWeights {
@@ -99,8 +99,8 @@ const SWIFT: Pick<LockScenario, 'network' | 'keeper'> = {
 };
 
 /**
- * Clients are not heard any more right after an answer, by a service that loses no time: what they may take for granted, and what the
- * leader has promised, are as close as they can be.
+ * Clients go silent right after a response, and the service expires them promptly. So the client's deadline and the
+ * leader's are as close as possible.
  */
 function closeCall(random: SimRandom): Partial<LockScenario> {
   return {
@@ -120,7 +120,7 @@ function closeCall(random: SimRandom): Partial<LockScenario> {
   };
 }
 
-/** Expiries are written late, and meanwhile sessions are heard of, and leadership goes and comes back. */
+/** Expiries are written late. Meanwhile sessions are renewed, and leadership moves away and back. */
 function lateWord(): Partial<LockScenario> {
   return {
     ...SWIFT,
@@ -136,7 +136,7 @@ function lateWord(): Partial<LockScenario> {
   };
 }
 
-/** Leaders stand still until others have ended what they still know, and clients go on talking to them. */
+/** Leaders pause until successors have expired their sessions, while clients keep calling the old leader. */
 function oldWord(random: SimRandom): Partial<LockScenario> {
   return {
     ...SWIFT,
@@ -151,7 +151,9 @@ function oldWord(random: SimRandom): Partial<LockScenario> {
   };
 }
 
-/** Clocks beyond all bounds: clients take for theirs what others have, and only tokens help. */
+/**
+ * Unbounded clock drift: clients believe that they hold locks granted to others, and only fencing tokens give safety.
+ */
 function wildClocks(random: SimRandom): Partial<LockScenario> {
   return { drift: random.between(0.1, 0.6), isWild: true, isAdverse: random.chance(0.7), ttls: [300], holdMax: 3 };
 }
@@ -216,7 +218,7 @@ function rateWithin(margin: number): number {
   return margin / (2 - margin);
 }
 
-/** A clock of this scenario: the extremes do most. */
+/** Picks a clock for this scenario. Extreme rates find the most bugs. */
 export function drawClock(
   random: SimRandom,
   { drift, isAdverse }: LockScenario,

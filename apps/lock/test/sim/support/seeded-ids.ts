@@ -1,6 +1,6 @@
 import type { SimRandom } from '@lolraft/raft-testkit';
 
-/** Clients draw the ids of their sessions from `crypto`: here, while `run` goes on, by a seed. */
+/** Clients take their session ids from `crypto`. This makes those ids deterministic during `run`. */
 export async function withSeededIds<T>(random: SimRandom, run: () => Promise<T>): Promise<T> {
   Object.defineProperty(crypto, 'getRandomValues', {
     configurable: true,
@@ -12,7 +12,7 @@ export async function withSeededIds<T>(random: SimRandom, run: () => Promise<T>)
   try {
     return await run();
   } finally {
-    // What the prototype has is there again.
+    // Restores the prototype's method.
     Reflect.deleteProperty(crypto, 'getRandomValues');
   }
 }

@@ -6,19 +6,19 @@ import type { LockHistory } from './lock-history.js';
 import type { LockLog } from './lock-log.js';
 import type { LockScenario } from './scenario.js';
 
-/** The world, as those see it who live in it. */
+/** The simulation, as seen by its clients and fault injectors. */
 export interface Site {
   readonly scenario: LockScenario;
   readonly cluster: SimCluster;
   readonly log: LockLog;
   readonly history: LockHistory;
-  /** Nobody begins anything any more. */
+  /** Whether the load phase has ended, so that no new work starts. */
   readonly isOver: boolean;
-  /** What the service has promised to somebody: see `Promised`. */
+  /** Records a lifetime that the service has promised: see `Promised`. */
   promised(session: SessionId, sentAt: number, told: number | undefined): void;
-  /** A client looks whether it holds what it was granted. Returns whether it does, as it believes. */
+  /** Records a client's check of its hold. Returns whether the client believes that it holds the lock. */
   looks(name: string, lock: Lock, who: string): boolean;
-  /** A client takes a session for alive that has expired. */
+  /** Reports a client that considers an expired session alive. */
   outlived(user: string, session: SessionId): void;
   register(name: string): FencedRegister;
 }

@@ -13,7 +13,7 @@ interface Section {
   readonly ttl: number;
 }
 
-/** Calls of one client, as `LockClient` is used: real client, simulated process, clock and connections. */
+/** The workload of one real `LockClient`, on a simulated process, clock and network. */
 export class User {
   readonly id: string;
   readonly sim: SimClient;
@@ -22,7 +22,7 @@ export class User {
   readonly #random: SimRandom;
   readonly #sessions = new Map<SessionId, Session>();
   #section: Section | undefined;
-  /** What its history has to say where it dies now. */
+  /** Completes the history if the client is killed now. */
   #ifKilled: () => void = () => undefined;
   isDone = false;
 
@@ -51,14 +51,14 @@ export class User {
     });
   }
 
-  /** Takes locks in sessions until the world is over. */
+  /** Acquires locks in sessions until the load phase ends. */
   begin(): void {
     this.#does(async () => {
       while (!this.#world.isOver) await this.#live();
     });
   }
 
-  /** Takes each lock once, by a session of its own: nobody is forgotten. */
+  /** Acquires each lock once in its own session, to check liveness. */
   takeEach(): void {
     this.#does(async () => {
       for (const name of this.#world.scenario.names) {
@@ -73,7 +73,7 @@ export class User {
     this.#does(() => this.#client.close());
   }
 
-  /** It dies without a word. */
+  /** Kills the client without closing its sessions. */
   kill(): void {
     this.sim.kill();
     this.#ifKilled();
@@ -97,7 +97,7 @@ export class User {
     });
   }
 
-  /** What may fail by a fault; any other error is one of ours. */
+  /** Runs a call that a fault may fail. Any other error is a bug. */
   async #tries<T>(what: () => Promise<T>): Promise<T | undefined> {
     try {
       return await what();
@@ -125,7 +125,7 @@ export class User {
     this.#sessions.delete(id);
   }
 
-  /** Who has it? */
+  /** Queries the holder of a lock. */
   async #asks(): Promise<void> {
     const { history, cluster, scenario } = this.#world;
     const name = this.#random.pick(scenario.names);
@@ -144,7 +144,7 @@ export class User {
     const asked = history.asks(name, id);
     this.#ifKilled = asked.fails;
     const lock = await this.#tries(() => this.#client.acquire(name, { session, ...patience }));
-    // It may be over by the time that somebody looks.
+    // The hold may already be lost at the first check.
     if (lock?.isHeld !== true) {
       asked.fails();
       this.#ifKilled = () => undefined;
@@ -156,7 +156,7 @@ export class User {
     const held = asked.holds(token);
     this.#ifKilled = held.isLost;
     const until = cluster.now + this.#random.between(0, scenario.holdMax * session.ttl);
-    // As a long garbage collection would: it holds, and is not heard of.
+    // Pause while holding the lock, as in a long garbage collection.
     if (this.#random.chance(scenario.stops)) await this.#stops(section);
     let isHeld = this.#world.looks(name, lock, id);
     while (isHeld && cluster.now < until && !this.#world.isOver) {
@@ -170,26 +170,26 @@ export class User {
       this.#ifKilled = () => undefined;
       const released = held.gives();
       const told = await this.#tries(() => lock.release().then(() => true));
-      // Where its session ended first, the cluster has said nothing.
+      // If the session ended first, the cluster has not confirmed the release.
       if (told === true && session.isAlive) released();
     } else held.isLost();
     this.#ifKilled = () => undefined;
     this.#section = undefined;
   }
 
-  /** Looks, and then does what the lock is for; between the two, and on the way, any time may pass. */
+  /** Checks the hold, then increments the register. Any time may pass after the check and in transit. */
   async #add(name: string, section: Section): Promise<void> {
     const { lock, token } = section;
     const register = this.#world.register(name);
     if (!lock.isHeld) return;
     const value = await this.#travels(() => register.read(token));
     if (value === undefined || !lock.isHeld) return;
-    // The worst place of all for a pause: only the token helps.
+    // The worst moment for a pause: only the fencing token protects the register.
     if (this.#random.chance(this.#world.scenario.stops)) await this.#stops(section);
     await this.#travels(() => register.write(token, value + 1));
   }
 
-  /** Long enough for its session to end. */
+  /** Pauses for long enough that the session expires. */
   #stops({ ttl }: Section): Promise<void> {
     this.sim.process.block(ttl * this.#random.between(0.5, 3));
     return new Promise((resolve) => {
@@ -197,7 +197,7 @@ export class User {
     });
   }
 
-  /** To the register and back. */
+  /** Simulates a round trip to the register. */
   #travels<T>(ask: () => T): Promise<T> {
     const { kernel } = this.#world.cluster;
     const delay = (): number => this.#random.between(0.5, this.#random.chance(0.1) ? 400 : 10);
@@ -213,7 +213,7 @@ export class User {
     });
   }
 
-  /** Somebody else has been granted this. A process that stands still looks when it goes on. */
+  /** Rechecks a hold after the lock was granted to another client. A paused process checks when it resumes. */
   looksAgain(name: string): void {
     const section = this.#section;
     if (section?.lock.name !== name) return;
@@ -226,7 +226,7 @@ export class User {
     return this.#sessions.has(id);
   }
 
-  /** Whether it takes a session for alive that has expired. */
+  /** Checks that the client does not consider this expired session alive. */
   doubts(id: SessionId): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;

@@ -30,15 +30,15 @@ import { LockLog } from './lock-log.js';
 import { drawClock, drawScenario, type LockScenario } from './scenario.js';
 import { User } from './user.js';
 
-/** What a run has seen, so that a test can tell whether there was something to see. */
+/** Statistics of a run, so that a test can check its coverage. */
 export interface Seen {
   grants: number;
   expired: number;
   /** Expiries that came too late in the log to take effect. */
   spared: number;
-  /** Answers to signs of life, and sessions that were opened. */
+  /** Acknowledged keep-alives and opened sessions. */
   promises: number;
-  /** Looks of a client that found what it holds held. */
+  /** Client checks that found the lock still held. */
   looks: number;
   terms: number;
   checkpoints: number;
@@ -48,15 +48,15 @@ export interface Seen {
   undecided: number;
 }
 
-/** One life of a node's app. */
+/** A node's app between two restarts. */
 interface Life {
   readonly app: LockApp;
   readonly feed: LockFeed;
 }
 
 /**
- * The lock service on simulated nodes, with real clients on simulated processes of their own, their clocks, and harm, all decided
- * by a seed; and the judges over what becomes of it.
+ * The lock service on simulated nodes, with real clients on simulated processes, drifting clocks, faults and invariant
+ * checks. A seed determines the entire run.
  */
 export class LockWorld implements HarmSite {
   readonly scenario: LockScenario;
@@ -156,7 +156,7 @@ export class LockWorld implements HarmSite {
     return [new LockService({ ...life, group, events: host.events, clock }, options).mounted];
   }
 
-  /** Harm is told of expiries before they are written. */
+  /** Notifies the fault injector of expiries before they are written. */
   #watched(node: SimNode, group: LockGroup): LockGroup {
     const write = (payload: Uint8Array, options?: WriteOptions, origin?: CallContext) => {
       const command = decodeCommand(payload);
@@ -178,7 +178,7 @@ export class LockWorld implements HarmSite {
     };
   }
 
-  /** Between a decision and the log there may be anything, another leadership too. */
+  /** Anything may happen between a decision and its append, including a leader change. */
   async #later<T>(node: SimNode, run: () => Promise<T>): Promise<T> {
     const delay = this.scenario.lateExpiry * this.#random.between(0.3, 1);
     if (delay > 0)
@@ -211,9 +211,9 @@ export class LockWorld implements HarmSite {
     return register;
   }
 
-  // ---- judgement ----
+  // ---- checks ----
 
-  /** By the fastest clock that there is. */
+  /** The promised lifetime is measured by the fastest possible clock. */
   promised(session: SessionId, sentAt: number, told: number | undefined): void {
     this.#promises++;
     const ttl = told ?? this.log.session(session)?.terms.ttlMs ?? 0;
@@ -241,7 +241,10 @@ export class LockWorld implements HarmSite {
 
   // ---- running ----
 
-  /** Load and harm; then all must be well again, everybody served, and nothing left. @throws where a rule was broken. */
+  /**
+   * Runs load and faults, then checks that the cluster recovers, serves every client and ends up empty.
+   * @throws if an invariant fails.
+   */
   async run(): Promise<Seen> {
     const { cluster, scenario } = this;
     await cluster.pass(scenario.duration);
