@@ -3,13 +3,13 @@ import type { NodeId } from '../model/ids.js';
 import { hostOfReplica, isNumbered } from '../model/replica-ids.js';
 
 /**
- * The replicas with a number above 0 that one group deals with. A connection is between hosts, and consensus knows only
- * member ids: so it has to be told of a connection once for each of these, beside the plain id of the host.
+ * A group's peers with a replica number above 0. Connections are between hosts, but consensus knows only member ids.
+ * So it must be notified of a connection once for each of these replicas, as well as for the host's plain id.
  */
 export class NumberedPeers {
-  /** Members, and the last removed one of each host, which may have to be told of its removal. */
+  /** The members, and the last removed replica of each host, which may need to be notified of its removal. */
   #expected: readonly NodeId[] = [];
-  /** The ids that consensus takes for connected. */
+  /** The ids that consensus considers connected. */
   readonly #connected = new Set<NodeId>();
   #hasChanged = false;
 

@@ -2,11 +2,11 @@ import type { GroupId, NodeId } from '../model/ids.js';
 import type { PeerEnvelope, PeerMessage } from '../model/messages.js';
 import type { Transport } from '../ports/transport.js';
 
-/** What one turn has to say to each peer, over all groups: one send per peer. */
+/** Collects one turn's messages of all groups, for a single send per peer. */
 export class Outbox {
   readonly #transport: Transport;
   #pending = new Map<NodeId, PeerEnvelope[]>();
-  /** An empty one to take the place of `#pending` when that is flushed; undefined meanwhile. */
+  /** An empty map that replaces `#pending` at the next flush. Undefined during a flush. */
   #next: Map<NodeId, PeerEnvelope[]> | undefined;
 
   constructor(transport: Transport) {

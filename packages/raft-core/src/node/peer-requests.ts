@@ -14,7 +14,7 @@ interface OpenRequest {
 export class PeerRequests {
   readonly #clock: Clock;
   readonly #send: (to: NodeId, group: GroupId, message: PeerRequest | PeerResponse) => void;
-  /** Connected peers that know requests. An older build would close the connection if it received one. */
+  /** Connected peers that support requests. An older build would close the connection if it received one. */
   readonly #responders = new Map<NodeId, PeerIdentity>();
   readonly #open = new Map<number, OpenRequest>();
   #lastId = 0;

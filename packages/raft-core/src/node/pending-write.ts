@@ -7,12 +7,12 @@ import type { GroupWrite } from '../ports/storage.js';
 
 type WriteEffect = Extract<Effect, { type: 'write' }>;
 
-/** Bytes of entries after which a write takes no more: one group's load must not hold up the votes and writes of the others. */
+/** Entry bytes after which a write is full, so that a busy group does not delay the votes and writes of the others. */
 const SHARE_BYTES = 4 * 1024 * 1024;
 
 /**
- * What makes room on a disk: the record of an own snapshot, and the removal of what it covers. It waits for nothing and
- * nothing waits for it, so it may overtake the entries that found the disk full.
+ * Writes that free disk space: the record of a local snapshot, and the removal of the entries it covers. They are
+ * independent of other writes, so they may overtake entries that wait for space.
  */
 export interface Housekeeping {
   readonly record?: { readonly snapshot: SnapshotRecord; readonly done: () => void };
@@ -20,8 +20,8 @@ export interface Housekeeping {
 }
 
 /**
- * One group's writes that wait for the disk, joined into one: the newest hard state, and the log as the last of them
- * leaves it. Writing the join has the same result as writing the parts in order.
+ * One group's queued writes, merged into one: the newest hard state, and the net change to the log. The merged write
+ * has the same result as its parts in order.
  */
 export class PendingWrite {
   readonly group: GroupId;
@@ -32,14 +32,14 @@ export class PendingWrite {
   #housekeeping: Housekeeping = {};
   #notes: Uint8Array | undefined;
   #last = 0;
-  /** Of all entries that were added. */
+  /** The size of all entries added, including any that were truncated since. */
   #taken = 0;
 
   constructor(group: GroupId) {
     this.group = group;
   }
 
-  /** Number of the newest write in it; 0 where it is housekeeping alone. */
+  /** The number of the newest merged write. 0 if there is only housekeeping. */
   get last(): number {
     return this.#last;
   }
@@ -55,12 +55,12 @@ export class PendingWrite {
     return { entries, bytes };
   }
 
-  /** Whether more may join: not behind a snapshot that replaces the log, since what follows builds upon that. */
+  /** Whether more writes may be merged. False after a snapshot that replaces the log, which later writes depend on. */
   get open(): boolean {
     return this.#replacement === undefined;
   }
 
-  /** Whether it is as much as one write should have of one group: what comes later waits for the next one. */
+  /** Whether the group's share of one disk write is used up. */
   get isFull(): boolean {
     return this.#taken >= SHARE_BYTES;
   }
@@ -78,7 +78,7 @@ export class PendingWrite {
     this.#notes = effect.notes ?? this.#notes;
   }
 
-  /** Joins a later one to this one, as if its parts had come before this was handed to the disk. */
+  /** Merges a later write into this one, as if its parts had been added here. */
   absorb(next: PendingWrite): void {
     const { record } = next.#housekeeping;
     invariant(
@@ -94,7 +94,7 @@ export class PendingWrite {
     this.tidy(next.#housekeeping);
   }
 
-  /** Entries that it covers, all of them, are not written first: it makes room, and the disk may have none for them. */
+  /** Drops the pending entries if the snapshot covers them all: it frees space, and they may not fit on the disk. */
   #replace(snapshot: SnapshotRecord): void {
     this.#replacement = snapshot;
     const last = this.#entries[this.#entries.length - 1];
@@ -107,7 +107,7 @@ export class PendingWrite {
 
   #truncate(from: number): void {
     const first = this.#entries[0];
-    // Where the cut lies within what is not written yet, storage has nothing of it to remove.
+    // If only unwritten entries are cut, the storage has nothing to truncate.
     if (first === undefined || from < first.firstIndex)
       this.#truncateFrom = Math.min(this.#truncateFrom ?? Infinity, from);
     const kept: EntryBatch[] = [];
@@ -118,7 +118,7 @@ export class PendingWrite {
     this.#entries = kept;
   }
 
-  /** Takes the housekeeping out, as a write of its own; undefined where there is none. */
+  /** Moves the housekeeping into a separate write. Undefined if there is none. */
   splitHousekeeping(): PendingWrite | undefined {
     const { record, compactTo } = this.#housekeeping;
     if (record === undefined && compactTo === undefined) return undefined;
@@ -138,12 +138,12 @@ export class PendingWrite {
     if (this.#hardState !== undefined && this.#hardState.write <= upTo) this.#hardState = undefined;
   }
 
-  /** Only entries may be refused for want of room. */
+  /** Only entries can be refused for lack of space. */
   get needsRoom(): boolean {
     return this.#entries.length > 0;
   }
 
-  /** Nothing is to be written; still, its number may wait for those before it. */
+  /** Whether there is nothing to store. The write number may still have to be confirmed, after earlier ones. */
   get isBare(): boolean {
     return (
       this.#hardState === undefined &&
@@ -156,12 +156,12 @@ export class PendingWrite {
     );
   }
 
-  /** Nothing is left to write, and nobody waits for it. */
+  /** Whether there is nothing to store and nothing to confirm. */
   get isEmpty(): boolean {
     return this.#last === 0 && this.#housekeeping.record === undefined && this.#housekeeping.compactTo === undefined;
   }
 
-  /** Its group has stopped: nothing of it is tried again, and nobody waits for it. */
+  /** Empties the write because its group has stopped, so that it is neither retried nor confirmed. */
   abandon(): void {
     this.#last = 0;
     this.#hardState = undefined;
@@ -172,7 +172,7 @@ export class PendingWrite {
     this.#housekeeping = {};
   }
 
-  /** It is durable. */
+  /** Called when the write is durable. */
   done(): void {
     this.#housekeeping.record?.done();
   }

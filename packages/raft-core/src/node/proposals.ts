@@ -4,43 +4,43 @@ import type { RaftError } from '../model/errors.js';
 import type { Acknowledge } from '../model/service.js';
 import type { Settle } from './bounded-call.js';
 
-/** How a write ended well: its place in the log, and the app's answer; undefined where only the commit was waited for. */
+/** A successful write's log index and the app's response. `value` is undefined if it waited only for the commit. */
 export interface WriteResult<T = Uint8Array> {
   readonly index: number;
   readonly value: T;
 }
 
-/** Who waits for a write. */
+/** Receives the result of a write. */
 export type WriteCaller = Settle<WriteResult<Uint8Array | undefined>>;
 
 /** A write that is not settled. The command itself is in the draft, and then in the log. */
 export interface PendingProposal {
   readonly caller: WriteCaller;
-  /** With `append` it ends well as soon as the leader has it in its log: what becomes of it there, nobody is told. */
+  /** With `append`, the write succeeds once it is in the leader's log. Its final outcome is not reported. */
   readonly acknowledge: Acknowledge | 'append';
-  /** Under which it was let in. */
+  /** The cluster version under which the command was validated. */
   readonly clusterVersion: number;
-  /** As it is counted against the bound. */
+  /** The size that counts against `maxPendingWriteBytes`. */
   readonly bytes: number;
 }
 
-/** What was appended together: the caller of the entry at `firstIndex + i` is `callers[i]`, until it has its answer. */
+/** Proposals that were appended together. `callers[i]` belongs to index `firstIndex + i` until it is settled. */
 interface Appended {
   readonly firstIndex: number;
   readonly callers: (PendingProposal | undefined)[];
 }
 
 /**
- * The writes of one group that are not settled: queued for the next turn, or appended and waiting to be applied. Bounded
- * in number and bytes, counted until the caller has an answer.
+ * A group's unsettled writes: queued for the next turn, or appended and waiting to be applied. Each counts towards the
+ * limits on number and bytes until it is settled.
  */
 export class Proposals {
-  /** The commands of those that are queued, in their order. */
+  /** The commands of the queued writes, in order. */
   readonly draft = new EntryDraft();
   #queued: PendingProposal[] = [];
   /** In the order of the log. */
   #appended: Appended[] = [];
-  /** Of those that were appended, the ones that are answered on commit, oldest first. */
+  /** The indexes of appended writes that are acknowledged on commit, in ascending order. */
   #onCommit: number[] = [];
   #count = 0;
   #bytes = 0;
@@ -53,7 +53,7 @@ export class Proposals {
     return this.#bytes;
   }
 
-  /** Those that wait for the next turn. */
+  /** The number of writes queued for the next turn. */
   get queued(): number {
     return this.#queued.length;
   }
@@ -72,14 +72,14 @@ export class Proposals {
     this.#bytes += bytes;
   }
 
-  /** Those that wait for the next turn. Their commands are in the draft until that is cleared. */
+  /** Removes and returns the queued writes. Their commands stay in the draft until it is cleared. */
   takeQueued(): PendingProposal[] {
     const queued = this.#queued;
     this.#queued = [];
     return queued;
   }
 
-  /** What was taken is in the log from `firstIndex` on. */
+  /** Records that these writes were appended from `firstIndex` on. */
   appended(firstIndex: number, callers: PendingProposal[]): void {
     const run = { firstIndex, callers };
     this.#appended.push(run);
@@ -90,7 +90,7 @@ export class Proposals {
     }
   }
 
-  /** Answers those up to `index` that wait for their commit only. */
+  /** Resolves the writes up to `index` that wait only for their commit. */
   committed(index: number): void {
     let done = 0;
     for (const at of this.#onCommit) {
@@ -104,7 +104,7 @@ export class Proposals {
     }
   }
 
-  /** Takes everybody who waits for an entry up to `index`, in the order of the log; `answer` is to settle each. */
+  /** Removes the writes up to `index` in log order. The callback must settle each. */
   takeUpTo(index: number, answer: (caller: WriteCaller, at: number) => void): void {
     let done = 0;
     for (const run of this.#appended) {
@@ -138,8 +138,8 @@ export class Proposals {
   }
 
   /**
-   * Settles what was appended above `index`: nobody here will learn what becomes of it. What is committed, up to `index`, will
-   * be applied here all the same and is answered then.
+   * Fails the writes above `index`, whose outcome this node will not learn. Writes up to `index` are committed, and
+   * are settled as usual when they are applied.
    */
   failAppendedAbove(index: number, error: () => RaftError): void {
     this.#onCommit = this.#onCommit.filter((at) => at <= index);
@@ -149,11 +149,11 @@ export class Proposals {
       for (let at = firstIndex + kept; at < firstIndex + callers.length; at++) this.#take(run, at)?.reject(error());
       callers.splice(kept);
     }
-    // Another leadership may append in their place.
+    // A later term may reuse these indexes.
     this.#appended = this.#appended.filter(({ callers }) => callers.length > 0);
   }
 
-  /** Settles what was appended up to `index`: it was committed, but applied elsewhere, and came here as part of a snapshot. */
+  /** Fails the writes up to `index`. They were committed, but arrived in a snapshot, without their responses. */
   failAppendedUpTo(index: number, error: () => RaftError): void {
     this.takeUpTo(index, (caller) => caller.reject(error()));
   }

@@ -85,22 +85,22 @@ export class RaftNode<C, R, Q = C, A = R> {
     return this.#group.session('open', 0, options);
   }
 
-  /** Keeps a session that would expire otherwise. */
+  /** Keeps an idle session from expiring. */
   keepSession(session: number, options?: SessionOptions): Promise<SessionTerms> {
     return this.#group.session('keep', session, options);
   }
 
-  /** Ends a session; one that is gone is no error. */
+  /** Closes a session. Succeeds even if it no longer exists. */
   closeSession(session: number, options?: CallerOptions): Promise<SessionTerms> {
     return this.#group.session('close', session, options);
   }
 
-  /** As `RaftGroup.read`; answers the value alone. */
+  /** As `RaftGroup.read`, but returns only the value. */
   async read(query: Q, options?: ReadOptions): Promise<A> {
     return (await this.readAt(query, options)).value;
   }
 
-  /** As `read`, with the index that the answer has seen. */
+  /** As `read`, but also returns the applied index at which the query ran. */
   async readAt(query: Q, options?: ReadOptions): Promise<ReadResult<A>> {
     const { index, value } = await this.#group.read(this.#codec.query.encode(query), options);
     return { index, value: this.#codec.answer.decode(value) };

@@ -2,12 +2,12 @@ import { DeadlineExceededError, type RaftError } from '../model/errors.js';
 import type { Settle } from './bounded-call.js';
 
 export interface ReadResult<T = Uint8Array> {
-  /** The last index that the answer has seen. */
+  /** The applied index at which the query ran. */
   readonly index: number;
   readonly value: T;
 }
 
-/** Who waits for a read. */
+/** Receives the result of a read. */
 export interface ReadCaller extends Settle<ReadResult> {
   /** See `ReadOptions`. */
   readonly room?: (() => Promise<void> | undefined) | undefined;
@@ -17,40 +17,43 @@ export interface PendingRead {
   readonly payload: Uint8Array;
   readonly caller: ReadCaller;
   readonly isLocal: boolean;
-  /** Ends it: through whatever measures and bounds it, to its caller. */
+  /** `caller`, wrapped for metrics and abort handling. Settle the read through this. */
   readonly settle: Settle<ReadResult>;
   /** When the caller stops waiting, by the clock of the host. */
   readonly deadline: number;
-  /** For the queue: where it is among those that the app answers. */
+  /** The position in the queue's list of running reads. */
   place: number;
 }
 
-/** Levels at which a leader tells the index. */
+/** The levels that need a read index from the leader. */
 export type RoundLevel = 'linearizable' | 'lease';
 
 const ROUND_LEVELS: readonly RoundLevel[] = ['linearizable', 'lease'];
 
 /**
- * The reads of one group that are not answered yet. A linearizable one goes through three rooms: queued for the next
- * turn, waiting for confirmation as part of a numbered round, and waiting for its index to be applied. One that the app
- * takes time to answer, or whose answer has no room yet, is kept until then, so that it ends with its time or its node all the same.
+ * A group's unsettled reads. A linearizable read passes three stages: queued for the next turn, waiting for its round
+ * to be confirmed, and waiting for its index to be applied. A read whose query is slow or deferred is then tracked as
+ * running, so that it still fails on timeout or when the node stops.
  */
 export class ReadQueue {
   readonly #queued: Record<RoundLevel, PendingRead[]> = { linearizable: [], lease: [] };
   readonly #confirming = new Map<number, PendingRead[]>();
   #waiting: { index: number; read: PendingRead }[] = [];
-  /** Each knows its place. Not a `Set`, whose old tables keep all reads that have passed until all memory is searched for garbage. */
+  /**
+   * Each read stores its position here. Not a `Set`, whose old hash tables retain finished reads until a full garbage
+   * collection.
+   */
   #answering: PendingRead[] = [];
   #nextId = 1;
   #count = 0;
-  /** No read's deadline is before this; may lie earlier than all of them. */
+  /** A lower bound on the deadlines of all reads. */
   #earliest = Infinity;
 
   get count(): number {
     return this.#count;
   }
 
-  /** Of the payloads; takes time in proportion to `count`. */
+  /** The total payload size. Takes O(`count`) time. */
   get bytes(): number {
     return this.#all().reduce((sum, { payload }) => sum + payload.length, 0);
   }
@@ -105,7 +108,7 @@ export class ReadQueue {
     this.#waiting.push({ index, read });
   }
 
-  /** Takes the reads that may be answered at `applied`; the taker settles them. */
+  /** Removes and returns the reads that can be served at `applied`. The caller must settle them. */
   takeReady(applied: number): PendingRead[] {
     if (this.#waiting.length === 0) return [];
     const ready: PendingRead[] = [];
@@ -121,18 +124,18 @@ export class ReadQueue {
     return ready;
   }
 
-  /** The app has the read, or will have it next, and answers later. */
+  /** Tracks a read whose query has started, or is about to, and completes later. */
   answering(read: PendingRead): void {
     this.#admit(read);
     read.place = this.#answering.push(read) - 1;
   }
 
-  /** Whether somebody still waits for the app's answer. */
+  /** Whether the read is still tracked as running. */
   isAnswering(read: PendingRead): boolean {
     return this.#answering[read.place] === read;
   }
 
-  /** The app has answered; false where the read was settled meanwhile. */
+  /** Stops tracking a running read. Returns false if the queue has already failed it. */
   answered(read: PendingRead): boolean {
     if (!this.isAnswering(read)) return false;
     this.#leave(read);
@@ -162,7 +165,7 @@ export class ReadQueue {
     ];
   }
 
-  /** No read is late before this moment. */
+  /** No read times out before this time. */
   get deadline(): number {
     return this.#count === 0 ? Infinity : this.#earliest;
   }

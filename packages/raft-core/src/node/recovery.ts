@@ -8,11 +8,11 @@ import { decodeNotes } from '../model/notes.js';
 import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 
 /**
- * Rebuilds a group's consensus from its store: hard state, base, and every entry of the log in pages of `pageBytes`, each
- * verified. Memory does not grow with the log.
- * @param goOn Called before each read; throws where nobody wants the group any more.
- * @param onBatch Sees the entries in log order.
- * @throws {CorruptionError} where the log has a gap or contradicts itself.
+ * Rebuilds a group's consensus state from the storage: hard state, log base, and all entries, verified in pages of
+ * `pageBytes`. Memory use does not grow with the log.
+ * @param goOn Called before each read. Throws to cancel the recovery.
+ * @param onBatch Receives the entries in log order.
+ * @throws {CorruptionError} if the log has a gap or is inconsistent.
  */
 export async function recoverConsensus(
   storage: Pick<RaftStorage, 'read'>,
@@ -59,7 +59,7 @@ export async function recoverConsensus(
   return consensus;
 }
 
-/** The first entry that compaction has left: its term is known, that of the one before is not, so the log begins behind it. */
+/** The first entry left by compaction. It becomes the log's base, because the term of its predecessor is unknown. */
 async function oldestKept(storage: Pick<RaftStorage, 'read'>, { group, firstIndex }: StoredGroup): Promise<LogBase> {
   const batch = await storage.read(group, firstIndex, firstIndex, 1);
   if (batch.firstIndex !== firstIndex) throw new CorruptionError(`group ${group}: entry ${firstIndex} is missing`);

@@ -4,7 +4,7 @@ import { sha256Hex } from '../model/sha256.js';
 import type { WaitingNode } from './init-service.js';
 import { RESTORE_GAP } from './restore.js';
 
-/** Of the 32 digits of a cluster id, so many are random. The others tell which backup the cluster began with. */
+/** How many of a cluster id's 32 digits are random. The others identify the backup that the cluster began with. */
 const RANDOM_DIGITS = 24;
 
 /**

@@ -11,7 +11,7 @@ import { Breath } from './snapshots/breath.js';
 import { encodeResource, encodeSummedResource, openResource } from './snapshots/resource.js';
 import { storePieces } from './snapshots/stored.js';
 
-/** The bytes of a snapshot, as `RaftGroup.readSnapshot` gives them; called once for each reading. */
+/** Opens the bytes of a snapshot from `RaftGroup.readSnapshot`. Called once for each pass over them. */
 export type RestoreSource = () => AsyncIterable<Uint8Array>;
 
 /**
@@ -25,23 +25,27 @@ export function wasRestored({ groups }: StoredState): boolean {
   return groups.some(({ snapshot }) => snapshot.index >= RESTORE_GAP);
 }
 
-/** What a new cluster has otherwise than the snapshot that it is founded from. The same on each founder, or they found different clusters. */
+/**
+ * How a restored cluster differs from its snapshot. It must be the same on all initial members, or they bootstrap
+ * different clusters.
+ */
 export interface RestoreChange {
-  /** The index at which its log begins, by that of the snapshot; not below it. */
+  /** Maps the snapshot's index to the index at which the new log starts, which must not be lower. */
   readonly index?: (taken: number) => number;
-  /** The term at which it begins, by that of the snapshot; not below it. */
+  /** Maps the snapshot's term to the new cluster's first term, which must not be lower. */
   readonly term?: (taken: number) => number;
-  /** The app's state that it begins with. */
+  /** Transforms the app's state. */
   readonly state?: (taken: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
 
 /**
- * The bytes of a snapshot with a change, for `GroupOptions.restore`.
+ * Rewrites a snapshot for `GroupOptions.restore`.
  *
- * What was committed after the snapshot is not in the new cluster, which would give the same indexes to other entries. Where something outside
- * remembers indexes (fencing tokens, numbers of sessions), its log has to begin above all that the old cluster may have reached.
+ * The new cluster lacks the entries committed after the snapshot, and would reuse their indexes. If other systems
+ * remember indexes (fencing tokens, session ids), the new log must start above any index that the old cluster may have
+ * reached.
  * @throws {CorruptionError | UnknownEntryError} from the iteration, as `openResource`.
- * @throws {InvalidArgumentError} from the iteration, if the index or term is below that of the snapshot, or no integer.
+ * @throws {InvalidArgumentError} from the iteration, if the index or term is below the snapshot's or not an integer.
  */
 export async function* changeSnapshot(
   source: AsyncIterable<Uint8Array>,
@@ -67,8 +71,8 @@ export async function* changeSnapshot(
 }
 
 /**
- * Tells the snapshots apart that a cluster may be founded from: founders that were given different ones, or none, must not take
- * each other for members of one cluster. Reads them through, so that a damaged one is found before anything is founded.
+ * A digest of the snapshots that a cluster bootstraps from, so that initial members with different snapshots, or none,
+ * do not form one cluster. Reads them completely, which detects damage before the bootstrap.
  * @throws {CorruptionError | UnknownEntryError}
  */
 export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, RestoreSource>): Promise<string> {
@@ -76,7 +80,7 @@ export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, 
   for (const [group, source] of [...sources].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const breath = new Breath(clock);
     const { header, sessions, state } = await openResource(source());
-    // Nothing else makes it so where there are no sessions: they came later than this digest.
+    // An empty session table leaves the checksum at 0, as in builds from before sessions existed.
     let checksum = sessions.reduce((crc, piece) => crc32c(piece, 0, piece.length, crc), 0);
     let size = 0;
     for await (const piece of state) {
@@ -89,7 +93,7 @@ export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, 
   return parts.join('\n');
 }
 
-/** Brings a snapshot into the own store as the base of a new group, with the configuration that it is founded with. */
+/** Copies a snapshot into the local store as the base of a new group, with the group's initial configuration. */
 export async function importSnapshot(
   store: SnapshotStore,
   clock: Clock,
@@ -107,7 +111,7 @@ export async function importSnapshot(
     const saved = await storePieces(writer, clock, encodeSummedResource(founded, sessions, state));
     return { ...saved, index, term, time, configuration, configurationIndex: 0, version: SNAPSHOT_VERSION };
   } finally {
-    // The store may fail before anything of the state is asked for.
+    // The store may fail before the state is iterated, which would leave the source open.
     await close();
   }
 }

@@ -25,8 +25,8 @@ const MIN_INTERVAL = 50;
 const MAX_INTERVAL = 60_000;
 
 /**
- * Answers clients, over whatever transport they came. Deadlines and signals of unary calls are the transport's to
- * enforce: it stops waiting, and what the call did is then unknown.
+ * Serves client requests from any transport. The transport enforces the deadlines and signals of unary calls: it stops
+ * waiting, and the call's outcome is then unknown.
  */
 export class Service {
   readonly #group: (id: GroupId) => RaftGroup;
@@ -52,7 +52,7 @@ export class Service {
     this.#isClosed = isClosed;
   }
 
-  /** See `CallAnswerer`. Writes and queries, of which there are many, need no promise. */
+  /** See `CallAnswerer`. Writes and queries are the hot path, and allocate no promise. */
   answer(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
     try {
       if (request.type === 'write') {
@@ -69,7 +69,7 @@ export class Service {
     }
   }
 
-  /** Not async: what awaited within would keep the request, and with it the frame that it came in, until the end. */
+  /** Not async: a suspended function would retain the request, and the frame it arrived in, until the call ends. */
   #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
     if (request.type === 'invoke') return this.#mounts().call(request, context);
     const group = this.#group(request.group);
@@ -153,14 +153,14 @@ export class Service {
     try {
       while (!signal.aborted) {
         if (this.#isClosed()) throw new ClosedError('the node');
-        // It has ended, and another one may run in its place: whoever asks again hears of that.
+        // The group was restarted. The client must watch again to follow the new instance.
         if (this.#group(group.id) !== group) throw new ClosedError(`group ${group.id}`);
         changed = false;
         yield { type: 'status', status: group.status() };
         const timer = this.#clock.setTimer(interval, notify);
         await new Promise<void>((resolve) => {
           wake = resolve;
-          // A change while the reader was busy, or before it came back, is told at once.
+          // Send at once if the status changed while the reader was busy.
           if (changed || signal.aborted) resolve();
         });
         wake = undefined;

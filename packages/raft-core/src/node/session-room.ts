@@ -4,9 +4,9 @@ import type { Clock } from '../ports/clock.js';
 import { bounded, endedBefore, type Settle } from './bounded-call.js';
 import type { CallerOptions } from './call-options.js';
 
-/** What a leader knows of the sessions of its group. */
+/** The usage of a group's session table, as the leader sees it. */
 export interface SessionUse {
-  /** Those that the next entry is judged by. */
+  /** The settings that apply to the next entry. */
   readonly settings: GroupSettings;
   /** Sessions that are open. */
   readonly sessions: number;
@@ -16,19 +16,19 @@ export interface SessionUse {
   readonly coming: number;
 }
 
-/** A lower limit that waits until no more than it allows is in use. */
+/** A request to lower the limit, which waits until the usage fits. */
 interface Lowering {
   readonly limit: number;
   readonly settle: Settle<undefined>;
 }
 
 /**
- * Keeps the table of sessions from getting full (`maxSessionSequences`), for then no command in a session could be
- * applied any more, not even those whose acknowledgement makes room.
+ * Keeps the session table below `maxSessionSequences`. In a full table no session command could be applied, not even
+ * one whose acknowledgement would free capacity.
  *
- * One place is kept for each open session: for the oldest command that its client waits for. Once that is answered,
- * the client acknowledges it, and all that were answered before. So that command is always taken, and the others as
- * far as there is room.
+ * One slot is reserved per open session, for the oldest command that its client waits for. After that response, the
+ * client acknowledges the command and all that completed earlier. So the oldest command is always admitted, and others
+ * as capacity allows.
  */
 export class SessionRoom {
   readonly #use: () => SessionUse;
@@ -40,12 +40,12 @@ export class SessionRoom {
     this.#use = use;
   }
 
-  /** Why a command is not taken now; `window` as in `WriteOptions`. */
+  /** The error if there is no capacity for a command. `window` is as in `WriteOptions`. */
   refuseCommand(window: number): RaftError | undefined {
     return window === 1 ? undefined : this.#refuse(this.#use());
   }
 
-  /** Why no session is opened now. */
+  /** The error if there is no capacity for a new session. */
   refuseSession(): RaftError | undefined {
     return this.#refuse(this.#use());
   }
@@ -59,10 +59,10 @@ export class SessionRoom {
   }
 
   /**
-   * Makes a change that sets `maxSessionSequences` to `limit`, as soon as no more than that are in use. Until then no
-   * more are taken than it allows, so that this comes soon.
-   * @throws {InvalidArgumentError} where so many sessions are open that they need more.
-   * @throws {DeadlineExceededError | AbortedError} not applied.
+   * Runs `change`, which sets `maxSessionSequences` to `limit`, as soon as the usage fits. Admission uses the lower
+   * limit meanwhile, so that the usage falls quickly.
+   * @throws {InvalidArgumentError} if the open sessions alone need more.
+   * @throws {DeadlineExceededError | AbortedError} with the outcome `not_applied`.
    */
   lower<T>(limit: number, caller: CallerOptions, change: (left: CallerOptions) => Promise<T>): Promise<T> {
     const ended = endedBefore(caller);
@@ -73,7 +73,7 @@ export class SessionRoom {
         resolve: () => {
           const { timeout } = caller;
           const left = timeout === undefined ? undefined : timeout - (this.#clock.now() - begun);
-          // The limit is kept here until it is in the log, so that nothing comes between.
+          // Keep enforcing the limit until it is in the log, so that no command slips in between.
           change({ ...caller, timeout: left }).then(resolve, reject);
           this.#lowering.delete(lowering);
         },
@@ -88,7 +88,7 @@ export class SessionRoom {
     });
   }
 
-  /** More is applied: what waits may go on. */
+  /** Rechecks the pending requests to lower the limit. Called after entries are applied. */
   look(): void {
     if (this.#lowering.size === 0) return;
     const use = this.#use();
@@ -103,13 +103,13 @@ export class SessionRoom {
     }
   }
 
-  /** This node leads no longer, or the group stops. */
+  /** Called when this node loses leadership or the group stops. */
   failAll(error: () => RaftError): void {
     for (const { settle } of [...this.#lowering]) settle.reject(error());
   }
 }
 
-/** With the place that is kept for each session. */
+/** Includes the slot reserved for each session. */
 function inUse({ sessions, sequences, coming }: SessionUse): number {
   return sessions + sequences + coming;
 }

@@ -18,30 +18,30 @@ import {
   type CompactionOptions,
 } from './snapshots/compaction-options.js';
 
-/** What a group is set to on a node, by the prefix of its names. */
+/** A group's settings on one node, grouped by name prefix. */
 export interface Settings {
   readonly consensus: ConsensusOptions;
-  /** Undefined where the host has no place for snapshots. */
+  /** Undefined if the host has no snapshot store. */
   readonly compaction: CompactionOptions | undefined;
   readonly limits: HostLimits;
   readonly configuration: Configuration;
-  /** What the transport carries: settings are refused with which it could not. */
+  /** The transport's message size limit, which the size settings must not exceed. */
   readonly maxMessageBytes: number;
 }
 
-/** What of it changes on this node, checked as a whole; undefined where nothing of that part is asked for. */
+/** The validated new node settings. A section is undefined if it does not change. */
 export interface NodeChanges {
   readonly consensus: ConsensusOptions | undefined;
   readonly compaction: CompactionOptions | undefined;
   readonly limits: HostLimits | undefined;
 }
 
-/** What is asked for: of this node, at once; or of the group, through its log. */
+/** A change of node settings, which applies at once, or of group settings, which goes through the log. */
 export type SettingChanges =
   | ({ readonly scope: 'node' } & NodeChanges)
   | { readonly scope: 'group'; readonly settings: Partial<GroupSettings> };
 
-/** Fixed for the whole cluster when it is founded (rule 9), or built in when a group starts. */
+/** Settings that are fixed for the cluster at bootstrap (rule 9), or when a group starts. */
 const FIXED: ReadonlySet<string> = new Set(['consensus.electionTimeoutMin', 'consensus.logCacheBytes']);
 
 interface Part {
@@ -51,7 +51,7 @@ interface Part {
   readonly defaults: Readonly<Record<string, SettingValue>>;
 }
 
-/** An interface of settings, to be looked up by names. */
+/** Casts a settings object for lookup by name. */
 const byName = <T>(all: object): Readonly<Record<string, T>> => all as Readonly<Record<string, T>>;
 
 const PARTS: readonly Part[] = [
@@ -111,15 +111,15 @@ function listed(settings: Settings, isWanted: (part: Part, key: string, value: S
   ).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Those that are not what they are by default. */
+/** The settings that differ from their defaults. */
 export function changedSettings(settings: Settings): Setting[] {
   return listed(settings, ({ defaults }, key, value) => defaults[key] !== undefined && value !== defaults[key]);
 }
 
 /**
- * What is asked for, by its part, and checked as a whole: what is wrong in one setting changes none.
- * @throws {InvalidArgumentError} on a name that is not known, or is fixed; on a value that is not possible, by itself or with the
- * others; on settings of the node and of the group in one.
+ * Groups the requested settings by section and validates them together, so that one invalid setting rejects all.
+ * @throws {InvalidArgumentError} for an unknown or fixed setting, an invalid value or combination of values, or a mix
+ * of node and group settings.
  */
 export function settingChanges(settings: Settings, wanted: ReadonlyMap<string, SettingValue>): SettingChanges {
   const known = new Map(listSettings(settings).map((setting) => [setting.name, setting]));

@@ -1,17 +1,17 @@
 import type { Clock } from '../../ports/clock.js';
 
-/** After so long in one go, the loop is left to others (milliseconds). */
+/** How long the work runs before it yields to the event loop. */
 const SLICE_MS = 2;
-/** For so long, if there is no hurry: so others have most of the time. */
+/** The pause between slices of non-urgent work, which leaves most of the time to other work. */
 const REST_MS = 6;
 
-/** For long work in slices: leaves the event loop to others whenever a slice has been long enough. */
+/** Splits long work into time slices, and yields to the event loop between them. */
 export class Breath {
   readonly #clock: Clock;
   readonly #isUrgent: () => boolean;
   #begun: number;
 
-  /** @param isUrgent Whether the work goes on in the next turn of the loop, and not after a rest. */
+  /** @param isUrgent Whether to continue in the next turn of the event loop instead of after a pause. */
   constructor(clock: Clock, isUrgent = (): boolean => true) {
     this.#clock = clock;
     this.#isUrgent = isUrgent;

@@ -3,32 +3,37 @@ import { InvalidArgumentError } from '../../model/errors.js';
 import { checkOptionNames } from '../../model/option-names.js';
 import { checkSettings, type SettingDefinitions } from '../../model/setting-definition.js';
 
-/** When a group takes snapshots, and what it keeps. Times are milliseconds, sizes bytes; `Infinity` switches a bound off. */
+/**
+ * When a group takes snapshots, and what it retains. Times are milliseconds and sizes are bytes. `Infinity` disables a
+ * limit.
+ */
 export interface CompactionOptions {
-  /** How a snapshot is made where the app offers both ways. */
+  /** How to make a snapshot if the app supports both methods. */
   readonly method: 'copy' | 'fold';
-  /** A snapshot is due once the log has grown by so many entries since the last one... */
+  /** A snapshot is due after this many entries since the last one, subject to `growth`. */
   readonly entries: number;
-  /** ...or by so many bytes... */
+  /** A snapshot is due after this many log bytes since the last one, subject to `growth`. */
   readonly bytes: number;
-  /** ...but not before it has grown by this share of the last snapshot's size: large states are written more seldom. */
+  /**
+   * The log must also have grown by this multiple of the last snapshot's size, so large states are written less often.
+   */
   readonly growth: number;
-  /** A snapshot is due after so long, where anything was applied since the last one. */
+  /** A snapshot is due after this time, if anything was applied since the last one. */
   readonly interval: number;
-  /** Entries that stay in the log behind a snapshot, for followers that are a little behind; bounded by `trailingBytes` too. */
+  /** Entries before a snapshot that are retained for slightly lagging followers. Also limited by `trailingBytes`. */
   readonly trailingEntries: number;
   readonly trailingBytes: number;
-  /** What stays in the log at most while a follower fetches a snapshot, so that it finds what comes after. */
+  /** The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards. */
   readonly fetchingBytes: number;
   /** Snapshots that are kept, the newest included. */
   readonly keep: number;
-  /** After a failure the next try comes after this, twice this, ... */
+  /** The first retry delay after a failure. It doubles with each further failure. */
   readonly retryMin: number;
-  /** ...and at most this. */
+  /** The maximum retry delay. */
   readonly retryMax: number;
-  /** How long an older snapshot stays for a follower that was offered it and says nothing. */
+  /** How long an older snapshot is retained for an inactive follower that it was offered to. */
   readonly pinLimit: number;
-  /** Bytes in a second at which this node fetches a snapshot from another. */
+  /** The limit on this node's snapshot download rate, in bytes per second. */
   readonly fetchRate: number;
 }
 
@@ -68,7 +73,7 @@ export const COMPACTION: SettingDefinitions<CompactionOptions> = {
   fetchRate: { kind: 'number', unit: 'bytes/s', min: 1, max: ANY },
 };
 
-/** Fills in what is not given from `base`. @throws {InvalidArgumentError} */
+/** Validates the options, with defaults from `base`. @throws {InvalidArgumentError} */
 export function compactionOptions(
   given: Partial<CompactionOptions> = {},
   base: CompactionOptions = DEFAULT_COMPACTION,

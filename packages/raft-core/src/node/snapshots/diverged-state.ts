@@ -6,12 +6,15 @@ import type { SnapshotSite } from './site.js';
 
 const NO_STORE = '0'.repeat(32) as StoreId;
 
-/** The owner of the state that a diverged replica keeps. It is another owner, so the state is never offered or collected. */
+/**
+ * The owner of a diverged replica's saved state. It is a separate owner, so that the state is never offered or
+ * collected.
+ */
 export function divergedOwnerOf(owner: SnapshotOwner): SnapshotOwner {
   return { ...owner, store: NO_STORE };
 }
 
-/** Stores the app's state for inspection, in place of the one that was kept before. The app must be idle. Never rejects. */
+/** Stores the app's state for inspection, replacing any earlier one. The app must be idle. Never rejects. */
 export async function keepDivergedState(site: SnapshotSite, signal: AbortSignal): Promise<void> {
   const { store, events, group } = site;
   const owner = divergedOwnerOf(site.owner);

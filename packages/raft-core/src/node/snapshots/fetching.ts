@@ -16,12 +16,12 @@ import { Pull } from './pull.js';
 import type { SnapshotSite } from './site.js';
 import { checkMeasure, measureResource } from './stored.js';
 
-/** Names that one resource may have here, one after the other. */
+/** How many further local names are tried for a resource whose name is taken. */
 const MAX_NAMES = 8;
-/** Signs of life that a leader gets in the time after which it gives up on a follower. */
+/** How many keep-alives the leader gets within its snapshot timeout. */
 const SIGNS = 6;
 
-/** What a leader has offered: `record.tag` is its own. */
+/** A leader's snapshot offer. `record.tag` refers to the leader's store. */
 export interface Offered {
   readonly from: NodeId;
   readonly record: TaggedRecord;
@@ -29,22 +29,22 @@ export interface Offered {
 }
 
 export interface FetchingHooks {
-  /** Bytes in a second. */
+  /** Bytes per second. */
   readonly rate: number;
   readonly onProgress: (received: number) => void;
-  /** Deletes a resource that was brought here and is not to be used. Never rejects. */
+  /** Deletes a fetched resource that will not be used. Never rejects. */
   readonly discard: (tag: SnapshotTag) => Promise<void>;
 }
 
-/** What was brought here; measured already where its bytes came through this node. */
+/** A fetched resource. `measure` is set if its bytes passed through this node. */
 interface Brought {
   readonly tag: SnapshotTag;
   readonly measure?: SavedSnapshot;
 }
 
 /**
- * Brings an offered snapshot into the own store, whole and verified: by its tag alone where both stores are of one realm,
- * otherwise by pulling its bytes from who offered it.
+ * Copies an offered snapshot into the local store and verifies it. Adopts it by tag if both stores share a realm, and
+ * otherwise pulls its bytes from the offering node.
  */
 export class Fetching {
   readonly offered: Offered;
@@ -63,16 +63,16 @@ export class Fetching {
     return this.#stop.signal;
   }
 
-  /** Gives up; what is there already is kept for a later try at the same resource. */
+  /** Aborts the fetch. Partial data is kept, so that a later fetch of the same resource can resume. */
   cancel(): void {
     this.#stop.abort();
   }
 
-  /** @returns the record with the own tag. */
+  /** @returns the record with the local tag. */
   async run(): Promise<TaggedRecord> {
     const { record, realm } = this.offered;
     const { store, clock } = this.#site;
-    // Before it takes the place of a state that can be read (rule 20).
+    // Refuse the snapshot before it replaces a readable state (rule 20).
     if (record.version > SNAPSHOT_VERSION)
       throw new UnknownEntryError(
         `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
@@ -83,19 +83,20 @@ export class Fetching {
       const found = measure ?? (await measureResource(store, clock, tag, this.signal, this.#hooks.onProgress));
       checkMeasure(found, record);
     } catch (error) {
-      // It is not what was offered, or nobody knows whether it is.
+      // The resource differs from the offer, or could not be verified.
       await this.#hooks.discard(tag);
       throw error;
     }
     return { ...record, tag };
   }
 
-  /** Moves no byte through the leader, and where the store can, none through this node before it is read. */
+  /** Lets the store copy the resource. No bytes pass through the leader and, if the store can avoid it, this node. */
   async #adopt(): Promise<Brought | undefined> {
     const { store, owner, clock, consensus } = this.#site;
     const { record } = this.offered;
     const interval = consensus.state.options.snapshotPatience / SIGNS;
-    // A store says nothing while it copies, and the leader gives up on who does not get on: a byte each time is a sign of life.
+    // A store reports no progress while it copies, and the leader times out a stalled follower. So report one more
+    // byte per interval as a keep-alive.
     let timer: Timer | undefined;
     let signs = 0;
     const sign = (): void => {
@@ -107,7 +108,7 @@ export class Fetching {
       const name = { ...indexAndTerm(record), nonce: this.#drawNonce() };
       return { tag: await store.adopt(owner, name, record.tag, this.signal) };
     } catch (error) {
-      // It never will: then the bytes come from who offers them.
+      // The store can never adopt this resource, so fall back to pulling it.
       if (error instanceof SnapshotStoreError && !error.retryable) return undefined;
       throw error;
     } finally {
@@ -141,7 +142,7 @@ export class Fetching {
     }
   }
 
-  /** The name follows from the resource, so that a later try finds what an earlier one has left. */
+  /** Derives the name from the resource, so that a retry finds the partial data of an earlier attempt. */
   async #writer(): Promise<SnapshotWriter> {
     const { store, owner } = this.#site;
     const { record } = this.offered;
@@ -150,7 +151,7 @@ export class Fetching {
       try {
         return await store.create(owner, name, this.signal);
       } catch (error) {
-        // It was brought here before: it waits to be collected, or is the very one that cannot be read any more.
+        // The resource was fetched before. That copy awaits collection, or is the one that has become unreadable.
         if (!(error instanceof SnapshotExistsError) || attempt >= MAX_NAMES) throw error;
       }
     }
@@ -160,7 +161,7 @@ export class Fetching {
     return drawHex128(() => this.#site.clock.random());
   }
 
-  /** A message about the resource; others are none of ours. */
+  /** Handles a transfer message. Ignores messages about other resources. */
   received(from: NodeId, message: TransferMessage): void {
     if (from !== this.offered.from || !sameTag(message.tag, this.offered.record.tag)) return;
     if (message.type === 'snapshotChunk') this.#pull?.received(message);
