@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { fileURLToPath } from 'node:url';
 
-/** What the examples listen on. */
+/** Matches the ports that the examples listen on. */
 const PORTS = /\b[78]00[1-3]\b/g;
 
 async function freePorts(count: number): Promise<number[]> {
@@ -45,7 +45,7 @@ export class Example implements AsyncDisposable {
     return new Example(file, folder, ports);
   }
 
-  /** The port that stands in the place of this one. */
+  /** The free port that replaces the one in the example's source. */
   port(written: number): number {
     return this.#ports.get(String(written)) ?? written;
   }
@@ -65,7 +65,7 @@ export class Example implements AsyncDisposable {
     return child;
   }
 
-  /** Runs it to its end; gives the exit code. */
+  /** Runs the example to completion, and returns its exit code. */
   async run(...args: readonly string[]): Promise<unknown> {
     const [code] = (await once(this.start(...args), 'close')) as unknown[];
     return code;

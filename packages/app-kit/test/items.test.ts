@@ -6,7 +6,7 @@ import { ByteReader, itemPieces, ItemSplitter, PIECE_BYTES } from '../src/index.
 
 const MAX_ITEM = PIECE_BYTES - 4;
 
-/** Cuts the stream anew, at places of the test's choice. */
+/** Reads the stream in chunks split at `cuts`. */
 function read(stream: Uint8Array, cuts: readonly number[]): { items: Uint8Array[]; checksum: number; left: number } {
   const splitter = new ItemSplitter((version) => expect(version).to.equal(7), MAX_ITEM);
   const ends = [...cuts.map((cut) => cut % (stream.length + 1)).toSorted((a, b) => a - b), stream.length];
@@ -24,7 +24,7 @@ function read(stream: Uint8Array, cuts: readonly number[]): { items: Uint8Array[
 }
 
 describe('a state as items', () => {
-  it('is read as it was written, wherever it is cut, and ends with its checksum', () => {
+  it('round-trips with any chunk boundaries, and ends with its checksum', () => {
     const item = fc.oneof(
       fc.uint8Array({ maxLength: 40 }),
       fc.nat(MAX_ITEM).map((length) => new Uint8Array(length)),
@@ -43,7 +43,7 @@ describe('a state as items', () => {
     );
   });
 
-  it('is visited as it is read', () => {
+  it('gives the same items through visit as through add', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 40 })), fc.integer({ min: 1, max: 100 }), (items, step) => {
         const stream = new Uint8Array(Buffer.concat([...itemPieces(7, items)]));
@@ -59,7 +59,7 @@ describe('a state as items', () => {
     );
   });
 
-  it('is read no further than an item goes, though more bytes lie behind it', () => {
+  it('is not read past the end of an item, even if more bytes follow', () => {
     const reader = new ByteReader(new Uint8Array(0), (why) => new CorruptionError(why));
     const bytes = Uint8Array.of(9, 0x81, 0x01, 2, 5, 6, 7);
     const at = (start: number, end: number): ByteReader => {
@@ -76,7 +76,7 @@ describe('a state as items', () => {
     expect(() => at(3, 5).end()).to.throw(CorruptionError, 'behind its end');
   });
 
-  it('asks for items no sooner than it is asked for pieces', () => {
+  it('consumes items only as pieces are requested', () => {
     let asked = 0;
     const items = function* (): Generator<Uint8Array> {
       for (; asked < 100; asked++) yield new Uint8Array(PIECE_BYTES / 2);
@@ -86,7 +86,7 @@ describe('a state as items', () => {
     expect(asked).to.be.below(4);
   });
 
-  it('refuses an item that is longer than any', () => {
+  it('rejects an item above the size limit', () => {
     const stream = Uint8Array.of(7, 0xff, 0xff, 0xff, 0x7f);
     expect(() => read(stream, [])).to.throw(CorruptionError, 'claims');
   });

@@ -26,7 +26,7 @@ function treeOf(size: number): Tree<string, number> {
 }
 
 describe('the tree', () => {
-  it('knows how many keys are smaller', () => {
+  it('counts the keys below a key', () => {
     const keys = fc.uniqueArray(fc.nat(400), { maxLength: 300, size: 'max' });
     fc.assert(
       fc.property(keys, fc.uniqueArray(fc.nat(400), { maxLength: 100 }), fc.nat(401), (added, removed, asked) => {
@@ -39,7 +39,7 @@ describe('the tree', () => {
     );
   });
 
-  it('is cloned without copying, and a change afterwards copies only the way to it', () => {
+  it('is cloned without copying, and a later change copies only the path to its key', () => {
     for (const size of [1_000, 100_000]) {
       const tree = treeOf(size);
       const before = nodesOf(tree);
@@ -51,7 +51,7 @@ describe('the tree', () => {
       expect(copied.length).to.be.within(2, 2 * tree.height + 1);
       expect(clone.get(name(500))).to.not.equal(-1);
       expect(tree.get(name(500))).to.equal(-1);
-      // What is copied once belongs to the tree, and is not copied again.
+      // A copied node belongs to the tree, and is not copied again.
       const owned = nodesOf(tree);
       tree.set(name(500), -2);
       expect([...nodesOf(tree)].filter((node) => !owned.has(node))).to.have.lengthOf(0);

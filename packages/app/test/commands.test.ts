@@ -142,7 +142,7 @@ describe('the state', () => {
     expect(log.query('all')).to.have.property('rows').with.lengthOf(2);
   });
 
-  it('cannot be changed through what a command has kept', () => {
+  it('cannot be changed through references that a command has kept', () => {
     let kept!: { state: State; context: Context; row: Row };
     const log = running((state, context) => void (kept = { state, context, row: rowOf(state, 'a') }));
     log.call('run');
@@ -408,7 +408,7 @@ describe('the response to a command', () => {
     expect(log.responses[2]).to.deep.equal(log.responses[0]);
   });
 
-  it('is the same if the state is, however it came about', async () => {
+  it('is the same for equal states, regardless of their history', async () => {
     const changes: Change[] = [
       ({ rows }) => rows.delete('a'),
       ({ rows }) => rows.set('b', 2).set('c', 3).delete('c') && rows.delete('a'),

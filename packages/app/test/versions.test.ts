@@ -52,7 +52,7 @@ describe('versions', () => {
     expect(await replayed.snapshot()).to.deep.equal(await log.snapshot());
   });
 
-  it('allow going back until the upgrade, also after a pause', async () => {
+  it('allow a rollback until the upgrade, even after a pause', async () => {
     const log = deployed(v2);
     log.operate({ type: 'pause', target: log.machine.latest.manifest });
     for (const old of [log.replay(v1), await log.restore(v1)]) {

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { start, watch } from './support/fixture.js';
 
 describe('a lock that is held for at least some time', () => {
-  it('is given back when that is over, though it was released before; from the release on it is not held', async () => {
+  it('counts as not held from an early release on, but is freed only after that time', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('job', { atLeastFor: 30_000 });
     await clock.advance(1_000);
@@ -18,7 +18,7 @@ describe('a lock that is held for at least some time', () => {
     expect(service.times('Release')).to.have.lengthOf(1);
   });
 
-  it('is given back at once where the time is over already', async () => {
+  it('is released immediately if that time has passed', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('job', { atLeastFor: 5_000 });
     await clock.advance(5_000);
@@ -27,7 +27,7 @@ describe('a lock that is held for at least some time', () => {
     expect([released.isOpen, service.times('Release').length]).to.deep.equal([false, 1]);
   });
 
-  it('is not waited for by who gives up, nor by the end of the client', async () => {
+  it('does not delay an aborted release or the closing of the client', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('job', { atLeastFor: 600_000 });
     const leaving = new AbortController();
@@ -40,7 +40,7 @@ describe('a lock that is held for at least some time', () => {
     expect([closing.isOpen, service.times('CloseSession').length]).to.deep.equal([false, 1]);
   });
 
-  it('is refused where the time makes no sense', async () => {
+  it('is rejected if the time is invalid', async () => {
     const { client } = start();
     for (const atLeastFor of [-1, Number.NaN, Infinity]) {
       const error = await client.acquire('job', { atLeastFor }).catch((thrown: unknown) => thrown);

@@ -8,7 +8,7 @@ const RUNS = 12;
 const STEPS = 120;
 const NAMES = ['a', 'b'];
 
-/** Numbers that look like chance, the same for each seed. */
+/** A seeded pseudo-random number generator. */
 function chance(seed: number): (below: number) => number {
   let state = seed * 2_654_435_761 + 1;
   return (below) => {
@@ -22,11 +22,11 @@ interface Try {
   readonly controller: AbortController;
 }
 
-/** What a client takes for held is what the service has granted and not given to anybody else. */
+/** Checks that each lock that a client considers held is still granted to it by the service. */
 function check({ service }: Fixture, tries: readonly Try[], broken: ReadonlySet<number>, seed: string): void {
   for (const { asked } of tries) {
     const lock = asked.value;
-    // What an administrator breaks is heard of in time, or after it.
+    // A client may learn of a broken hold late.
     if (lock?.isHeld !== true || broken.has(lock.token)) continue;
     const tokens = (service.holds.get(lock.name) ?? []).map(({ token }) => token);
     expect(tokens, `${seed}: ${lock.name} is taken for held`).to.include(lock.token);
@@ -82,7 +82,7 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
     granted += tries.filter(({ asked }) => asked.value !== undefined).length;
     tries = tries.filter(({ asked }) => asked.isOpen || asked.value?.isHeld === true);
   }
-  // All is well again: whoever holds gives back, whoever waits gives up, and nothing is left.
+  // End the faults. Holders release, waiters abort, and nothing may remain.
   service.loses = () => false;
   service.silent.clear();
   await clock.advance(3_000);
@@ -106,7 +106,7 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
 }
 
 describe('under faults', () => {
-  it('nothing is taken for held that may be somebody else’s, and nothing is left behind', async () => {
+  it('a client never considers a lock held that another may hold, and leaks nothing', async () => {
     let granted = 0;
     const failed = new Set<string>();
     for (let seed = 1; seed <= RUNS; seed++) {
@@ -114,7 +114,7 @@ describe('under faults', () => {
       granted += played.granted;
       for (const code of played.failed) failed.add(code);
     }
-    // It is no test where nothing happens.
+    // Ensure that the runs have done real work.
     expect(granted).to.be.greaterThan(RUNS * 5);
     expect([...failed]).to.include.members(['NOT_ACQUIRED', 'ABORTED', 'SESSION_GONE']);
   });

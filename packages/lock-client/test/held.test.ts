@@ -6,7 +6,7 @@ import { start, watch } from './support/fixture.js';
 import { SILENCE } from './support/scripted-service.js';
 
 const TTL = 3_000;
-/** What of it is used: a fiftieth is left to clocks that differ. */
+/** The usable part of the TTL. A fiftieth is the margin for clock drift. */
 const USED = 2_940;
 
 function lossOf(lock: Lock): LockLostError | undefined {
@@ -14,8 +14,8 @@ function lossOf(lock: Lock): LockLostError | undefined {
   return reason instanceof LockLostError ? reason : undefined;
 }
 
-describe('what is held', () => {
-  it('stays held for as long as the cluster hears of its session, every third of its time to live', async () => {
+describe('a hold', () => {
+  it('lasts while keep-alives reach the cluster, every third of the TTL', async () => {
     const { clock, service, client } = start();
     const begin = clock.now();
     const lock = await client.acquire('jobs');
@@ -26,7 +26,7 @@ describe('what is held', () => {
     expect(times).to.deep.equal(Array.from({ length: 60 }, (_, i) => 1_000 * (i + 1)));
   });
 
-  it('is lost when nothing was heard for the time to live, less the margin, after the last request that was answered was sent', async () => {
+  it('is lost one TTL, less the margin, after the last acknowledged request was sent', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     await clock.advance(1_500);
@@ -43,7 +43,7 @@ describe('what is held', () => {
     expect(() => lock.token).to.throw(LockLostError);
   });
 
-  it('counts from when a sign of life was sent, and not from its answer', async () => {
+  it('counts its TTL from when a keep-alive was sent, not from the response', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     let answer = (): void => undefined;
@@ -62,7 +62,7 @@ describe('what is held', () => {
     expect(lock.isHeld).to.equal(false);
   });
 
-  it('counts from when the session was asked for, and not from when that was granted', async () => {
+  it('counts its TTL from when the session was requested, not from the response', async () => {
     const { clock, service, client } = start();
     let answer = (): void => undefined;
     service.script = ({ method }) =>
@@ -82,8 +82,8 @@ describe('what is held', () => {
     expect([session?.isAlive, clock.now() - begin]).to.deep.equal([false, USED]);
   });
 
-  it('is lost to whoever looks after a pause, before any timer has run', async () => {
-    // Each look is the first one of its session.
+  it('is reported lost at the first check after a pause, before any timer has run', async () => {
+    // Each check is the first one in its session.
     const looks: readonly ((lock: Lock) => unknown)[] = [
       (lock) => lock.isHeld,
       (lock) => !lock.signal.aborted,
@@ -107,7 +107,7 @@ describe('what is held', () => {
     }
   });
 
-  it('is lost after a pause before anything is sent, or anybody who waits is told', async () => {
+  it('is lost after a pause before any request is sent or any waiter is notified', async () => {
     const { clock, service, client } = start();
     const session = await client.session();
     const lock = await client.acquire('jobs', { session });
@@ -128,7 +128,7 @@ describe('what is held', () => {
     expect(order).to.deep.equal(['lost', 'session', 'waiter']);
   });
 
-  it('is not revived by an answer that comes too late', async () => {
+  it('is not revived by a late response', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     let answer = (): void => undefined;
@@ -145,7 +145,7 @@ describe('what is held', () => {
     expect(lossOf(lock)).to.include({ why: 'expired' });
   });
 
-  it('outlives a leader: signs of life are repeated until another one answers', async () => {
+  it('survives a leader change, because keep-alives are retried until the new leader responds', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     await clock.advance(1_100);
@@ -157,7 +157,7 @@ describe('what is held', () => {
     expect(service.asked.at(-1)).to.include({ at: 'b' });
   });
 
-  it('ends when the cluster says that the session is gone, in a sign of life or in another answer', async () => {
+  it('ends when a keep-alive or any other response reports that the session is gone', async () => {
     for (const how of ['sign of life', 'answer', 'event'] as const) {
       const { clock, service, client } = start();
       const session = await client.session();
@@ -176,7 +176,7 @@ describe('what is held', () => {
     }
   });
 
-  it('is given up, and not the session, where an administrator breaks it', async () => {
+  it('is lost if an administrator breaks it, while the session survives', async () => {
     const { clock, service, client } = start();
     const [lock, other] = [await client.acquire('jobs'), await client.acquire('other')];
     await clock.settle();
@@ -184,13 +184,13 @@ describe('what is held', () => {
     await clock.settle();
     expect(lossOf(lock)).to.include({ why: 'broken' });
     expect(other.isHeld).to.equal(true);
-    // Nothing is left to release, and nobody is in the way of the next.
+    // Nothing is left to release, and nothing blocks the next acquire.
     await lock.release();
     expect(service.requests('Release')).to.have.lengthOf(0);
     expect((await client.acquire('jobs')).isHeld).to.equal(true);
   });
 
-  it('is looked up where the watch has missed something', async () => {
+  it('is verified if the watch has missed events', async () => {
     const { clock, service, client } = start();
     const [lock, other] = [await client.acquire('jobs'), await client.acquire('other')];
     await clock.settle();
@@ -208,7 +208,7 @@ describe('what is held', () => {
     expect(other.isHeld).to.equal(true);
   });
 
-  it('is not given up because a node does not know the session yet', async () => {
+  it('is not lost just because a node does not know the session yet', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     await clock.settle();
@@ -220,7 +220,7 @@ describe('what is held', () => {
     expect(service.requests('KeepAlive').length).to.be.greaterThan(before);
   });
 
-  it('is over for its holder with its release, and at the end of the session or client', async () => {
+  it('ends locally on release, and when the session or client closes', async () => {
     for (const [end, why] of [
       ['release', 'released'],
       ['session', 'closed'],
@@ -239,7 +239,7 @@ describe('what is held', () => {
     }
   });
 
-  it('is in one call with whatever else is to be kept alive', async () => {
+  it('shares one keep-alive call with other sessions', async () => {
     const { clock, service, client } = start();
     const sessions = [];
     for (let i = 0; i < 20; i++) {
@@ -254,7 +254,7 @@ describe('what is held', () => {
     expect(Math.max(...calls.map(({ sessions: { length } }) => length as number))).to.equal(20);
   });
 
-  it('has signs of life that fail repeated soon, whatever the failure is', async () => {
+  it('has failed keep-alives retried promptly, after any error', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     let failures = 0;
@@ -269,7 +269,7 @@ describe('what is held', () => {
     expect(lock.isHeld).to.equal(true);
   });
 
-  it('is told to the cluster of all sessions when the client ends, however many and however slow that is', async () => {
+  it('has its session closed when the client closes, even with many sessions and a slow cluster', async () => {
     const { clock, service, client } = start({ ttl: 60_000 });
     for (let i = 0; i < 400; i++) await client.session();
     let atOnce = 0;
@@ -290,7 +290,7 @@ describe('what is held', () => {
     expect(told.value).to.equal(400);
   });
 
-  it('is given up at the end of the client where nobody answers', async () => {
+  it('is abandoned when the client closes, if the cluster does not respond', async () => {
     const { clock, service, client } = start({ ttl: 60_000 });
     for (let i = 0; i < 400; i++) await client.session();
     service.script = ({ method }) => (method === 'CloseSession' ? SILENCE : undefined);

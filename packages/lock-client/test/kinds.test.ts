@@ -42,7 +42,7 @@ describe('an election', () => {
     expect(late.error).to.be.instanceOf(LockLostError);
   });
 
-  it('is observed over changes of the node, and each leader is told of once', async () => {
+  it('is observed across node changes, and each leader is reported once', async () => {
     const { clock, service, client } = start();
     const stake = (token: number, value: string) => ({ session: ID, owner: 'o', token, value: bytes(value) });
     let state: object = { index: 20, state: { object: { object: { name: 'boss' }, holders: [stake(15, 'a')] } } };
@@ -59,7 +59,7 @@ describe('an election', () => {
     service.tell('boss', { index: 21, elected: { name: 'boss', leader: stake(15, 'b') } });
     service.tell('boss', { index: 22, elected: { name: 'boss' } });
     await clock.settle();
-    // A node that has not come so far, and then one that has.
+    // First a lagging node, then one that has caught up.
     service.elect('b');
     await clock.advance(500);
     state = { index: 30, state: {} };
@@ -73,7 +73,7 @@ describe('an election', () => {
     expect(observing.error).to.include({ code: 'ABORTED' });
   });
 
-  it('is not observed any more where that cannot help, or the client has closed', async () => {
+  it('stops being observed after a non-retryable error, or when the client closes', async () => {
     const { clock, client, service } = start();
     const refused = start();
     refused.service.script = ({ method }) => {
@@ -95,7 +95,7 @@ describe('an election', () => {
 });
 
 describe('a barrier', () => {
-  it('is entered in a session of its own, and left when all have', async () => {
+  it('is entered in its own session, and left when all parties have left', async () => {
     const { clock, service, client } = start();
     service.script = ({ method }) => (method === 'Acquire' ? { token: 50 } : undefined);
     const [one, two] = [client.barrier('start', { parties: 2 }), client.barrier('start', { parties: 2 })];
@@ -129,8 +129,8 @@ describe('a barrier', () => {
   });
 });
 
-describe('what people look at', () => {
-  it('is as the cluster has it', async () => {
+describe('inspection calls', () => {
+  it('return the state of the cluster', async () => {
     const { service, client } = start({ namespace: 'team' });
     const answers: Record<string, object> = {
       Check: { current: true, newest: 9 },

@@ -30,7 +30,7 @@ async function failure(promise: Promise<unknown>): Promise<any> {
 }
 
 describe('requests', () => {
-  it('keep their number over leaders, and say below which none is sent again', async () => {
+  it('keep their id across leader changes, and carry the retry floor', async () => {
     const { clock, service, client } = start();
     const other = await client.session();
     const held = await client.acquire('jobs', { session: other });
@@ -52,11 +52,11 @@ describe('requests', () => {
     const asked = service.acquires
       .filter((one) => one.session.join() === service.acquires.at(-1).session.join())
       .map(({ name, request, floor }) => `${name} ${request} ${floor}`);
-    // `jobs` may be asked again as long as it waits; once it is granted, only what comes next may.
+    // `jobs` may be retried while it waits. Once it is granted, only later requests may.
     expect([...new Set(asked)]).to.deep.equal(['x 1 1', 'jobs 2 2', 'y 3 2', 'z 4 4']);
   });
 
-  it('never go on to a number that is open, nor stay behind without one', () => {
+  it('have the lowest open id as their floor, or the next id if none is open', () => {
     const step = fc.record({ isNew: fc.boolean(), at: fc.nat(30) });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
@@ -79,7 +79,7 @@ describe('requests', () => {
     );
   });
 
-  it('are withdrawn when their caller gives up, until the cluster has heard of it', async () => {
+  it('are withdrawn when their caller aborts, with retries until the cluster acknowledges', async () => {
     const { clock, service, client } = start();
     const held = await client.acquire('jobs', { session: await client.session() });
     const controller = new AbortController();
@@ -99,19 +99,19 @@ describe('requests', () => {
     expect(refusals).to.be.greaterThan(3);
     expect(service.waiting.get('jobs')).to.deep.equal([]);
     expect(held.isHeld).to.equal(true);
-    // The name is free for others of the session again.
+    // Other requests of the session can use the name again.
     expect(await failure(client.acquire('jobs', { session, wait: 0 }))).to.be.instanceOf(NotAcquiredError);
     expect(service.acquires.at(-1)).to.include({ request: 2, floor: 2 });
   });
 
-  it('are given back when they were granted, and their caller had left', async () => {
+  it('are released if they were granted but their caller has aborted', async () => {
     const { clock, service, client } = start();
     const controller = new AbortController();
     service.script = ({ method }) => (method === 'Acquire' ? SILENCE : undefined);
     const session = await client.session();
     const waiting = watch(client.acquire('jobs', { session, signal: controller.signal }));
     await clock.settle();
-    // It was granted, and the answer is lost.
+    // The request was granted, but the response is lost.
     service.holds.set('jobs', [{ session: session.id, request: 1, token: 99 }]);
     controller.abort();
     await clock.advance(100);
@@ -119,7 +119,7 @@ describe('requests', () => {
     expect(service.holds.size).to.equal(0);
   });
 
-  it('that are given up at any moment of their answer are held by their caller, or by nobody', async () => {
+  it('that are aborted at any point of their response are either held by their caller or released', async () => {
     const outcomes = new Set<string>();
     for (let turns = 0; turns < 60; turns++) {
       const { clock, service, client } = start();
@@ -149,7 +149,7 @@ describe('requests', () => {
     expect(service.requests('Release').map(({ request }) => request)).to.deep.equal([1]);
   });
 
-  it('wait for hours where nobody says otherwise', async () => {
+  it('wait for hours if no limit is set', async () => {
     const { clock, service, client } = start({ ttl: 300_000 });
     const held = await client.acquire('jobs', { session: await client.session() });
     const waiting = watch(client.acquire('jobs', { session: await client.session() }));
@@ -206,7 +206,7 @@ describe('requests', () => {
     expect(late.value?.isHeld).to.equal(true);
   });
 
-  it('of a semaphore are as many as there are', async () => {
+  it('for a semaphore are sent separately, even within one session', async () => {
     const { service, client } = start();
     service.script = ({ method }) => (method === 'Acquire' ? { token: 50 } : undefined);
     await client.semaphore('pool', { permits: 5, weight: 2 });
@@ -218,7 +218,7 @@ describe('requests', () => {
     ]);
   });
 
-  it('go to the session that the client has for their time to live and namespace, and to another one after its end', async () => {
+  it('use the shared session for their TTL and namespace, and a new one after it ends', async () => {
     const { clock, service, client } = start({ owner: 'me', namespace: 'team' });
     await Promise.all([client.acquire('1'), client.acquire('2'), client.acquire('3', { ttl: 5_000 })]);
     await client.acquire('4', { namespace: 'other' });
@@ -247,7 +247,7 @@ describe('requests', () => {
     expect((await client.acquire('x')).isHeld).to.equal(true);
   });
 
-  it('are not made in a session that was granted longer ago than it lives', async () => {
+  it('are not made in a session whose opening took longer than its TTL', async () => {
     const { clock, service, client } = start({ ttl: 100 });
     let answer = (): void => undefined;
     service.script = ({ method, request }) =>
@@ -264,7 +264,7 @@ describe('requests', () => {
     expect(more).to.have.lengthOf(0);
   });
 
-  it('that are refused are told so as what they are, and are not withdrawn', async () => {
+  it('that are rejected throw the matching error class, and are not withdrawn', async () => {
     const { clock, service, client } = start();
     const details = (fields: proto.ErrorDetails.$Properties) => ({
       details: encodeMessage(proto.ErrorDetails, fields),
@@ -301,7 +301,7 @@ describe('requests', () => {
     expect(await failure(client.acquire('x'))).to.include({ code: 'APP_ERROR', appCode: 'FROM_THE_FUTURE' });
   });
 
-  it('are released once, with the word of the cluster or without it', async () => {
+  it('are released once, even if waiting for the acknowledgement times out', async () => {
     const { clock, service, client } = start({ timeout: 1_000 });
     const lock = await client.acquire('jobs');
     service.script = ({ method }) => (method === 'Release' ? SILENCE : undefined);
@@ -309,7 +309,7 @@ describe('requests', () => {
     await clock.advance(1_000);
     expect(release.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
     expect(again.isOpen).to.equal(true);
-    // In the same session nobody is granted a hold that is still the old one.
+    // A new acquire in the same session must not be granted the old hold.
     const next = watch(client.acquire('jobs'));
     await clock.settle();
     expect(service.acquires).to.have.lengthOf(1);
@@ -321,7 +321,7 @@ describe('requests', () => {
     await lock[Symbol.asyncDispose]();
   });
 
-  it('and options that can never work are refused at once', async () => {
+  it('and options that are invalid are rejected immediately', async () => {
     const { client } = start();
     const stranger = start();
     expect(() => start({ ttl: 99 })).to.throw(/ttl must be/);

@@ -76,7 +76,7 @@ describe('a class app', function () {
     expect(await (await nodes.start(counter)).read()).to.equal(3);
   });
 
-  it('never says not_applied of its own accord after apply has run', async () => {
+  it('never reports not_applied by itself after apply has run', async () => {
     const ends: Record<string, () => unknown> = {
       BAD_ANSWER: () => 1n,
       ASYNC_APPLY: () => Promise.resolve(),

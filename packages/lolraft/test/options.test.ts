@@ -100,7 +100,7 @@ describe('the options of start', function () {
     expect(await early).to.equal(1);
   });
 
-  it('end every call after a timeout that is given', async () => {
+  it('apply an explicit timeout to every call', async () => {
     const node = await nodes.start(new Counter(), { members: await freeMembers(['n1', 'n2']), timeout: 20 });
     expect((await failure(node.write(1))).code).to.equal('DEADLINE_EXCEEDED');
   });
@@ -152,7 +152,7 @@ describe('a list of members that has grown', function () {
     await until('it has stopped', () => n2.raft.status().failure !== undefined);
   });
 
-  it('is refused in the words of start if it is another list', async () => {
+  it('is rejected with advice about the options of start if it is a different list', async () => {
     const members = await afterOneNode();
     expect((await failure(nodes.start(new Counter(), { members, cluster: 'other' }))).message).to.include(
       'was made with another cluster name',

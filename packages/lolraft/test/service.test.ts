@@ -60,7 +60,7 @@ describe('a service of three nodes', function () {
     expect(() => client.write({ add: 1 })).to.be.a('function');
   });
 
-  it('tells the writer what apply throws, and goes on', async () => {
+  it('reports an error of apply to the writer, and keeps serving', async () => {
     const [node] = nodes;
     if (node === undefined) throw new Error('no node');
     const refusal = async (to: string, amount: number): Promise<string> => {
@@ -74,7 +74,7 @@ describe('a service of three nodes', function () {
     expect(await node.write({ to: 'ann', amount: 1 })).to.equal(1);
   });
 
-  it('starts again from its snapshots, and from what came after them', async () => {
+  it('restarts from its snapshots and the log after them', async () => {
     const [first] = nodes;
     await first?.write({ to: 'ann', amount: 7 });
     const { appliedIndex: index = 0 } = (await first?.client.status()) ?? {};
@@ -89,7 +89,7 @@ describe('a service of three nodes', function () {
     expect(await nodes[1]?.read('ann')).to.equal(8);
   });
 
-  it('goes on when the node that leads is closed', async () => {
+  it('keeps serving when the leader is closed', async () => {
     const [first] = nodes;
     await first?.write({ to: 'ann', amount: 7 });
     const leader = nodes.find(({ raft }) => raft.status().role === 'leader');
@@ -107,7 +107,7 @@ describe('a start with a mistake', () => {
       (error: unknown) => String(error),
     );
 
-  it('is refused with what was meant', async () => {
+  it('is rejected with a suggested correction', async () => {
     expect(await refusal({ member: {} })).to.include('start has no option "member"');
     expect(await refusal({ members: undefined })).to.include('start needs members');
     expect(await refusal({ members: { n1: '127.0.0.1:7001' } })).to.include('did you mean "ws://127.0.0.1:7001"');

@@ -10,7 +10,7 @@ import { freeMembers } from './support/cluster.js';
 
 const PACKAGE = new URL('../src/index.js', import.meta.url).href;
 
-/** One node that counts without end; the second, where there is one, never starts. */
+/** One node that counts forever. The second member, if any, never starts. */
 const program = (members: object): string => `
   import { start } from ${JSON.stringify(PACKAGE)};
   const members = ${JSON.stringify(members)};
@@ -19,7 +19,7 @@ const program = (members: object): string => `
   for (;;) console.log(await node.write(1));
 `;
 
-describe('a program that is asked to end', function () {
+describe('a program that receives a termination signal', function () {
   this.timeout(300_000);
 
   for (const signal of ['SIGINT', 'SIGTERM'] as const)

@@ -13,7 +13,7 @@ class Account {
 }
 
 describe('the snapshot of a state', () => {
-  it('comes back as it was, in whatever pieces', async () => {
+  it('round-trips with any chunk boundaries', async () => {
     const state = { users: [{ name: 'Zoë', age: 1.5 }, null], open: true, empty: {}, text: 'é'.repeat(300_000) };
     expect(await restored(state)).to.deep.equal(state);
     expect(asReleased(encodeState(state, { users: {} }))).to.deep.equal(state);
@@ -51,7 +51,7 @@ describe('the snapshot of a state', () => {
     expect(back.children[0]?.parent).to.equal(back);
   });
 
-  it('is refused if it would come back as something else', () => {
+  it('is rejected if it would not round-trip', () => {
     expect(() => encodeState({ users: [new Account()] })).to.throw('state.users[0] is a Account');
     expect(() => encodeState({ users: new Map([['a', new Account()]]) })).to.throw('is a Account');
     expect(() => encodeState({ run: () => 0 })).to.throw('state.run is a function');

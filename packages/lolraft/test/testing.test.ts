@@ -70,7 +70,7 @@ describe('testCluster', () => {
     expect(await cluster.status()).to.include({ timers: 1, effects: 0 });
   });
 
-  it('takes writes at once, and more than one node replays', async () => {
+  it('accepts concurrent writes, and more writes than a node replays', async () => {
     await using cluster = await testCluster(shop);
     const counts = await Promise.all(Array.from({ length: 50 }, () => cluster.commands.mailed()));
     for (let i = 0; i < 40; i++) counts.push(await cluster.commands.mailed());

@@ -12,7 +12,7 @@ export interface Fixture {
 
 let fixtures: Fixture[] = [];
 
-/** A client of three nodes; `a` leads. What a test leaves behind is an error of the client's. */
+/** A client of three nodes, of which `a` leads. Anything left over after a test is a client bug. */
 export function start(options: Partial<LockClientOptions> = {}): Fixture {
   const clock = new VirtualClock();
   const service = new ScriptedService(() => clock.now());
@@ -35,7 +35,7 @@ afterEach(async () => {
   }
 });
 
-/** What a promise is now: its value, its error, or still open. */
+/** The current state of a promise: fulfilled, rejected or pending. */
 export type Settled<T> = { value?: T; error?: any; isOpen: boolean };
 
 export function watch<T>(promise: Promise<T>): Settled<T> {

@@ -37,28 +37,28 @@ interface Waiting {
   readonly grant: (token: number) => void;
 }
 
-/** What a test has the service do instead: answer, fail, or (a promise that stays open) say nothing; undefined: as usual. */
+/** Overrides a call: respond, fail, or stay silent with a pending promise. Undefined selects the default behaviour. */
 export type Script = (asked: Asked, signal: AbortSignal | undefined) => object | Promise<object> | undefined;
 
 const ENDED = new AppError('ENDED', 'it is over', { details: encodeMessage(proto.ErrorDetails, { ending: 'broken' }) });
 
 export const SILENCE = new Promise<never>(() => {});
 
-/** Three nodes with a lock service that knows exclusive locks, and does otherwise as it is told. */
+/** Three fake nodes that implement exclusive locks. Tests script all other behaviour. */
 export class ScriptedService implements ClientTransport {
   readonly asked: Asked[] = [];
   script: Script = () => undefined;
-  /** Whether the answer to this is lost. */
+  /** Whether the response to this call is lost. */
   loses: (asked: Asked) => boolean = () => false;
   leader = 'a';
-  /** Nodes that answer nothing at all, and those that nobody reaches. */
+  /** Nodes that never respond, and nodes that are unreachable. */
   readonly silent = new Set<string>();
   readonly sessions = new Map<string, number>();
   readonly holds = new Map<string, Granted[]>();
   readonly waiting = new Map<string, Waiting[]>();
-  /** When each session was last heard of. */
+  /** When each session was last renewed. */
   readonly heard = new Map<string, number>();
-  /** Requests that are over: no repetition revives them. */
+  /** Ended requests, which a retry does not restart. */
   readonly #over = new Set<string>();
   readonly connections = new Set<{ end(): void }>();
   #index = 10;
@@ -73,7 +73,7 @@ export class ScriptedService implements ClientTransport {
     return this.asked.filter((one) => one.method === method).map(({ request }) => request);
   }
 
-  /** Those of callers, without what looks whether they still hold. */
+  /** The Acquire calls of callers, excluding those that verify a hold. */
   get acquires(): any[] {
     return this.requests('Acquire').filter(({ floor }) => floor > 0);
   }
@@ -93,7 +93,7 @@ export class ScriptedService implements ClientTransport {
     }
   }
 
-  /** Tells who watches this session or name. */
+  /** Sends an event to the watchers of this session or name. */
   tell(of: string, event: object): void {
     for (const watcher of this.#watchers) if (watcher.of === of) watcher.push({ index: ++this.#index, ...event });
   }
@@ -179,13 +179,13 @@ export class ScriptedService implements ClientTransport {
     }
   }
 
-  /** Ends the sessions that were not heard of for as long as they live. */
+  /** Expires the sessions that were not renewed within their TTL. */
   expireSilent(): void {
     for (const [session, ttl] of this.sessions)
       if (this.#now() - (this.heard.get(session) ?? 0) >= ttl) this.expire(session);
   }
 
-  /** Ends a session with its holds, without telling anybody. */
+  /** Ends a session and its holds, without notifying watchers. */
   expire(session: string): void {
     this.sessions.delete(session);
     for (const [name, queue] of this.waiting)
@@ -216,7 +216,7 @@ export class ScriptedService implements ClientTransport {
       };
       const queue = this.waiting.get(name) ?? [];
       this.waiting.set(name, [...queue.filter((one) => one.session !== session || one.request !== request), waiting]);
-      // Of one caller there may be many attempts.
+      // One caller may make many attempts.
       if (signal !== undefined) signal.onabort = () => reject(new AbortedError('unknown', signal.reason));
     });
   }
@@ -227,7 +227,7 @@ export class ScriptedService implements ClientTransport {
     return token;
   }
 
-  /** Frees what a request holds, or takes it out of the queue; whether there was anything. */
+  /** Releases or dequeues a request. Returns whether it held or waited. */
   #free(of: string | undefined, session: string, request: number): boolean {
     this.#over.add(`${session} ${request}`);
     for (const [name, queue] of this.waiting) {

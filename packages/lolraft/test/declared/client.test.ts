@@ -90,7 +90,7 @@ describe('watch', () => {
     expect((await counts.next()).value).to.equal(2);
   });
 
-  it('never goes back, and reaches the last result', async () => {
+  it('never yields an older result, and reaches the last one', async () => {
     await using service = await Service.of(counter, 1);
     const { commands, watch } = service.node;
     const writes = (async () => {

@@ -11,7 +11,7 @@ const LONG = { timeout: 120_000 };
 describe('the second deploy', function () {
   this.timeout(300_000);
 
-  it('says for whom it waits, and tells the caller of a new command why it cannot run', async () => {
+  it('logs the members that it waits for, and reports why a new command cannot run', async () => {
     await using service = await Service.of(v1, 2);
     await service.node.commands.pay('a');
     await service.deploy(v2, ['n1']);
@@ -27,7 +27,7 @@ describe('the second deploy', function () {
     expect(await waiting).to.equal(1);
   });
 
-  it('keeps the old version if the migration throws, and can go back or on with a corrected one', async () => {
+  it('keeps the old version if the migration throws, and allows a rollback or a corrected migration', async () => {
     await using service = await Service.of(v1, 1);
     await service.node.commands.pay('a');
     const migrate = (old: ReturnType<typeof v1.state>): never => {
@@ -180,7 +180,7 @@ describe('a class app becomes a declared app', () => {
     service.nodes.set(id, node as never);
   }
 
-  it('node by node, with a way back until the last node', async () => {
+  it('node by node, with rollback possible until the last node', async () => {
     await using service = new Service<typeof afterClass>();
     service.members = await freeMembers(['n1', 'n2', 'n3']);
     for (const id of service.ids) await startClass(service, id);
