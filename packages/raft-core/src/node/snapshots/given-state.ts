@@ -3,19 +3,22 @@ import type { GivenBytes } from '../../ports/app.js';
 
 /** Small pieces are joined up to this many bytes. */
 export const FILL_BYTES = 64 * 1024;
-/** What is set aside for that at first: most states are small, or come in large pieces. */
+/** The initial buffer size. Most states are small, or come in large pieces. */
 const FIRST_FILL_BYTES = 1024;
 
-/** The pieces of a state that an app has given so far. Small ones wait until they are worth a block; that takes no more memory than they need, within a factor of two. */
+/**
+ * Tracks the size and checksum of the state that an app has produced so far, and buffers small pieces until they fill
+ * a block. The buffer grows by doubling.
+ */
 export class GivenState implements GivenBytes {
-  /** What waits is at the beginning. */
+  /** The first `#length` bytes are in use. */
   #waiting = new Uint8Array(0);
   #length = 0;
-  /** Bytes that went on, and their checksum. */
+  /** The size and checksum of the bytes already emitted. */
   #size = 0;
   #checksum = 0;
 
-  /** Bytes that were given. */
+  /** All bytes so far, emitted or buffered. */
   get size(): number {
     return this.#size + this.#length;
   }
@@ -24,17 +27,17 @@ export class GivenState implements GivenBytes {
     return crc32c(this.#waiting, 0, this.#length, this.#checksum);
   }
 
-  /** Whether nothing waits. */
+  /** Whether no bytes are buffered. */
   get isJoined(): boolean {
     return this.#length === 0;
   }
 
-  /** Whether what waits is worth a block. */
+  /** Whether the buffered bytes fill a block. */
   get isFull(): boolean {
     return this.#length === FILL_BYTES;
   }
 
-  /** Lets a piece wait, as far as there is room. @returns how much of it. */
+  /** Buffers as much of a piece as fits. @returns the number of bytes taken. */
   hold(piece: Uint8Array): number {
     const taken = Math.min(piece.length, FILL_BYTES - this.#length);
     const length = this.#length + taken;
@@ -49,14 +52,14 @@ export class GivenState implements GivenBytes {
     return taken;
   }
 
-  /** All that waits, valid until the next `hold`. It is to go on by `add`. */
+  /** Takes the buffered bytes, which are valid until the next `hold`. The caller must pass them to `add`. */
   join(): Uint8Array {
     const joined = this.#waiting.subarray(0, this.#length);
     this.#length = 0;
     return joined;
   }
 
-  /** Bytes go on, while nothing waits. @returns their checksum. */
+  /** Counts bytes as emitted. The buffer must be empty. @returns their checksum. */
   add(bytes: Uint8Array): number {
     const checksum = crc32c(bytes);
     this.#checksum = combineCrc32c(this.#checksum, checksum, bytes.length);

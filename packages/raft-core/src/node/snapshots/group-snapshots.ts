@@ -24,8 +24,7 @@ type SnapshotEffect = Extract<
 >;
 
 /**
- * The snapshots of one group on this host: takes them when they are due, fetches and installs those of others, serves the
- * own ones, and deletes what is not needed. Each of these has a part of its own; here is what they must know of each other.
+ * Coordinates the components that create, fetch, install, serve and delete the snapshots of one group on this host.
  */
 export class GroupSnapshots {
   readonly #site: SnapshotSite;
@@ -85,7 +84,7 @@ export class GroupSnapshots {
     this.#site.wake();
   }
 
-  /** Gives the recorded snapshot to the app, where there is one, and looks for what a crash has left. */
+  /** Installs the recorded snapshot, if any, and collects leftovers of a crash. */
   begin(): void {
     const recorded = tagged(this.#site.consensus.state.snapshot);
     if (recorded !== undefined) {
@@ -107,7 +106,7 @@ export class GroupSnapshots {
     void this.#keeping.quiet();
   }
 
-  /** Resolves when nothing of it writes to the store any more. Only after `stop`. */
+  /** Resolves when all writes to the snapshot store have ended. Call only after `stop`. */
   async ended(): Promise<void> {
     await Promise.all([
       this.#taking.ended(),
@@ -130,12 +129,12 @@ export class GroupSnapshots {
     this.consider();
   }
 
-  /** Takes a snapshot where one is due. To be called when the app has come to rest. */
+  /** Takes a snapshot if one is due. Call it when the app becomes idle. */
   consider(): void {
     this.#taking.consider();
   }
 
-  /** Takes a snapshot of everything that is applied by now, or finds that there is one. */
+  /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
     return this.#taking.take();
   }
@@ -205,9 +204,9 @@ export class GroupSnapshots {
     await reads.idle(Infinity);
   }
 
-  /** Another snapshot is recorded: the older ones may go, and who waited for one is served. */
+  /** Prunes older snapshots and resolves waiting callers, after a snapshot was recorded or installed. */
   #replaced(record: TaggedRecord): void {
-    // Not at a start: what was begun before may be gone on with.
+    // False at startup, which keeps partial fetches so that they can resume.
     const isNews = this.#keeping.recorded(record.tag);
     this.#keeping.tidy();
     if (isNews && !this.#receiving.isBusy && !this.#taking.isMaking) this.#keeping.collect(true);
@@ -216,12 +215,12 @@ export class GroupSnapshots {
     this.#site.wake();
   }
 
-  /** A peer is told of this one, and may come for it. */
+  /** Pins a snapshot that was offered to a peer. */
   offered(tag: SnapshotTag): void {
     this.#keeping.pin(tag);
   }
 
-  /** A peer could not make use of the one at `index` that it was offered. */
+  /** Verifies the snapshot at `index`, because a peer could not use it. */
   refused(index: number): void {
     if (!this.#stopped && index === this.#site.consensus.state.snapshot.index) void this.#recorded.examine();
   }

@@ -8,7 +8,7 @@ import type { SnapshotSite } from './site.js';
 import { RecordedSnapshot } from './stored.js';
 
 export interface InstallingHooks {
-  /** Whether the recorded snapshot may be given to the app again, with none that is about to take its place. */
+  /** Whether installing the recorded snapshot may be retried, because no other is about to replace it. */
   mayTryAgain(): boolean;
   /** The app has this state. */
   installed(record: TaggedRecord): void;
@@ -16,7 +16,7 @@ export interface InstallingHooks {
   unreadable(): void;
 }
 
-/** Gives recorded snapshots to the app: all or nothing, one at a time, while nothing is applied or asked. */
+/** Installs recorded snapshots in the app: atomically, one at a time, and while no command or query runs. */
 export class Installing {
   readonly #site: SnapshotSite;
   readonly #options: () => CompactionOptions;
@@ -41,7 +41,7 @@ export class Installing {
     return this.#rereadAt;
   }
 
-  /** Only while the app is held and at rest. */
+  /** The applier must be paused and idle. */
   begin(record: TaggedRecord): void {
     const stop = new AbortController();
     this.#rereadAt = Infinity;
@@ -64,7 +64,7 @@ export class Installing {
     this.#job = undefined;
     if (this.#stopped) return;
     const { failure } = snapshot;
-    // No later try will read what a newer build has written (rule 20).
+    // A retry cannot read a snapshot from a newer build (rule 20).
     if (failure?.error instanceof UnknownEntryError) this.#site.stop(failure.error);
     else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
     else if (table === undefined) this.#site.stop(new AppFailedError(record.index, thrown?.error));
@@ -84,7 +84,7 @@ export class Installing {
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }
 
-  /** The node goes on voting and logging; it has no state until the snapshot can be read, or another one comes. */
+  /** The node keeps voting and appending, but has no state until the snapshot is readable or another one arrives. */
   #unreadable(error: unknown, givenUp: boolean): void {
     const { clock, events, group } = this.#site;
     const { retryMin, retryMax } = this.#options();
@@ -104,7 +104,7 @@ export class Installing {
     if (mayTryAgain && installing === undefined && !this.isBusy && record !== undefined) this.begin(record);
   }
 
-  /** Gives up what is under way for another one, and resolves when the app has let go of it. */
+  /** Aborts the running install in favour of another snapshot. Resolves when the app's `install` has ended. */
   async giveUp(): Promise<void> {
     this.#job?.stop.abort();
     await this.#job?.done;

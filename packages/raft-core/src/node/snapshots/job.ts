@@ -1,4 +1,4 @@
-/** Something under way that can be given up, and waited for. */
+/** Background work that can be aborted and awaited. */
 export interface Job {
   readonly stop: AbortController;
   /** Never rejects. */

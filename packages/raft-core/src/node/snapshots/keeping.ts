@@ -8,11 +8,11 @@ import type { SnapshotSite } from './site.js';
 
 interface Kept {
   readonly tag: SnapshotTag;
-  /** Somebody reads it, or was offered it: not deleted before this moment. */
+  /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
 }
 
-/** What the tag says that it names, where it is one of `owner`'s. */
+/** The name in the tag, if the tag belongs to `owner`. */
 function nameOf(tag: SnapshotTag, owner: SnapshotOwner): SnapshotName | undefined {
   const named = parseSnapshotTag(tag);
   return named !== undefined && sameSnapshotOwner(named.owner, owner) ? named.name : undefined;
@@ -23,11 +23,11 @@ function isOlder(a: SnapshotName, b: SnapshotName): boolean {
 }
 
 /**
- * Which of this node's resources stay: the recorded one, some older ones, and those in use for as long as their pins last.
- * Everything else under the node's own name is deleted, what crashes have left behind included.
+ * Retains the recorded snapshot, some older ones, and pinned ones. Deletes all other resources of this owner,
+ * including leftovers of crashes.
  *
- * Only the recorded one is known after a restart. Their names tell which others were recorded before it: what is older
- * than the recorded one is kept as its forerunner, newest first; what is not was never recorded.
+ * After a restart only the recorded snapshot is known. The others are classified by name: older ones are retained as
+ * its predecessors, newest first. The remaining ones were never recorded.
  */
 export class Keeping {
   readonly #site: SnapshotSite;
@@ -41,7 +41,7 @@ export class Keeping {
     this.#options = options;
   }
 
-  /** This one is recorded now, and takes the place of the one before. Returns whether that is news. */
+  /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
   recorded(tag: SnapshotTag): boolean {
     if (this.holds(tag)) return false;
     this.#kept.push({ tag, pinnedUntil: -Infinity });
@@ -56,14 +56,14 @@ export class Keeping {
     return this.#kept.find((kept) => sameTag(kept.tag, tag));
   }
 
-  /** Somebody uses this one, or may do so soon: keeps it for `pinLimit` from now at least, whatever is recorded meanwhile. */
+  /** Retains a snapshot for at least `pinLimit` from now, even if newer ones are recorded. */
   pin(tag: SnapshotTag): void {
     const kept = this.#find(tag);
     if (kept === undefined) return;
     kept.pinnedUntil = Math.max(kept.pinnedUntil, this.#site.clock.now() + this.#options().pinLimit);
   }
 
-  /** When the next pin of a surplus one ends. */
+  /** When the next pin of a surplus snapshot expires. */
   get deadline(): number {
     if (this.#kept.length <= this.#options().keep) return Infinity;
     return this.#surplus().reduce((at, { pinnedUntil }) => Math.min(at, pinnedUntil), Infinity);
@@ -73,7 +73,7 @@ export class Keeping {
     return this.#kept.slice(0, Math.max(0, this.#kept.length - this.#options().keep));
   }
 
-  /** Deletes what is older than the newest `keep` and not pinned. */
+  /** Deletes unpinned snapshots beyond the newest `keep`. */
   tidy(): void {
     const now = this.#site.clock.now();
     for (const old of this.#surplus()) {
@@ -83,28 +83,28 @@ export class Keeping {
     }
   }
 
-  /** Never rejects: what fails is reported, and found again by the next collection. */
+  /** Never rejects. A failure is reported, and the next collection finds the resource again. */
   async delete(tag: SnapshotTag): Promise<void> {
     const { store, owner, events, group } = this.#site;
     try {
       await store.delete(owner, tag);
     } catch (error) {
-      // The next start looks for it.
+      // The next start collects it.
       if (error instanceof ClosedError) return;
       events.emit('snapshotFailed', { group, what: 'delete', error });
     }
   }
 
   /**
-   * Looks through what is there: finds the forerunners of the recorded one, and deletes what nobody knows of: resources that were made
-   * and never recorded and, where `partial`, what was begun and never ended. Nothing may be in the making meanwhile: `quiet` ends a collection before something is.
+   * Garbage-collects the store. Retains the predecessors of the recorded snapshot, and deletes unrecorded resources
+   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `quiet` before starting one.
    */
   collect(partial: boolean): void {
     if (this.#collecting !== undefined) return;
     void this.#begin((found) => (found.partial ? partial : !this.holds(found.tag) && !this.#isForerunner(found.tag)));
   }
 
-  /** Deletes what was begun of snapshots before `index` and never ended: who fetches newer ones has no use for it. As `collect`. */
+  /** Deletes incomplete snapshots before `index`, which a newer fetch cannot use. Restricted like `collect`. */
   collectBegun(index: number): Promise<void> {
     if (this.#collecting !== undefined) return this.#collecting.done;
     return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#site.owner)?.index ?? index) < index);
@@ -131,7 +131,7 @@ export class Keeping {
     }
   }
 
-  /** Whether this is one that was recorded before the recorded one; it is kept then, as others are. */
+  /** If the snapshot is older than the recorded one, adds it to the retained ones and returns true. */
   #isForerunner(tag: SnapshotTag): boolean {
     const { owner } = this.#site;
     const name = nameOf(tag, owner);
@@ -144,7 +144,7 @@ export class Keeping {
     return true;
   }
 
-  /** Ends a collection that is under way; undefined where there is none, so that nobody waits for nothing. */
+  /** Aborts the running collection. Returns undefined if there is none, so that the caller need not wait. */
   quiet(): Promise<void> | undefined {
     this.#collecting?.stop.abort();
     return this.#collecting?.done;

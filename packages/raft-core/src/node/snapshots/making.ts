@@ -14,9 +14,9 @@ import type { SnapshotSite } from './site.js';
 import { RecordedSnapshot, storePieces } from './stored.js';
 
 /**
- * Makes a snapshot of the applied state and stores it. The view is taken before this returns, so call it while the app is at
- * rest; the rest goes on beside everything else, once `before` has ended. A failure leaves nothing behind.
- * @param isUrgent Whether somebody waits for it: else it takes its time.
+ * Makes a snapshot of the applied state and stores it. The view is taken synchronously, so the app must be idle.
+ * Writing runs in the background once `before` has resolved. A failure leaves nothing behind.
+ * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
  */
 export function makeSnapshot(
   site: SnapshotSite,
@@ -58,7 +58,7 @@ function beginSource(site: SnapshotSite, method: 'copy' | 'fold', index: number,
   return app.fold(old, commandsBetween(site, snapshot, old, index, signal));
 }
 
-/** What `apply` saw, from the log, judged again from the table of the old snapshot on. */
+/** The commands that `apply` saw, found by replaying the log against the old snapshot's session table. */
 async function* commandsBetween(
   site: SnapshotSite,
   base: SnapshotRecord,
@@ -91,7 +91,7 @@ async function store(
 ): Promise<TaggedRecord> {
   const { index, term, time, configuration, configurationIndex } = header;
   try {
-    // First, since the app may throw: then nothing is begun.
+    // Call the app first, so that no resource exists yet if it throws.
     const given = new GivenState();
     const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(given), given);
     await before;

@@ -6,11 +6,11 @@ import type { SnapshotTag } from '../../model/state.js';
 import type { Clock, Timer } from '../../ports/clock.js';
 import type { SnapshotWriter } from '../../ports/snapshots.js';
 
-/** Chunks that are asked for and not written yet: what a fetch holds in memory. */
+/** The limit on chunks that are requested but not yet written. It bounds the memory of a fetch. */
 const WINDOW = 8;
-/** A chunk that has not come after so long, and nothing else either, is asked for again (milliseconds)... */
+/** A chunk is requested again after this long without any chunk arriving. */
 const PATIENCE_MS = 1_000;
-/** ...and then after twice as long, up to this: a slow link must not carry everything many times. */
+/** That timeout doubles up to this limit, so that a slow link is not flooded with duplicates. */
 const MAX_PATIENCE_MS = 8_000;
 
 export interface PullSource {
@@ -21,26 +21,24 @@ export interface PullSource {
 
 export interface PullSite {
   readonly clock: Clock;
-  /** How long the holder may be silent while something is asked for, in milliseconds; then the pull ends. */
+  /** The pull fails if requests get no response for this many milliseconds. */
   readonly silenceLimit: number;
   send(to: NodeId, message: TransferMessage): void;
   onProgress(received: number): void;
 }
 
-/** A chunk that was asked for. */
 interface Asked {
   readonly offset: number;
   readonly length: number;
-  /** When it was asked for at first, and last. */
+  /** When the chunk was first requested. `at` is the time of the latest request. */
   readonly since: number;
   at: number;
   bytes: Uint8Array | undefined;
 }
 
 /**
- * Pulls the bytes of one resource from a peer into a writer, in order, from where the writer stands: a window of chunks is
- * asked for, each is checked, and what gets lost is asked for again. Memory is bounded by the window, the speed by `rate`, in bytes
- * per second.
+ * Pulls a resource from a peer into a writer, in order, starting at the writer's offset. Requests a window of chunks,
+ * verifies each, and requests lost ones again. The window bounds the memory, and `rate` the bytes per second.
  */
 export class Pull {
   readonly #source: PullSource;
@@ -50,14 +48,14 @@ export class Pull {
   readonly #asked: Asked[] = [];
   #next: number;
   #written: number;
-  /** Nothing more is asked for before this: the rate. */
+  /** Rate limit: no new chunk is requested before this time. */
   #notBefore: number;
   #patience = PATIENCE_MS;
-  /** When the last chunk came that was of use. */
+  /** When the last valid chunk arrived. */
   #heardAt = -Infinity;
   #timer: Timer | undefined;
   #writing = false;
-  /** How it ends, once that is known; undefined: well. */
+  /** The result, once known. `error` is undefined on success. */
   #ended: { readonly error: Error | undefined } | undefined;
   #settle: (() => void) | undefined;
 
@@ -72,8 +70,8 @@ export class Pull {
   }
 
   /**
-   * Resolves when all bytes are written. Rejects where a write fails, the signal fires, the resource is gone, its holder says nothing
-   * for too long, or it is shorter than was said; the writer is at rest then.
+   * Resolves when all bytes are written. Rejects if a write fails, the signal aborts, the peer times out, or the
+   * resource is gone or shorter than announced. The writer is idle by then.
    */
   run(signal: AbortSignal): Promise<void> {
     return new Promise<void>((resolve, reject) => {
@@ -92,7 +90,7 @@ export class Pull {
     });
   }
 
-  /** A write that is under way is waited for: a writer takes one call at a time. */
+  /** Settles only after the write in flight, because a writer accepts one call at a time. */
   #end(error: Error | undefined): void {
     if (this.#ended !== undefined) return;
     this.#ended = { error };
@@ -100,12 +98,12 @@ export class Pull {
     if (!this.#writing) this.#settle?.();
   }
 
-  /** The holder has no such resource. */
+  /** Fails the pull because the peer no longer has the resource. */
   gone(error: Error): void {
     this.#end(error);
   }
 
-  /** A chunk came. One that was not asked for, or is damaged, is as good as lost. */
+  /** Handles a chunk. An unrequested or corrupt chunk is ignored, as if lost. */
   received(chunk: SnapshotChunk): void {
     if (this.#ended !== undefined) return;
     const asked = this.#asked.find(({ offset, bytes }) => offset === chunk.offset && bytes === undefined);
@@ -145,12 +143,14 @@ export class Pull {
     this.#arm(now);
   }
 
-  /** Chunks come in the order in which they were asked for: as long as others come, it may be on its way. */
+  /**
+   * When a chunk counts as lost. Chunks arrive in request order, so it may be in transit while others still arrive.
+   */
   #lostAt(asked: Asked): number {
     return Math.max(asked.at, this.#heardAt) + this.#patience;
   }
 
-  /** When the holder has been silent for too long, unless it sends something before. */
+  /** When the pull times out, unless a chunk arrives first. */
   get #hopelessAt(): number {
     const since = this.#asked.reduce(
       (at, asked) => (asked.bytes === undefined ? Math.min(at, asked.since) : at),
@@ -165,7 +165,7 @@ export class Pull {
     this.#site.send(this.#source.from, { type: 'snapshotPull', tag: this.#source.tag, offset, length });
   }
 
-  /** Wakes for the next chunk that may be lost, and for the rate. */
+  /** Sets the timer for the next retransmission, timeout or rate-limited request. */
   #arm(now: number): void {
     let at = this.#hopelessAt;
     for (const asked of this.#asked) if (asked.bytes === undefined) at = Math.min(at, this.#lostAt(asked));
@@ -179,7 +179,7 @@ export class Pull {
     });
   }
 
-  /** Writes what has come, in order, one chunk at a time. */
+  /** Writes the received chunks in order, one at a time. */
   #write(): void {
     const [first] = this.#asked;
     if (this.#writing || first?.bytes === undefined || this.#ended !== undefined) return;

@@ -4,7 +4,10 @@ import { SessionTable } from '../../sessions/session-table.js';
 import { decodeSessions } from '../../sessions/table-codec.js';
 import { Breath } from './breath.js';
 
-/** A session table from its bytes in a snapshot whose configuration is this one. @throws {CorruptionError | UnknownEntryError} */
+/**
+ * Decodes a snapshot's session table, with the settings of the snapshot's configuration.
+ * @throws {CorruptionError | UnknownEntryError}
+ */
 export async function readTable(
   pieces: readonly Uint8Array[],
   configuration: Configuration,

@@ -7,15 +7,15 @@ import type { Keeping } from './keeping.js';
 import type { SnapshotSite } from './site.js';
 import type { Slots } from './slots.js';
 
-/** Everything that a new state takes the place of, at rest: the app, the log, and what is made of them. */
+/** Brings the applier, log reads and other snapshot work to a stop, so that the state and the log can be replaced. */
 export interface Rest {
-  /** Whether a snapshot of the own state is written right now. */
+  /** Whether a local snapshot is being written. */
   isMaking(): boolean;
   isReached(): boolean;
   reach(): Promise<void>;
 }
 
-/** Fetches what the core wants of others, the newest wish only, and hands it to the core with everything else at rest. */
+/** Fetches the snapshot that consensus last requested, and hands it to consensus once the group is idle. */
 export class Receiving {
   readonly #site: SnapshotSite;
   readonly #slots: Slots;
@@ -23,11 +23,11 @@ export class Receiving {
   readonly #options: () => CompactionOptions;
   readonly #rest: Rest;
   #fetching: Fetching | undefined;
-  /** What is fetched or fetched and not handed over, also where it was given up: what they write must be left alone. */
+  /** Fetches that are running or not handed over yet, even cancelled ones. Their resources must not be collected. */
   #open = 0;
-  /** Resolves when the former fetch has ended: it may have been of the same resource. */
+  /** Resolves when the previous fetch has ended. It may be writing the same resource. */
   #former: Promise<void> = Promise.resolve();
-  /** What was fetched is handed over one at a time. */
+  /** Serializes the handovers of fetched snapshots. */
   #presenting: Promise<void> = Promise.resolve();
   #handingOver = false;
   #stopped = false;
@@ -40,12 +40,12 @@ export class Receiving {
     this.#rest = rest;
   }
 
-  /** Whether resources are here, or on their way, that nobody else knows of. */
+  /** Whether the store may hold fetched or partial resources that retention does not know of. */
   get isBusy(): boolean {
     return this.#open > 0;
   }
 
-  /** That is under way: nothing else may begin, since the log may be replaced any moment. */
+  /** While true, no other snapshot work may start, because the log may be replaced at any moment. */
   get isHandingOver(): boolean {
     return this.#handingOver;
   }
@@ -94,11 +94,11 @@ export class Receiving {
     }
   }
 
-  /** Hands a fetched snapshot to the core, with the app at rest and nothing else under way. */
+  /** Waits until the group is idle, then hands a fetched snapshot to consensus. */
   async #present(fetching: Fetching, record: TaggedRecord): Promise<void> {
     this.#handingOver = true;
     try {
-      // Whatever ends meanwhile may let go of the app, or begin another read.
+      // Loop, because work that ends meanwhile may resume the applier or start another log read.
       while (!this.#stopped && !this.#rest.isReached()) await this.#rest.reach();
       if (!this.#stopped) this.#handOver(fetching, record);
     } finally {
@@ -111,7 +111,7 @@ export class Receiving {
     const { applier, clock, consensus } = this.#site;
     const { installing } = consensus.state;
     if (this.#fetching !== fetching || installing !== undefined) {
-      // Another one was wanted meanwhile; where that is being installed, the app stays at rest for it.
+      // This snapshot was superseded. If another is being installed, the applier stays paused for that one.
       void this.#keeping.delete(record.tag);
       if (installing === undefined) applier.release();
       return;
@@ -120,7 +120,7 @@ export class Receiving {
     this.#site.step({ type: 'snapshotFetched', now: clock.now(), record });
   }
 
-  /** What is on its way is not needed any more. */
+  /** Cancels the current fetch. */
   cancel(): void {
     this.#fetching?.cancel();
     this.#fetching = undefined;

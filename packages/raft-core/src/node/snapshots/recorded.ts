@@ -8,17 +8,17 @@ import type { Keeping } from './keeping.js';
 import type { SnapshotSite } from './site.js';
 import { checkMeasure, measureResource } from './stored.js';
 
-/** Whether an error says something about the resource, and not about the way to it. */
+/** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
 export function isDamage(error: unknown): boolean {
   return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
 }
 
-/** The recorded snapshot as others read it, whoever they are; finds out where it is not what it should be. */
+/** Reads the recorded snapshot for callers, and detects if it is damaged. */
 export class Recorded {
   readonly #site: SnapshotSite;
   readonly #keeping: Pick<Keeping, 'pin'>;
   readonly #onDamaged: () => void;
-  /** The last one that was looked through after a complaint, or is so now. */
+  /** The last snapshot that was, or is being, verified after a peer rejected it. */
   #examined: SnapshotTag | undefined;
   readonly #stop = new AbortController();
 
@@ -32,7 +32,7 @@ export class Recorded {
     this.#stop.abort();
   }
 
-  /** Its bytes, for a caller. @throws {CorruptionError} at the end, where they are not what was stored. */
+  /** Streams the recorded snapshot. @throws {CorruptionError} at the end, if its size or checksum is wrong. */
   async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
     this.#refuseIfDiverged();
     const recorded = tagged(this.#site.consensus.state.snapshot);
@@ -73,14 +73,14 @@ export class Recorded {
     }
   }
 
-  /** A reading of `tag` has failed: where that is the fault of the recorded snapshot, another one has to take its place. */
+  /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
   judge(tag: SnapshotTag, error: unknown): void {
     if (!isDamage(error)) return;
     const recorded = tagged(this.#site.consensus.state.snapshot);
     if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged();
   }
 
-  /** A peer could make no use of it: looks, once for each, whether that is its own fault. */
+  /** Verifies the recorded snapshot after a peer could not use it. Each snapshot is verified once. */
   async examine(): Promise<void> {
     const { store, clock, consensus, events, group } = this.#site;
     const recorded = tagged(consensus.state.snapshot);
@@ -96,7 +96,7 @@ export class Recorded {
       checkMeasure(await measureResource(store, clock, tag, this.#stop.signal, pin), recorded);
     } catch (error) {
       if (this.#stop.signal.aborted) return;
-      // What could not be read may be found damaged another time.
+      // The check was inconclusive, so allow another.
       if (!isDamage(error)) this.#examined = undefined;
       events.emit('snapshotFailed', { group, what: 'read', error });
       this.judge(tag, error);

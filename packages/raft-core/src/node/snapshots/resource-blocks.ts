@@ -13,10 +13,10 @@ import { SNAPSHOT_VERSION } from '../../model/snapshot-record.js';
  * | 8 | 1 | kind |
  * | 9 | | payload |
  *
- * First one `Header`, then `Sessions`, of which an empty one is the last, then any number of `State`, then one `End`, which holds the number of bytes of state.
+ * Order: one `Header`, `Sessions` up to an empty one, any number of `State`, one `End` with the state's size in bytes.
  */
 export const BlockKind = {
-  /** JSON: whose state it is, and up to where. */
+  /** The `ResourceHeader` as JSON. */
   Header: 1,
   /** The session table (rule 14), in parts: see `encodeSessions`. */
   Sessions: 2,
@@ -33,7 +33,7 @@ export interface Block {
 }
 
 const BLOCK_HEADER_BYTES = 9;
-/** No block is larger: a reader never holds more. */
+/** The maximum payload of a block, which bounds a reader's memory. */
 export const MAX_BLOCK_BYTES = 1024 * 1024;
 const MAGIC = Uint8Array.of(0x6c, 0x6f, 0x6c, 0x73, 0x6e, 0x61, 0x70, SNAPSHOT_VERSION);
 
@@ -58,7 +58,7 @@ export interface SummedBytes {
   readonly checksum: number;
 }
 
-/** A block with its own checksum. The payload, which may be large, is gone through once for both. */
+/** Encodes a block and also returns the checksum of all its bytes. One pass over the payload serves both checksums. */
 export function encodeSummedBlock(kind: BlockKind, payload: Uint8Array, checksum = crc32c(payload)): SummedBytes {
   const bytes = encodeBlock(kind, payload, checksum);
   return { bytes, checksum: combineCrc32c(crc32c(bytes, 0, BLOCK_HEADER_BYTES), checksum, payload.length) };
@@ -68,7 +68,7 @@ function isBlockKind(kind: number): kind is BlockKind {
   return kind >= BlockKind.Header && kind <= BlockKind.End;
 }
 
-/** Finds whole bytes in a stream of pieces. */
+/** Reads exact byte counts from a stream of pieces. */
 class Pieces {
   readonly #source: AsyncIterator<Uint8Array>;
   #rest: Uint8Array = new Uint8Array(0);
@@ -77,7 +77,7 @@ class Pieces {
     this.#source = source;
   }
 
-  /** The next `length` bytes; fewer where the stream ends before. */
+  /** The next `length` bytes, or fewer if the stream ends first. */
   async take(length: number): Promise<Uint8Array> {
     if (this.#rest.length < length) await this.#gather(length);
     const taken = this.#rest.subarray(0, length);
@@ -105,8 +105,9 @@ class Pieces {
 }
 
 /**
- * The blocks of a resource, each verified; ends after the `End` block, which must be the last thing there.
- * @throws {CorruptionError} on damage. @throws {UnknownEntryError} on a version or kind of block that this build does not know.
+ * Yields the verified blocks of a resource. No bytes may follow the `End` block.
+ * @throws {CorruptionError} on damage.
+ * @throws {UnknownEntryError} on a version or kind of block that this build does not know.
  */
 export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();

@@ -16,10 +16,10 @@ import {
 } from './resource-blocks.js';
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
-/** A piece of the app goes on as it is if it is nearly as large as those that small ones are joined to. */
+/** A piece of at least this size nearly fills a block, and bypasses the buffer. */
 const LARGE_BYTES = FILL_BYTES - 4 * 1024;
 
-/** Whose state a resource holds, and up to where: enough to start from the file alone. */
+/** Identifies a snapshot's group and log position. With it, a cluster can start from the file alone. */
 export interface ResourceHeader {
   readonly cluster: ClusterId;
   readonly group: GroupId;
@@ -35,11 +35,13 @@ export interface ResourceHeader {
 /** A resource that is open: its state comes block by block, verified. */
 export interface OpenResource {
   readonly header: ResourceHeader;
-  /** The session table, as `encodeSessions` gave it, in other pieces. */
+  /** The bytes from `encodeSessions`, possibly split differently. */
   readonly sessions: readonly Uint8Array[];
-  /** Iterated once; ends well only where the resource is whole. Leaving it early closes the resource. */
+  /**
+   * Can be iterated once, and throws if the resource is incomplete. Ending the iteration early closes the resource.
+   */
   readonly state: AsyncIterable<Uint8Array>;
-  /** For whoever does not iterate the state. Does nothing after that. */
+  /** Closes the resource if `state` is not iterated. Does nothing after an iteration. */
   readonly close: () => Promise<void>;
 }
 
@@ -51,7 +53,7 @@ function isStoredResults(value: unknown): value is StoredResults {
   return Array.isArray(value) && value.length === 4 && value.every(Number.isSafeInteger);
 }
 
-/** @throws {CorruptionError} where the bytes, which have passed their checksum, are no header all the same. */
+/** @throws {CorruptionError} if the bytes are not a valid header, despite their correct checksum. */
 export function decodeHeader(bytes: Uint8Array): ResourceHeader {
   try {
     const parsed = JSON.parse(UTF8.decode(bytes)) as Record<string, unknown>;
@@ -78,7 +80,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
   }
 }
 
-/** The bytes of a resource, in pieces of some ten thousand; table and state are copied. */
+/** Encodes a resource in pieces of typically tens of kilobytes. Copies the sessions and the state. */
 export async function* encodeResource(
   header: ResourceHeader,
   sessions: Iterable<Uint8Array>,
@@ -87,7 +89,7 @@ export async function* encodeResource(
   for await (const { bytes } of encodeSummedResource(header, sessions, state)) yield bytes;
 }
 
-/** The same with the checksum of each piece. @param given is told of the pieces of the state. */
+/** Like `encodeResource`, with each piece's checksum. @param given tracks the size and checksum of the state. */
 export async function* encodeSummedResource(
   header: ResourceHeader,
   sessions: Iterable<Uint8Array>,
@@ -133,7 +135,7 @@ function joinedBlock(kind: BlockKind, given: GivenState): SummedBytes {
 /**
  * Opens a resource that is read from `source`.
  * @throws {CorruptionError} on damage, also from the iteration of the state.
- * @throws {UnknownEntryError} where a newer build wrote it.
+ * @throws {UnknownEntryError} if a newer build wrote it.
  */
 export async function openResource(source: AsyncIterable<Uint8Array>): Promise<OpenResource> {
   const blocks = readBlocks(source);
@@ -150,7 +152,7 @@ export async function openResource(source: AsyncIterable<Uint8Array>): Promise<O
   }
 }
 
-/** The blocks of the table, of which an empty one is the last. */
+/** Reads the blocks of the session table, up to the empty one that ends it. */
 async function readSessions(blocks: AsyncGenerator<Block, void, undefined>): Promise<Uint8Array[]> {
   const sessions: Uint8Array[] = [];
   for (;;) {

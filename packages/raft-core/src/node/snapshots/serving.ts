@@ -8,18 +8,18 @@ import type { Keeping } from './keeping.js';
 import type { Recorded } from './recorded.js';
 import type { SnapshotSite } from './site.js';
 
-/** Pulls that wait; more are as good as lost, and asked again... */
+/** The limit on queued pulls. Further ones are dropped, and the peer repeats them. */
 const MAX_WAITING = 256;
-/** ...and of one peer, which asks for no more than its window: none takes the place of all. */
+/** The limit per peer, so that one peer cannot fill the queue. A peer's window is smaller than this. */
 const MAX_WAITING_OF_ONE = 16;
 
 /**
- * Serves the bytes of this node's snapshots, one chunk at a time, so that serving costs a bounded part of memory and disk. Each
- * pull stands for itself: nothing is kept between two of them, but that what is in use is not deleted.
+ * Serves this node's snapshots one chunk at a time, which bounds the memory and disk load. Pulls are stateless, except
+ * that each pins its snapshot.
  */
 export class Serving {
   readonly #site: SnapshotSite;
-  /** Knows which snapshots are of the own group: only those may be read. */
+  /** Knows which snapshots belong to this group. Only those may be read. */
   readonly #keeping: Pick<Keeping, 'holds' | 'pin'>;
   readonly #recorded: Pick<Recorded, 'judge'>;
   readonly #stop = new AbortController();
@@ -40,7 +40,7 @@ export class Serving {
   pull(from: NodeId, pull: SnapshotPull): void {
     this.#keeping.pin(pull.tag);
     if (this.#stop.signal.aborted || this.#waiting.length >= MAX_WAITING) return;
-    // Asked again while it waits: one answer will do.
+    // Drop a repeat of a pull that is still queued.
     const isSame = (other: { from: NodeId; pull: SnapshotPull }): boolean =>
       other.from === from && other.pull.offset === pull.offset && sameTag(other.pull.tag, pull.tag);
     if (this.#waiting.some(isSame)) return;
@@ -67,7 +67,7 @@ export class Serving {
     try {
       const bytes = await this.#read(tag, offset, Math.min(length, MAX_CHUNK_BYTES));
       if (this.#stop.signal.aborted) return;
-      // Behind the end there is nothing: the peer was told of a larger resource. A diverged replica gives nothing out.
+      // No bytes means that the peer expects a larger resource. A diverged replica serves nothing.
       if (bytes.length === 0 || this.#site.comparison.refusal !== undefined) {
         this.#site.send(to, { type: 'snapshotGone', tag });
         return;
@@ -76,7 +76,7 @@ export class Serving {
       this.#site.events.emit('snapshotServed', { group: this.#site.group, peer: to, bytes: bytes.length });
     } catch (error) {
       if (this.#stop.signal.aborted) return;
-      // What cannot be read now may be readable soon: the peer asks again. What is gone is gone.
+      // Report only a missing resource. Other errors may be transient, and the peer repeats its pull.
       if (error instanceof SnapshotNotFoundError) this.#site.send(to, { type: 'snapshotGone', tag });
       this.#site.events.emit('snapshotFailed', { group: this.#site.group, what: 'serve', error });
       this.#recorded.judge(tag, error);

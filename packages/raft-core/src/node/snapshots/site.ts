@@ -15,14 +15,14 @@ import type { LogReads } from '../log-reads.js';
 
 /** What snapshots and the comparison of replicas must know of each other: see `Comparison`. */
 export interface SnapshotComparison {
-  /** Defined while the replica has diverged: then no snapshot of it is given out. */
+  /** Defined while the replica has diverged. Its snapshots are not served then. */
   readonly refusal: RaftError | undefined;
   blocksSnapshot(isAsked: boolean): boolean;
   storeResults(): StoredResults | undefined;
   installed(index: number, results: StoredResults | undefined): void;
 }
 
-/** What a group gives to those who look after its snapshots. */
+/** What the snapshot components need of their group. */
 export interface SnapshotSite {
   readonly group: GroupId;
   readonly owner: SnapshotOwner;
@@ -38,9 +38,9 @@ export interface SnapshotSite {
   /** Committed entries from the cache or from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   step(input: Input): void;
-  /** Writes the record of an own snapshot; `done` is called once it is durable. */
+  /** Writes the record of a locally taken snapshot, and calls `done` once it is durable. */
   record(snapshot: SnapshotRecord, done: () => void): void;
-  /** Removes the entries up to `to` from storage, which nobody reads any more. */
+  /** Removes the entries up to `to` from the storage. No read of them may be in flight. */
   removeEntries(to: number): void;
   /** Everything up to `index` is part of the app's state now, though it was not applied here. */
   installed(index: number): void;

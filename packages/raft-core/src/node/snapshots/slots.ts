@@ -1,9 +1,9 @@
 import { AbortedError } from '../../model/errors.js';
 
-/** A bounded number at once; the others wait in line. */
+/** A resizable FIFO semaphore. */
 export class Slots {
   #count: number;
-  /** Below 0 after there have become fewer. */
+  /** May be negative after `resize` has lowered the count. */
   #free: number;
   readonly #line: (() => void)[] = [];
 
@@ -12,7 +12,7 @@ export class Slots {
     this.#free = count;
   }
 
-  /** So many at once from now on; what is taken beyond that is given back in its own time. */
+  /** Changes the number of slots. Current holders keep theirs. */
   resize(count: number): void {
     this.#free += count - this.#count;
     this.#count = count;
@@ -22,7 +22,7 @@ export class Slots {
     }
   }
 
-  /** Resolves with what gives the slot back. @throws {AbortedError} */
+  /** Resolves with a function that releases the slot. @throws {AbortedError} */
   async take(signal: AbortSignal): Promise<() => void> {
     if (this.#free > 0) this.#free--;
     else await this.#wait(signal);

@@ -11,7 +11,7 @@ import { readTable } from './read-table.js';
 import { openResource, type ResourceHeader } from './resource.js';
 import type { SummedBytes } from './resource-blocks.js';
 
-/** A recorded snapshot as an app reads it, which remembers when the reading failed: whose fault it was matters. */
+/** A recorded snapshot for the app to read. It remembers read errors, to distinguish them from errors of the app. */
 export class RecordedSnapshot implements StoredSnapshot {
   readonly index: number;
   readonly term: number;
@@ -36,7 +36,7 @@ export class RecordedSnapshot implements StoredSnapshot {
     this.#signal = signal;
   }
 
-  /** Why it could not be read, where that is what went wrong. */
+  /** The read error, if there was one. */
   get failure(): { readonly error: unknown } | undefined {
     return this.#failure;
   }
@@ -56,7 +56,7 @@ export class RecordedSnapshot implements StoredSnapshot {
     }
   }
 
-  /** The sessions as they were at the snapshot's index. @throws {CorruptionError} and whatever the store does. */
+  /** The sessions as of the snapshot's index. @throws {CorruptionError} or an error of the store. */
   async table(): Promise<SessionTable> {
     try {
       if (this.#sessions === undefined) for await (const _ of this.#open()) break;
@@ -67,7 +67,7 @@ export class RecordedSnapshot implements StoredSnapshot {
     }
   }
 
-  /** Only what is thrown here is a failure to read; what the reader throws is its own. */
+  /** Only errors thrown here count as read errors, not those of the consumer. */
   async #next(state: AsyncGenerator<Uint8Array, void, undefined>): Promise<IteratorResult<Uint8Array, void>> {
     try {
       return await state.next();
@@ -95,7 +95,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   }
 }
 
-/** Writes a whole resource, or leaves nothing behind but what a failed commit does. @throws {AbortedError} where the signal fires. */
+/** Writes and commits a resource. Only a failed commit can leave data behind. @throws {AbortedError} on abort. */
 export async function storePieces(
   writer: SnapshotWriter,
   clock: Clock,
@@ -113,16 +113,16 @@ export async function storePieces(
     committing = true;
     return await writer.commit();
   } catch (error) {
-    // A commit that failed may have taken place. What is left is collected later; why it failed matters more.
+    // A failed commit may still have taken effect. Ignore cleanup errors: leftovers are collected later.
     await (committing ? writer.suspend() : writer.abort()).catch(() => undefined);
     throw error;
   }
 }
 
-/** What a resource turns out to be. */
+/** The size and checksum of a resource. */
 export type Measure = Pick<SavedSnapshot, 'size' | 'checksum'>;
 
-/** Reads a resource through. */
+/** Reads an entire resource to compute its size and checksum. */
 export async function measureResource(
   store: SnapshotStore,
   clock: Clock,
@@ -142,7 +142,7 @@ export async function measureResource(
   return { size: read, checksum: crc };
 }
 
-/** @throws {CorruptionError} where they differ. */
+/** @throws {CorruptionError} if the sizes or checksums differ. */
 export function checkMeasure(found: Measure, expected: Measure): void {
   if (found.size === expected.size && found.checksum === expected.checksum) return;
   throw new CorruptionError(

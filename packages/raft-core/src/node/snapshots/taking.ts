@@ -25,13 +25,13 @@ interface Waiter {
 }
 
 export interface TakingHooks {
-  /** Whether nothing else is under way that a snapshot must not be taken beside. */
+  /** Whether no conflicting snapshot work is in progress. */
   isFree(): boolean;
-  /** It is recorded, and what it covers may be gone. */
+  /** The snapshot is recorded, and the entries it covers may be compacted. */
   recorded(record: TaggedRecord): void;
 }
 
-/** Takes snapshots of the own state when they are due or asked for, one at a time, and records them. */
+/** Takes and records snapshots of the local state when they are due or requested, one at a time. */
 export class Taking {
   readonly #site: SnapshotSite;
   readonly #keeping: Keeping;
@@ -42,7 +42,7 @@ export class Taking {
   #made: (TaggedRecord & { readonly begun: number }) | undefined;
   #recording: Promise<void> | undefined;
   #wanted = false;
-  /** The recorded one is damaged: none can be folded from it, and another one of the same index may take its place. */
+  /** Whether the recorded snapshot is damaged. It then cannot be folded, and may be replaced at the same index. */
   #isBaseLost = false;
   #waiters: Waiter[] = [];
   #lastAt: number;
@@ -67,12 +67,12 @@ export class Taking {
     return this.#making !== undefined;
   }
 
-  /** Why the last one could not be taken; undefined where it could. */
+  /** The error message of the last attempt. Undefined if it succeeded. */
   get failure(): string | undefined {
     return this.#failure === undefined ? undefined : messageOf(this.#failure);
   }
 
-  // ---- when ----
+  // ---- scheduling ----
 
   get deadline(): number {
     if (this.#stopped || !this.#mayTake) return Infinity;
@@ -84,13 +84,13 @@ export class Taking {
     return this.#wanted || this.#waiters.length > 0;
   }
 
-  /** Whether the recorded one holds everything up to `index`, and can be read as far as is known. */
+  /** Whether the recorded snapshot covers `index`. A damaged one does not cover its own index. */
   #isCovered(index: number): boolean {
     const { snapshot } = this.#site.consensus.state;
     return index < snapshot.index || (index === snapshot.index && !this.#isBaseLost);
   }
 
-  /** Whether nothing else is under way, the app is at rest, and anything was applied that the recorded one does not cover. */
+  /** Whether the app is idle, no conflicting work is in progress, and the recorded snapshot is out of date. */
   get #mayTake(): boolean {
     const { consensus, applier } = this.#site;
     const { state } = consensus;
@@ -108,15 +108,15 @@ export class Taking {
   }
 
   /**
-   * Who has joined knows the first entries, but not yet whose they are: a record of those would found a cluster of nobody. Where
-   * the change that added it came to nothing, it never learns.
+   * A joining node applies its first entries before it knows a configuration. A snapshot of those would have no
+   * members. If the change that added the node is lost, it never learns one.
    */
   get #knowsMembers(): boolean {
     const { consensus, applier } = this.#site;
     return !isBlank(consensus.state.configurations.at(applier.applied).configuration);
   }
 
-  /** Takes one where it is due. To be called when the app has come to rest. */
+  /** Takes a snapshot if one is due. Call it when the app becomes idle. */
   consider(): void {
     if (this.#stopped || !this.#mayTake) return;
     const now = this.#site.clock.now();
@@ -142,19 +142,19 @@ export class Taking {
     }
   }
 
-  /** One is wanted as soon as there is anything to take, and nothing in the way. */
+  /** Requests a snapshot as soon as one can be taken. */
   want(): void {
     this.#wanted = true;
     this.consider();
   }
 
-  /** The recorded one is damaged: another one is wanted, which does not build on it, though nothing be applied since. */
+  /** Replaces the damaged recorded snapshot with a fresh copy, even if nothing was applied since. */
   replace(): void {
     this.#isBaseLost = true;
     this.want();
   }
 
-  /** Takes a snapshot of everything that is applied by now, or finds that there is one. */
+  /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
     const { state } = this.#site.consensus;
     const { applied } = this.#site.applier;
@@ -183,7 +183,7 @@ export class Taking {
     });
   }
 
-  // ---- how ----
+  // ---- creating ----
 
   #begin(now: number): void {
     const stop = new AbortController();
@@ -198,7 +198,7 @@ export class Taking {
       },
       (error: unknown) => {
         this.#making = undefined;
-        // Given up for the sake of one that came from elsewhere: no failure.
+        // An abort, such as in favour of a fetched snapshot, is not a failure.
         if (signal.aborted) return;
         if (method === 'fold' && isDamage(error)) this.#isBaseLost = true;
         this.#failed(error);
@@ -216,7 +216,7 @@ export class Taking {
     this.durable();
   }
 
-  /** More of the log may be durable: a record must not be ahead of the entries that it stands for. */
+  /** Records the finished snapshot once its entries are durable. The record must not be ahead of the log. */
   durable(): void {
     const made = this.#made;
     const { state } = this.#site.consensus;
@@ -246,7 +246,7 @@ export class Taking {
     events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });
   }
 
-  /** Nothing has changed; the next try waits a while. */
+  /** Fails the waiting callers, and retries after a backoff. */
   #failed(error: unknown): void {
     this.#wanted = true;
     this.#backOff(error);
@@ -262,28 +262,28 @@ export class Taking {
     events.emit('snapshotFailed', { group, what: 'take', error });
   }
 
-  // ---- what others do ----
+  // ---- notifications ----
 
-  /** A state from elsewhere was installed, with its snapshot: the time until the next one begins anew. */
+  /** Restarts the interval after a snapshot was installed. */
   installed(): void {
     this.#isBaseLost = false;
     this.#wanted = false;
     this.#lastAt = this.#site.clock.now();
   }
 
-  /** There is a snapshot at `index` now, wherever it came from: who waited for it is served. */
+  /** Resolves the callers that this snapshot satisfies, whether it was taken or fetched. */
   serve({ index, size }: TaggedRecord): void {
     const served = this.#waiters.filter((waiter) => waiter.index <= index);
     this.#waiters = this.#waiters.filter((waiter) => waiter.index > index);
     for (const { resolve } of served) resolve({ index, size });
   }
 
-  /** Who waits will not be served. */
+  /** Rejects all waiting callers. */
   fail(error: RaftError): void {
     for (const { reject } of this.#waiters.splice(0)) reject(error);
   }
 
-  /** Gives up what is under way for one that comes from elsewhere, which it must not come after. */
+  /** Abandons the snapshot in progress, so that it is not recorded after a fetched one. */
   async giveUp(): Promise<void> {
     this.#making?.stop.abort();
     await this.#making?.done;
