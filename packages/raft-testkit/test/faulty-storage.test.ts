@@ -9,7 +9,7 @@ const entries = [EntryBatch.pack(1, 1, 0, [{ kind: EntryKind.Command, session: 0
 const append: GroupWrite[] = [{ group, entries }];
 const vote: GroupWrite[] = [{ group, hardState: { term: 2, votedFor: undefined } }];
 
-/** Counts what reaches it. */
+/** A store that records the writes that reach it. */
 function counting(): { store: RaftStorage; reached: GroupWrite[][]; closed: () => boolean } {
   const reached: GroupWrite[][] = [];
   let closed = false;
@@ -40,7 +40,7 @@ async function codeOf(promise: Promise<unknown>): Promise<string> {
   }
 }
 
-/** Whether a promise is still open after every microtask that is due has run. */
+/** Whether a promise is still pending after all queued microtasks have run. */
 async function isPending(promise: Promise<unknown>): Promise<boolean> {
   let pending = true;
   const settle = () => {
@@ -59,7 +59,7 @@ describe('FaultyStorage', () => {
     faulty = new FaultyStorage(inner.store);
   });
 
-  it('passes everything on where no fault is planned', async () => {
+  it('forwards all calls if no fault is planned', async () => {
     await faulty.write(append);
     await faulty.write(vote);
     expect(inner.reached).to.deep.equal([append, vote]);
@@ -115,7 +115,7 @@ describe('FaultyStorage', () => {
     await faulty.write(vote);
   });
 
-  it('hangs before the inner store has seen the write, and lets go at close', async () => {
+  it('holds a write before the inner store, and releases it on close', async () => {
     faulty.hold('before');
     const write = faulty.write(append);
     await faulty.whenHeld('before');
@@ -144,7 +144,7 @@ describe('FaultyStorage', () => {
     expect(inner.reached).to.deep.equal([vote, append]);
   });
 
-  it('refuses a second write at a time', async () => {
+  it('rejects a concurrent write', async () => {
     faulty.hold();
     const first = faulty.write(vote);
     await faulty.whenHeld();

@@ -6,17 +6,17 @@ export const USAGE = `npm run chaos -- [options]
 
 Real kvs processes with a proxy on every link. Nodes are killed, paused and cut off while clients write and read; then every
 answer is checked: whether one order of the calls explains them, whether each write took effect once, whether local reads
-saw what they had asked for, whether watches told every change once and in order, whether
-leases kept their keys, whether the cluster serves once it is whole, and whether all nodes have the same state.
+saw what they had asked for, whether watches delivered every change once and in order, whether
+leases kept their keys, whether the cluster serves once it is healed, and whether all nodes have the same state.
 The nodes must have compared their replicas, and none may have reported a divergence.
 
-  --seconds N        how long things go wrong (${String(DEFAULTS.seconds)})
+  --seconds N        how long faults are injected (${String(DEFAULTS.seconds)})
   --seed N           decides the faults and the calls, though not their timing (drawn from the time)
   --nodes N          3 to 7 (${String(DEFAULTS.nodes)}; with shards ${String(SHARDED_DEFAULTS.nodes)})
-  --shards N         cuts the store into so many; raftctl moves, splits and merges them meanwhile (none)
+  --shards N         number of shards; raftctl moves, splits and merges them meanwhile (none)
   --callers N        clients, one call at a time each (${String(DEFAULTS.callers)})
   --watchers N       clients that watch all keys, and as many that hold leases (${String(DEFAULTS.watchers)})
-  --reads LIST       ${READS.join(', ')} (all but stale, which must be found out; with
+  --reads LIST       ${READS.join(', ')} (all but stale, which must fail the check; with
                      shards none are local)
   --serve "ARGS"     more arguments for kvs serve
   --node-versions LIST
@@ -28,7 +28,7 @@ The nodes must have compared their replicas, and none may have reported a diverg
   --json             the result as one line of JSON
   --help
 
-Exit code: 0 where everything held, 1 where not, 2 where the arguments were wrong.
+Exit code: 0 if all checks passed, 1 if one failed, 2 if the arguments were wrong.
 `;
 
 const OPTIONS = {

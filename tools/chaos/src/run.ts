@@ -22,7 +22,7 @@ export interface RunOptions {
   readonly seed: number;
   readonly seconds: number;
   readonly nodes: number;
-  /** 0: a store without shards. Else shards are moved, split and merged meanwhile. */
+  /** The number of shards, which are moved, split and merged during the run. 0: an unsharded store. */
   readonly shards: number;
   readonly callers: number;
   /** Clients that watch all keys, and as many that hold leases. */
@@ -48,12 +48,12 @@ export const DEFAULTS: RunOptions = {
   reads: ['leader', 'member', 'range', 'lease', 'local'],
   readTimeout: 2_000,
   writeTimeout: 4_000,
-  // Small snapshots, so that nodes that were away for long need one.
+  // Frequent snapshots, so that a node needs one after a long outage.
   serve: ['--snapshot-entries', '2000', '--snapshot-trailing', '200', '--snapshot-bytes', '1048576'],
   nodeVersions: [],
 };
 
-/** With what a store without shards alone can do left out. */
+/** The defaults for a sharded store, which has no local reads. */
 export const SHARDED_DEFAULTS: RunOptions = {
   ...DEFAULTS,
   nodes: 5,
@@ -67,9 +67,9 @@ export interface RunResult extends Readonly<Tally> {
   readonly faults: number;
   /** Calls of the histories that were checked for linearizability. */
   readonly checked: number;
-  /** Writes whose client waited for the end of each. */
+  /** Writes of the clients that wait for every response. */
   readonly counted: number;
-  /** Changes that watches told. */
+  /** Changes that watches delivered. */
   readonly watched: number;
   /** Leases that were held. */
   readonly leases: number;
@@ -83,23 +83,23 @@ export interface RunResult extends Readonly<Tally> {
   readonly ran: readonly string[];
 }
 
-/** Milliseconds for which the same keys are used: a history that can be checked at once. */
+/** Milliseconds for which the same keys are used. Short enough to check their history in one piece. */
 const EPOCH = 5_000;
-/** What a cluster that is whole again may take to serve. */
+/** Milliseconds within which a healed cluster must serve. */
 const RECOVERY = 60_000;
-/** The same, to end all moves that have begun, and to cut a new store into shards. */
+/** Milliseconds within which pending moves, or the initial split of a new store, must finish. */
 const MOVES = 900_000;
 const COUNTERS = 3;
 const MOVERS = 3;
 
-/** What works while things go wrong. */
+/** A task that runs while faults are injected. */
 interface Part {
   run(signal: AbortSignal): Promise<void>;
 }
 
 /**
- * Runs load and faults for `seconds`, then heals everything and expects service.
- * @throws {HistoryViolation} and others, that say what was promised and not kept.
+ * Runs load and faults for `seconds`, then heals the cluster and checks it.
+ * @throws {HistoryViolation} or another error that names the broken guarantee.
  */
 export async function run(options: RunOptions, tell: (line: string) => void): Promise<RunResult> {
   const { seed, seconds, nodes, shards, callers, watchers, serve } = options;
@@ -123,7 +123,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     ],
   });
   await using store = shards === 0 ? undefined : new ShardedStore(cluster);
-  // A new store is cut into its shards while it is used: half of the runs do not wait for that.
+  // Half of the runs start the load while the new store is still being split into shards.
   if (store !== undefined && seed % 2 === 0) {
     await store.rest(shards, MOVES);
     say(`there are ${String(shards)} shards`);
@@ -161,8 +161,8 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
       runNemesis(cluster, new Random(seed), counts, signal, say),
     );
     await cluster.heal();
-    say('all is whole again');
-    // Keys that end with their leases would be on some nodes still, and not on those that are asked a moment later.
+    say('all faults are healed');
+    // Wait for leases to expire first. Otherwise keys could vanish between the reads of two nodes.
     await Promise.all(holding.map((holder) => holder.expectNone(RECOVERY)));
     await store?.rest(1, MOVES);
     await store?.checkAll();
@@ -174,7 +174,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     epochs.next();
     epochs.check();
     await checkLastValues(cluster, epochs.last);
-    say('all answers are checked');
+    say('all responses are checked');
     await checkComparisons(cluster, RECOVERY, baseline);
     say('the replicas are compared');
     return {
@@ -196,7 +196,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
   }
 }
 
-/** Returns how many faults there were. One part that fails ends them all. */
+/** Runs the tasks under faults, and returns the number of faults. The first failure stops all tasks. */
 async function underFaults(
   parts: readonly Part[],
   epochs: Epochs,

@@ -45,7 +45,7 @@ describe('the checks of a run', () => {
     }).to.throw(/over/);
   });
 
-  it('the current epoch is not judged yet', () => {
+  it('the current epoch is not checked yet', () => {
     const epochs = new Epochs();
     record(epochs, 0, put('a', 0, 1), get(null, 2, 3));
     epochs.check();
@@ -106,20 +106,20 @@ describe('the checks of a run', () => {
     for (const changes of [4, 7]) expect(() => checkWriteCount(count, changes)).to.throw(/k had 5 writes acknowledged/);
   });
 
-  it('a key that two groups serve is found, and one on its way is none', () => {
+  it('a key that two groups serve is found, but a key that is moving is accepted', () => {
     const [low, high, all] = [{ from: '', to: 'm' }, { from: 'm' }, { from: '' }];
     const has = (group: string, last: number, ...held: Look['held']): Look => ({ group, last, held });
     checkOwners([has('a', 1, low), has('b', 1, high)], [has('a', 1, low), has('b', 1, high)]);
-    // The keys from m on went from a to b between two looks.
+    // The keys from m on moved from a to b between two reports.
     checkOwners([has('a', 2, all), has('b', 2, high)], [has('a', 2, low), has('b', 2, high)]);
-    // And on to a: b has heard of the next move.
+    // They move back to a, and b knows of that next move.
     checkOwners([has('a', 2, low), has('b', 2, high)], [has('a', 3, all), has('b', 3)]);
     checkOwners([has('a', 2, all), has('b', 2, high)], [has('a', 2, all)]);
     const twice = [has('a', 2, all), has('b', 2, high)];
     expect(() => checkOwners(twice, twice)).to.throw('a and b both serve the keys from "m" to the end');
   });
 
-  it('a key that no group serves at the end, or another one than the map says, is found', () => {
+  it('a key that no group or the wrong group serves at the end is found', () => {
     const map = {
       shards: [
         { from: '', group: 'a' },
@@ -134,7 +134,7 @@ describe('the checks of a run', () => {
     expect(() => checkWhole(map, [a, has('b', { from: 'k' })])).to.throw(/both serve the keys from "k" to "m"/);
   });
 
-  it('a local read that has not seen what it asked for is found', () => {
+  it('a local read older than its minIndex is found', () => {
     const found = (version: number) => ({
       key: new Uint8Array(),
       value: new Uint8Array(),
@@ -168,7 +168,7 @@ describe('the checks of a run', () => {
     expect(() => book.deleted('b', 8)).to.throw(/at revision 7, and b at 8/);
   });
 
-  it('an acknowledged change that a watch does not tell is found', () => {
+  it('an acknowledged change that a watch does not deliver is found', () => {
     const told = new ToldChanges();
     told.put(5, 'k', 'v');
     told.watched({ name: 'w1', first: 4, last: 5, changes: [{ revision: 5, key: 'k', value: 'v' }] });

@@ -52,13 +52,13 @@ describe('links between nodes', () => {
     return socket;
   }
 
-  it('know a node by what it says first', () => {
+  it('identify a node by its HTTP request head', () => {
     expect(diallerOf(head('lol (node n-1_a)'))).to.equal('n-1_a');
     expect(diallerOf(head('lol (client)'))).to.equal(undefined);
     expect(diallerOf(head('curl/8'))).to.equal(undefined);
   });
 
-  it('pass everything on, in both directions', async () => {
+  it('forward all bytes in both directions', async () => {
     const near = await dial('lol (node n1)');
     const answers = new Inbox(near);
     const far = await accepted;
@@ -70,7 +70,7 @@ describe('links between nodes', () => {
     await answers.has('back');
   });
 
-  it('hold one direction, and let go later, with nothing lost', async () => {
+  it('hold one direction and release it later without loss', async () => {
     const near = await dial('lol (node n1)');
     const answers = new Inbox(near);
     const far = await accepted;
@@ -80,7 +80,7 @@ describe('links between nodes', () => {
     near.write('held');
     far.write('passes');
     await answers.has('passes');
-    // Whatever was on its way has been delivered by the time that a second answer is here.
+    // Any bytes in flight have arrived by the time a second response does.
     far.write('again');
     await answers.has('again');
     expect(said.text).not.to.include('held');
@@ -88,7 +88,7 @@ describe('links between nodes', () => {
     await said.has('held');
   });
 
-  it('break, and stay broken for whoever dials again', async () => {
+  it('break, and stay broken for new connections', async () => {
     const near = await dial('lol (node n1)');
     await accepted;
     links.set('n2', 'n1', 'broken');
@@ -99,7 +99,7 @@ describe('links between nodes', () => {
     await once(again, 'close');
   });
 
-  it('between others, and for clients, are not concerned', async () => {
+  it('do not affect other nodes or clients', async () => {
     links.set('n1', 'n2', 'broken');
     links.set('n2', 'n1', 'held');
     for (const agent of ['lol (node n3)', 'lol (client)']) {

@@ -5,7 +5,7 @@ import { parseOptions } from '../src/options.js';
 import { DEFAULTS, SHARDED_DEFAULTS } from '../src/run.js';
 
 describe('the options of a run', () => {
-  it('say what a store with shards has, and what it does not', () => {
+  it('have other defaults with shards, and reject unsupported reads', () => {
     expect(parseOptions(['--seed', '1'])).to.deep.equal({ ...DEFAULTS, json: false });
     const sharded = { ...SHARDED_DEFAULTS, shards: 8, json: false };
     expect(parseOptions(['--seed', '1', '--shards', '8'])).to.deep.equal(sharded);

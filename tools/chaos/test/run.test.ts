@@ -9,10 +9,10 @@ const IN_CI = process.env['CI'] !== undefined && process.env['CI'] !== 'false';
 const SECONDS = IN_CI ? 20 : 10;
 /** With shards. More nodes and shards, for longer: `npm run soak`. */
 const SHARDED_SECONDS = 10;
-/** A stale read is found long before. */
+/** An upper bound: a stale read is found much sooner. */
 const PATIENCE = 120;
 
-/** With all that went wrong, where it fails. */
+/** Runs chaos, and adds the log of faults to a failure. */
 async function told(options: RunOptions): ReturnType<typeof run> {
   const story: string[] = [];
   try {
@@ -24,7 +24,7 @@ async function told(options: RunOptions): ReturnType<typeof run> {
 }
 
 describe('real processes under kills, pauses and cuts', () => {
-  it('keep what is promised for every call', async () => {
+  it('keep the guarantees of every call', async () => {
     const seed = Math.floor(Date.now() / 1_000);
     const result = await told({ ...DEFAULTS, seed, seconds: SECONDS });
     expect(result.faults).to.be.above(0);
@@ -34,7 +34,7 @@ describe('real processes under kills, pauses and cuts', () => {
     console.log(`      ${JSON.stringify(result)}`);
   }).timeout((SECONDS + 120) * 1_000);
 
-  it('keep it also while shards are moved, split and merged', async () => {
+  it('keep the guarantees while shards are moved, split and merged', async () => {
     const seed = Math.floor(Date.now() / 1_000);
     const result = await told({ ...SHARDED_DEFAULTS, seed, seconds: SHARDED_SECONDS, nodes: 3, shards: 6, callers: 4 });
     expect(result.faults).to.be.above(0);
@@ -55,7 +55,7 @@ describe('real processes under kills, pauses and cuts', () => {
     expect([overWs, overGrpc].flatMap(Object.values).map(({ complete }) => complete)).to.deep.equal([1, 1, 1, 1, 1]);
   }).timeout(600_000);
 
-  it('reads that promise nothing are found out', async () => {
+  it('stale reads are detected', async () => {
     const options: RunOptions = { ...DEFAULTS, seconds: PATIENCE, reads: ['stale'], watchers: 0 };
     const failure = await run(options, () => undefined).catch((error: unknown) => error);
     expect(failure).to.be.instanceOf(HistoryViolation);

@@ -5,12 +5,12 @@ import { until } from '@lolraft/tool-process-kit';
 
 const MIB = 1024 * 1024;
 const THREE = ['n1', 'n2', 'n3'];
-/** Of the log that a node restarts with. */
+/** The size of the log that a node restarts with. */
 const LOG_MIB = Number(process.env['LOL_LOG_MIB'] ?? 256);
-/** Of writes while a follower does not read. */
+/** The amount written while a follower does not read. */
 const STALLED_MIB = Number(process.env['LOL_STALLED_MIB'] ?? 64);
 
-/** Writes `count` values, four at a time, so that nothing but the cluster bounds what is on its way. */
+/** Writes `count` values, four at a time, so that only the cluster's flow control limits the data in flight. */
 async function fill(cluster: FlowCluster, leader: string, count: number, bytes: number): Promise<void> {
   let left = count;
   const worker = async (): Promise<void> => {
@@ -34,11 +34,12 @@ async function allApplied(cluster: FlowCluster, ids = cluster.ids): Promise<void
 describe('flow control, in processes over WebSockets and RocksDB', function () {
   this.timeout(300_000);
 
-  it('values of 32 MiB pass while small writes go on, and nobody calls an election', async () => {
+  it('values of 32 MiB replicate alongside small writes, without an election', async () => {
     await using cluster = await FlowCluster.start(
       THREE,
       { maxEntryBytes: 33 * MIB, maxPendingWriteBytes: 128 * MIB },
-      // Three processes copy, check and sync hundreds of megabytes: on a machine that is busy otherwise the defaults are too short.
+      // Three processes copy, check and sync hundreds of megabytes. The default timeouts are too short on a busy
+      // machine.
       { electionTimeoutMin: 4000, electionTimeoutMax: 12_000 },
     );
     const leader = await cluster.leader();
@@ -62,11 +63,11 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     const after = await cluster.reports();
     expect(after.map(({ term, leader: of }) => [term, of])).to.deep.equal(before.map((r) => [r.term, r.leader]));
     expect(after.map(({ terms }) => terms)).to.deep.equal(before.map(({ terms }) => terms));
-    // In the order of the log, so some between two of the large ones.
+    // Writes complete in log order, so some small ones fall between two large ones.
     expect(done[1], 'small writes that ended meanwhile').to.be.at.least(1);
   });
 
-  it('F3: a follower that reads nothing costs the others nothing, and the leader no memory; then it catches up', async () => {
+  it('F3: a stalled follower neither slows the others nor grows the memory of the leader, and catches up later', async () => {
     await using cluster = await FlowCluster.start(THREE);
     const leader = await cluster.leader();
     await fill(cluster, leader, 32, MIB);
@@ -78,8 +79,8 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     await fill(cluster, leader, STALLED_MIB, MIB);
     await allApplied(cluster, [leader, other]);
     let after = await cluster.report(leader, true);
-    // What is kept is what it was before, and what may be on its way: the window, and what it left in the transport. What was used just now
-    // may take the collector another round.
+    // Memory may grow only by the in-flight window and the transport's buffers. Recent garbage may need another
+    // collection.
     await until(async () => {
       after = await cluster.report(leader, true);
       return after.memory - before.memory < 40 * MIB;
@@ -94,7 +95,7 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     expect((await cluster.report(leader)).term).to.equal(before.term);
   });
 
-  it('F4: a node restarts with a log much larger than its memory may be', async () => {
+  it('F4: a node restarts with a log much larger than its memory bound', async () => {
     await using cluster = await FlowCluster.start(['n1']);
     await cluster.leader();
     await fill(cluster, 'n1', 1, MIB);
@@ -112,12 +113,12 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     expect(large.lastIndex).to.be.above(LOG_MIB);
     const grown = (large.peak - small.peak) / MIB;
     console.log(`      ${LOG_MIB} MiB of log: the process needed ${grown.toFixed(0)} MiB more at most`);
-    // Whatever the size of the log: buffers that wait for a collection. What grew with it would come on top.
+    // The allowance is for uncollected buffers, whatever the log size. Growth with the log would exceed it.
     expect(grown, 'MiB that it needed more than with a small log').to.be.below(256);
     await cluster.write('n1', new Uint8Array(1));
   });
 
-  it('an apply of half an election timeout costs no election, one of three a few at most, and the service goes on', async () => {
+  it('an apply that blocks for half an election timeout causes no election, and one of three timeouts only a few', async () => {
     await using cluster = await FlowCluster.start(THREE);
     const leader = await cluster.leader();
     const before = await cluster.report(leader);

@@ -74,7 +74,7 @@ describe('a blocked event loop', function () {
     const before = term();
     const follower = nodes.find((node) => node !== leader()) as Child;
     await follower.block(LONG);
-    // Whatever it had in mind would have happened within one more timeout.
+    // Any election would have started within one more timeout.
     await settled();
     expect(term()).to.equal(before);
     expect(whole()).to.equal(true);

@@ -10,7 +10,7 @@ describe('in a browser', function () {
   let script = '';
 
   before(async () => {
-    // Fails on anything that only Node has: no polyfill is given.
+    // There are no polyfills, so any Node-only import fails.
     const { outputFiles, metafile } = await build({
       entryPoints: [fileURLToPath(new URL('browser/page.js', import.meta.url))],
       bundle: true,
@@ -34,7 +34,7 @@ describe('in a browser', function () {
     ]);
   });
 
-  it('raft-core bundles without anything of Node', () => {
+  it('raft-core bundles without Node modules', () => {
     expect(script).not.to.match(/\brequire\(|['"]node:|\bBuffer\b|\bprocess\./);
     expect(script.length).to.be.greaterThan(10_000);
   });

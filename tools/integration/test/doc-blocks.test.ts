@@ -1,4 +1,4 @@
-// Whoever copies something from a page gets what works: programs compile, and commands have the options that they are shown with.
+// Checks that examples in the docs work: programs compile, and commands have the options shown.
 import { execFile, execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -17,11 +17,11 @@ import { commandsIn } from './support/pages/shell-commands.js';
 const run = promisify(execFile);
 const PROGRAMS = ['kvs', 'lock', 'raftctl'];
 
-/** Languages that are checked here, on every page; most of what is for a shell is run by other tests too. */
+/** Languages that this file checks on every page. Other tests also run most shell blocks. */
 const CHECKED_HERE = new Set(['ts', 'sh', 'json']);
-/** For people: drawings, forms, and what programs print. */
+/** Drawings, templates and program output. */
 const NOTHING_TO_RUN = new Set(['text', 'mermaid']);
-/** Blocks that a test looks for on its page: a further one there, or elsewhere, is checked by nobody. */
+/** Blocks that a specific test checks, with their page and count. Any additional block would go unchecked. */
 const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: number]>> = {
   // testkit-readme.test.ts runs them.
   js: ['packages/raft-testkit/README.md', 3],
@@ -46,7 +46,7 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   nginx: ['docs/operations.md', 1],
 };
 
-/** Programs that are not ours: a reader has them, or is told to get them. */
+/** Third-party programs that a reader has or is told to install. */
 const OTHERS = new Set([
   ...[
     'awk',
@@ -67,14 +67,14 @@ const OTHERS = new Set([
     'openssl',
   ],
   ...['rm', 'rsync', 'sed', 'sh', 'sleep', 'systemctl', 'tail', 'test', 'touch', 'ufw', 'useradd'],
-  // Of the shell.
+  // Shell builtins.
   ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'true', 'umask', 'wait'],
   // Calls a node over gRPC.
   'buf',
   // tools/packaging runs their commands.
   ...['bun', 'pnpm', 'yarn'],
 ]);
-/** Those of `npx` that it fetches. */
+/** Commands that `npx` downloads. */
 const FETCHED = new Set(['pino-pretty', 'tsx']);
 
 const all = pages().flatMap(blocksOf);
@@ -90,7 +90,7 @@ const manifestOf = (folder: string): Manifest =>
 
 const sources = new Map<string, string>();
 
-/** Of the tool that a script of npm runs: they name its options. */
+/** The sources of the tool behind an npm script, which contain its option names. */
 function sourcesOf(folder: string, script: string): string {
   const tool = folder === '.' ? (/\btools\/\w+(?=[\w./-]*\.m?js$)/.exec(script)?.[0] ?? '.') : folder;
   const known = sources.get(tool);
@@ -102,7 +102,7 @@ function sourcesOf(folder: string, script: string): string {
   return text;
 }
 
-/** Why `npm` would not do this, if it would not. */
+/** The reason why `npm` would reject this command, if any. */
 function faultOfNpm([command = '', ...words]: readonly string[]): string | undefined {
   const workspace = words.indexOf('-w');
   const folder = workspace < 0 ? '.' : (words[workspace + 1] ?? '');
@@ -125,7 +125,7 @@ function faultOfNpm([command = '', ...words]: readonly string[]): string | undef
   return ['ci', 'install', 'ls', 'publish', 'sbom'].includes(command) ? undefined : `what is npm ${command}?`;
 }
 
-/** Why `npx` would not run the command that is meant, if it would not. */
+/** The reason why `npx` would not run the intended command, if any. */
 function faultOfNpx(words: readonly string[]): string | undefined {
   const isOffline = words[0] === '--offline';
   const [command = ''] = words.slice(isOffline ? 1 : 0);
@@ -151,7 +151,7 @@ function faultOfCommand(
   return OTHERS.has(program) || known.has(program) ? undefined : `what is ${program}?`;
 }
 
-describe('what the pages show', function () {
+describe('code in the docs', function () {
   this.timeout(300_000);
 
   it('is checked by some test', () => {
@@ -162,8 +162,8 @@ describe('what the pages show', function () {
       expect(of(language), `${language} in ${page}`).to.have.length(blocks);
   });
 
-  it('compiles, where it is TypeScript', () => {
-    // One folder for each page, so that its programs can import each other by the names that they begin with.
+  it('compiles if it is TypeScript', () => {
+    // One folder per page, so that its programs can import each other by the file names in their first lines.
     const home = path.join(root, 'tools/integration/pages');
     const sources = new Map([[path.join(home, 'given.ts'), GIVEN]]);
     const blocks = new Map<string, Block>();
@@ -200,7 +200,7 @@ describe('what the pages show', function () {
     expect(faults).to.deep.equal([]);
   });
 
-  it('can be read, where it is JSON', () => {
+  it('parses if it is JSON', () => {
     for (const block of of('json')) expect(() => JSON.parse(block.text) as unknown, where(block)).not.to.throw();
   });
 
@@ -210,7 +210,7 @@ describe('what the pages show', function () {
       for (const program of PROGRAMS) declared.set(program, declaredBy(program));
     });
 
-    it('is judged as its program would judge it', () => {
+    it('is validated as its program would validate it', () => {
       const faultsIn = (script: string): (string | undefined)[] =>
         commandsIn(script).map((command) => faultOfCommand(command, declared, new Set(), true));
       const sound = [
@@ -235,7 +235,7 @@ describe('what the pages show', function () {
         ).to.match(fault);
     });
 
-    it('has programs, commands and options that there are', () => {
+    it('uses only existing programs, commands and options', () => {
       const faults: string[] = [];
       // The runbooks are run as a whole, by runbooks.test.ts.
       for (const page of pages().filter((name) => !name.startsWith('docs/runbooks/'))) {
@@ -255,12 +255,12 @@ describe('what the pages show', function () {
       expect(faults).to.deep.equal([]);
     });
 
-    it('has them within the text too', () => {
+    it('uses only existing commands and options in inline code', () => {
       const faults: string[] = [];
       for (const page of pages())
         for (const span of spansOf(page)) {
           if (!/^(kvs|lock|raftctl|npm|npx) [a-z-]/.test(span)) continue;
-          // Brackets are around what may be left out, and a line between what one may choose from.
+          // Brackets mark optional parts, and a bar separates alternatives.
           const words = span.replaceAll(/\.\.\.|[[\]|]/g, ' ').trim();
           for (const command of commandsIn(words)) {
             const fault = faultOfCommand(command, declared, new Set(), false);

@@ -12,12 +12,12 @@ const PAGE = readFileSync(fileURLToPath(new URL('docs/first-cluster.md', ROOT)),
 const UNIT = readFileSync(fileURLToPath(new URL('apps/kvs/deploy/systemd/kvs.service', ROOT)), 'utf8');
 const [BOOTSTRAP = ''] = /KVS_BOOTSTRAP=\w+/.exec(UNIT) ?? [];
 
-/** Starts a node in place of systemd on its machine; what is left running ends with the shell. */
+/** Starts a node, standing in for systemd. Remaining processes end with the shell. */
 const START = `
 start() { ( set -a; . "$PWD/$1/kvs.env"; KVS_DATA_DIR=$PWD/$1/data ${BOOTSTRAP} exec kvs serve > "$1.log" 2>&1 ) & echo $! > "$1.pid"; }
 `;
 
-/** The commands under a heading. Those of \`sh install\` and \`sh machine\` would change other machines, or this one. */
+/** The commands under a heading, except `sh install` and `sh machine` blocks, which would change the machine. */
 function commandsOf(heading: string): string {
   const [, section = ''] = PAGE.split(`\n## ${heading}\n`);
   const [text = ''] = section.split('\n## ');
@@ -34,7 +34,7 @@ describe('docs/first-cluster.md', function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('goes as it is written, with three folders for three machines', async () => {
+  it('works as written, with three folders for three machines', async () => {
     const base = (await freePortRange(8)) - 1;
     const [before = '', after = ''] = commandsOf('If one machine dies').split(/^(?=raftctl replace)/m);
     const script = [

@@ -71,13 +71,13 @@ describe('a client in another language', function () {
     const addressOf = (id: string): string => new URL(cluster.world.address(id)).host;
     const client = async (text: string, ids: readonly string[]): Promise<Seen> => {
       const files = [folder, file('ca.pem'), file('client.pem'), file('client.key')];
-      // Else it would go by whatever proxy the machine is set up for.
+      // Otherwise the client would use the machine's proxy.
       const env = { ...process.env, no_proxy: '127.0.0.1' };
       const { stdout } = await run(PYTHON, [CLIENT, ...files, text, ...ids.map(addressOf)], { env });
       return JSON.parse(stdout) as Seen;
     };
 
-    // A follower first, which refuses, and knows who leads.
+    // Followers come first, so that the client has to follow a leader hint.
     const followersFirst = [...cluster.ids].sort((a, b) => Number(a === leader.id) - Number(b === leader.id));
     const first = await client('one', followersFirst);
     expect(first.refused).to.be.at.least(1);
@@ -87,7 +87,7 @@ describe('a client in another language', function () {
     expect(first.watched[1]).to.equal('NODE_ROLE_LEADER');
     expect(first.pipelined).to.equal(true);
 
-    // The leader goes while its address is still the first that is asked.
+    // The leader stops while its address is still the first that the client tries.
     const gone = (await cluster.leader()).id;
     await cluster.stop(gone);
     const second = await client('two', [gone, ...cluster.ids.filter((id) => id !== gone)]);

@@ -18,7 +18,7 @@ function stepOf({ language, text }: Block): string {
 describe('the guide', function () {
   this.timeout(600_000);
 
-  it('goes as it is written, from the first line to the restore', async () => {
+  it('works as written, from the first line to the restore', async () => {
     const ports = await freePorts(6);
     const script = blocksOf('docs/guide.md')
       .map(stepOf)

@@ -16,7 +16,7 @@ interface Node {
   readonly journal: Journal;
 }
 
-/** Nodes in this process that begin with one founder. */
+/** An in-process cluster that grows from one initial member. */
 class Crowd implements AsyncDisposable {
   readonly nodes: Node[] = [];
   readonly acknowledged: string[] = [];
@@ -64,7 +64,7 @@ class Crowd implements AsyncDisposable {
     return find() ?? this.leader();
   }
 
-  /** One write after the other, while members come. */
+  /** Writes continuously while members join. */
   async #write(): Promise<void> {
     for (let n = 1; this.#writing; n++) {
       const name = `w${n}`;
@@ -81,7 +81,7 @@ class Crowd implements AsyncDisposable {
     }
   }
 
-  /** These join together, in one change. */
+  /** Adds these nodes in one membership change. */
   async join(ids: readonly string[], role: (id: string) => 'voter' | 'learner'): Promise<void> {
     await Promise.all(ids.map((id) => this.#start(id)));
     const before = this.acknowledged.length;
@@ -89,7 +89,7 @@ class Crowd implements AsyncDisposable {
     await until(() => this.acknowledged.length > before, 'writes go on');
   }
 
-  /** Returns whether all of them are members now; a change that came too early, or was cut short, is asked for again. */
+  /** Returns whether all are members now. The caller retries a change that came too early or was interrupted. */
   async #add(ids: readonly string[], role: (id: string) => 'voter' | 'learner'): Promise<boolean> {
     const { group } = await this.leader();
     const { members, committed, joint } = group.status().membership;
@@ -105,14 +105,14 @@ class Crowd implements AsyncDisposable {
       await group.changeMembership(missing.map(change));
       return true;
     } catch (error) {
-      // All of them run, but in one process: on a busy machine half may answer the leader too late.
+      // All nodes share one process, so on a busy machine half of them may respond too late.
       if (!(error instanceof RaftError && (error.retryable || error.code === 'QUORUM_AT_RISK'))) throw error;
       await new Promise((resolve) => setTimeout(resolve, 5));
       return false;
     }
   }
 
-  /** Ends the writes; everybody has applied the same then, with every acknowledged write in it. */
+  /** Stops writing, and checks that all nodes have applied the same commands, including every acknowledged write. */
   async agree(): Promise<void> {
     this.#writing = false;
     await this.#writes;
@@ -146,7 +146,7 @@ describe('a hundred nodes in one process', function () {
     ['seven vote and the rest learn', 33, 7],
     ['all of them vote', 33, 100],
   ] as const) {
-    it(`join one founder while it is written to, of whom ${what}; nothing is left of them`, async () => {
+    it(`join one initial member under write load, of whom ${what}, and leak nothing`, async () => {
       // Mocha's own timer runs from the first await on.
       await Promise.resolve();
       const before = resources();

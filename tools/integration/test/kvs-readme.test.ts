@@ -28,7 +28,7 @@ describe('the README of kvs', function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('has commands that do what they say, one after the other', async () => {
+  it('has commands that work as described, in order', async () => {
     const [port] = await freePorts(1);
     const address = `ws://127.0.0.1:${port}`;
     const [order = ''] = blocksOf('The command line', 'json');

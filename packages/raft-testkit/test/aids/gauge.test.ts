@@ -6,12 +6,12 @@ import { describe, it } from 'mocha';
 import { gauge } from '../../src/index.js';
 import { knowsThreads, threadTime } from '../../src/aids/thread-time.js';
 
-/** Holds the loop until its thread has worked so long. */
+/** Blocks the event loop for this much CPU time. */
 function hold(milliseconds: number): void {
   for (const end = threadTime() + milliseconds; threadTime() < end; );
 }
 
-/** Work beside the loop, more than there are processors on small machines, while `work` runs. */
+/** Runs `work` while other threads are busy, more of them than a small machine has cores. */
 async function besides(work: () => Promise<void>): Promise<void> {
   const workers = Array.from({ length: 4 }, () => new Worker('for (;;);', { eval: true }));
   try {
@@ -33,7 +33,7 @@ describe('the gauge of an event loop', () => {
     expect(stallMs).to.be.within(59, 80);
   });
 
-  it('finds it also where nothing follows', async () => {
+  it('finds a stall at the very end of the work', async () => {
     const { stallMs } = await gauge(async () => {
       await setTimeout(1);
       hold(60);
@@ -41,7 +41,7 @@ describe('the gauge of an event loop', () => {
     expect(stallMs).to.be.within(59, 80);
   });
 
-  it('adds up no turns', async () => {
+  it('does not add up separate turns', async () => {
     const { stallMs } = await gauge(async () => {
       for (let turn = 0; turn < 20; turn++) {
         hold(5);
@@ -51,7 +51,7 @@ describe('the gauge of an event loop', () => {
     expect(stallMs).to.be.within(4, 30);
   });
 
-  it('blames nothing on the loop that other threads of the process do', async function () {
+  it('does not count the CPU time of other threads', async function () {
     if (!knowsThreads()) this.skip();
     await besides(async () => {
       const others = process.cpuUsage();
@@ -62,7 +62,7 @@ describe('the gauge of an event loop', () => {
         }
       });
       const { user, system } = process.cpuUsage(others);
-      // They did work, and the loop's 100 ms are part of it.
+      // The other threads did run. The total includes the loop's 100 ms.
       expect((user + system) / 1000).to.be.greaterThan(150);
       expect(stallMs).to.be.within(19, 40);
     });

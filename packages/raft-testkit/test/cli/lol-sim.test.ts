@@ -31,7 +31,7 @@ function lolSim(...args: string[]): Promise<Ended> {
 describe('lol-sim', function () {
   this.timeout(300_000);
 
-  it('runs seeds, and sums up in its last line', async () => {
+  it('runs seeds and prints a summary as its last line', async () => {
     const { code, out, err } = await lolSim('--seeds', '7..8,1');
     expect({ code, err }).to.deep.equal({ code: 0, err: '' });
     expect(out).to.have.length(1);
@@ -49,7 +49,7 @@ describe('lol-sim', function () {
     expect(sum).to.include({ passed: 2, undecided: 0 });
   });
 
-  it('speaks JSON: a line for each seed, and the sum', async () => {
+  it('prints one JSON line per seed and one for the summary', async () => {
     const { code, out } = await lolSim('--seeds', '7..8', '--nodes', '3', '--json');
     expect(code).to.equal(0);
     const lines = out.map((line) => JSON.parse(line) as Record<string, unknown>);
@@ -58,7 +58,7 @@ describe('lol-sim', function () {
     expect(lines[2]).to.include({ passed: 2 }).and.to.have.property('cpuSeconds');
   });
 
-  it('tells the story of a seed, and repeats a run from a file', async () => {
+  it('prints the trace of a seed, and replays a run from a file', async () => {
     const { hash } = await runSeed(7);
     const story = await lolSim('--seed', '7', '--trace');
     expect(story.out.length).to.be.above(100);
@@ -74,20 +74,20 @@ describe('lol-sim', function () {
     }
   });
 
-  it('begins no further seed once its time is over, and says which fresh ones it took', async () => {
+  it('starts no seed after the time limit, and reports the fresh seeds that it ran', async () => {
     const { code, out, err } = await lolSim('--seeds', 'fresh', '--for', '1', '--json');
-    // Nobody has run these seeds before: where one fails, this is all that is known of it.
+    // These seeds are new, so this output is the only record of a failure.
     expect(code, [...out, err].join('\n')).to.equal(0);
     const seeds = out.slice(0, -1).map((line) => (JSON.parse(line) as { seed: number }).seed);
     expect(seeds.length).to.be.above(0);
     expect(seeds).to.deep.equal(seeds.map((_, i) => (seeds[0] as number) + i));
   });
 
-  it('has nothing to shrink where a seed passes', async () => {
+  it('shrinks nothing if the seed passes', async () => {
     expect(await lolSim('--seed', '7', '--shrink')).to.deep.include({ code: 0, out: ['seed 7 passed'] });
   });
 
-  it('explains itself, and what is wrong with its arguments', async () => {
+  it('prints its usage, and explains invalid arguments', async () => {
     const help = await lolSim('--help');
     expect(help.code).to.equal(0);
     expect(help.out[0]).to.match(/^Usage: lol-sim/);

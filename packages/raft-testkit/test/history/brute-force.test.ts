@@ -16,7 +16,7 @@ import { everyKeyHasAnOrder, explainedReturns, someOrderExplains, type Item } fr
 import { randomLockHistory, randomRegisterHistory } from './support/random-history.js';
 
 const RUNS = 2000;
-/** Another one for a soak: `LOL_HISTORY_SEED=7`. */
+/** Override for a soak run: `LOL_HISTORY_SEED=7`. */
 const SEED = Number(process.env['LOL_HISTORY_SEED'] ?? 1);
 
 function agrees<State extends string | number, Input, Output>(
@@ -31,7 +31,7 @@ function agrees<State extends string | number, Input, Output>(
         const expected = everyKeyHasAnOrder(model, operations) ? 'linearizable' : 'violation';
         seen[expected]++;
         expect(checkLinearizability(model, operations).type).to.equal(expected);
-        // What the model calls a read only saves work.
+        // `isRead` is only an optimization.
         const { isRead: _, ...plain } = model;
         expect(checkLinearizability(plain, operations).type).to.equal(expected);
       }),
@@ -74,7 +74,7 @@ describe('the linearizability checker', () => {
 });
 
 describe('the window of a violation', () => {
-  /** States as they are, so that what the window says can be tried. */
+  /** Describes states literally, so that the test can replay the window. */
   const model = { ...registerModel(), describeState: String };
 
   it('has no order from any of its starts, and has one from some start once any needed operation is relaxed', () => {

@@ -27,11 +27,11 @@ describe('lol-history', () => {
     return spawnSync(process.execPath, [PROGRAM, 'check', file, ...args], { encoding: 'utf8' });
   }
 
-  it('accepts what can be ordered', () => {
+  it('accepts a linearizable history', () => {
     expect(run([PUT, '', get('"a"')])).to.include({ status: 0, stdout: 'linearizable: 2 operations, 2 steps\n' });
   });
 
-  it('draws what cannot, as text and SVG', () => {
+  it('draws a violation as text and SVG', () => {
     const svg = path.join(folder, 'out.svg');
     const { status, stdout } = run([PUT, get('null')], '--svg', svg, '--width', '60');
     expect(status).to.equal(1);
@@ -42,7 +42,7 @@ describe('lol-history', () => {
     expect(readFileSync(svg, 'utf8')).to.match(/^<svg [\s\S]+<\/svg>\n$/);
   });
 
-  it('says it in JSON', () => {
+  it('prints the result as JSON', () => {
     const lost = '{"called":0,"input":{"type":"put","key":"x","value":"b"}}';
     const { status, stdout } = run([PUT, get('"c"'), lost], '--json');
     expect(status).to.equal(1);
@@ -51,14 +51,14 @@ describe('lol-history', () => {
     expect(said.window.operations.map(({ index }: { index: number }) => index)).to.deep.equal([1]);
   });
 
-  it('knows locks', () => {
+  it('supports the lock model', () => {
     const acquire = (holder: string, called: number) =>
       `{"called":${called},"returned":${called + 1},"input":{"type":"acquire","key":"l","holder":"${holder}"},"output":{"done":true,"token":${called}}}`;
     expect(run([acquire('a', 1)], '--model', 'lock').status).to.equal(0);
     expect(run([acquire('a', 1), acquire('b', 3)], '--model', 'lock').status).to.equal(1);
   });
 
-  it('gives up where the bound is too small', () => {
+  it('is undecided if the bound is too small', () => {
     const { status, stdout } = run(
       [PUT, get('"a"'), PUT.replace('"called":0,"returned":1', '"called":4,"returned":5')],
       '--bound',
@@ -90,7 +90,7 @@ describe('lol-history', () => {
     });
   }
 
-  it('refuses a file that is not there', () => {
+  it('refuses a missing file', () => {
     const { status, stderr } = spawnSync(process.execPath, [PROGRAM, 'check', path.join(folder, 'none')], {
       encoding: 'utf8',
     });

@@ -15,7 +15,7 @@ import { stories } from './support/stories.js';
 
 const WIDTH = 90;
 
-/** The drawings are files that a reviewer can look at. UPDATE=1 writes them anew. */
+/** Compares a drawing with its golden file. UPDATE=1 rewrites the files. */
 function isDrawnAs(file: string, drawing: string): void {
   const path = new URL(`../../../test/history/drawings/${file}`, import.meta.url);
   if (process.env['UPDATE'] === '1') writeFileSync(path, drawing);
@@ -33,16 +33,16 @@ function windowOfKey(key: string, value: string, process: string): ViolationWind
 
 describe('the drawing of a violation', () => {
   for (const [name, windowOf] of Object.entries(stories)) {
-    it(`tells of ${name} in text`, () => {
+    it(`shows ${name} as text`, () => {
       isDrawnAs(`${name}.txt`, `${drawText(windowOf(), { width: WIDTH })}\n`);
     });
   }
 
-  it('has numbers and a legend where there is little room', () => {
+  it('uses numbers and a legend if the labels do not fit', () => {
     isDrawnAs('split-brain.narrow.txt', `${drawText(stories['split-brain']!(), { width: 30 })}\n`);
   });
 
-  it('tells in SVG', () => {
+  it('is available as SVG', () => {
     isDrawnAs('reads-go-back.svg', drawSvg(stories['reads-go-back']!()));
   });
 
@@ -56,7 +56,7 @@ describe('the drawing of a violation', () => {
     }
   });
 
-  it('keeps what clients wrote on its line, in both', () => {
+  it('escapes client data in text and SVG', () => {
     const window = windowOfKey('x\n<y>', '"\u001b[31m</text><script>&\u202e', 'p\u0000<b>');
     const text = drawText(window, { width: WIDTH });
     expect(text).to.not.match(/[\u0000-\u0009\u000b-\u001f\u202e]/);
@@ -66,14 +66,14 @@ describe('the drawing of a violation', () => {
     expect(svg).to.include('&lt;/text&gt;&lt;script&gt;&amp;');
   });
 
-  it('shortens what is too long', () => {
+  it('truncates long labels', () => {
     const window = windowOfKey('k', 'v'.repeat(5000), 'p'.repeat(5000));
     for (const line of drawText(window, { width: WIDTH }).split('\n').slice(0, 3))
       expect(line.length).to.be.at.most(WIDTH);
     expect(explainWindow(window).length).to.be.lessThan(500);
   });
 
-  it('is the same each time', () => {
+  it('is deterministic', () => {
     const window = stories['lost-update']!();
     expect(drawText(window)).to.equal(drawText(stories['lost-update']!()));
     expect(drawSvg(window)).to.equal(drawSvg(stories['lost-update']!()));
@@ -81,11 +81,11 @@ describe('the drawing of a violation', () => {
 });
 
 describe('the window of a violation', () => {
-  it('is none where there is no violation', () => {
+  it('is undefined if there is no violation', () => {
     expect(violationWindow(registerModel(), [put('a', 1, [0, 1]), get('b', 1, [2, 3])])).to.equal(undefined);
   });
 
-  it('leaves out what changes nothing, and counts it', () => {
+  it('omits and counts irrelevant operations', () => {
     const window = stories['stale-read-of-long-ago']!();
     expect(window.operations.map(({ label, needed }) => [label, needed])).to.deep.equal([
       ['put 61 → ok', true],
@@ -95,14 +95,14 @@ describe('the window of a violation', () => {
     expect(window.others).to.equal(59);
   });
 
-  it('is one operation against the states before it, where there are no steps for more', () => {
+  it('falls back to one operation and its start states if the steps run out', () => {
     const operations = Array.from({ length: 40 }, (_, i) => put('a', i + 1, [i, i + 0.5]));
     const window = violationWindow(registerModel(), [...operations, get('b', 1, [50, 51])], 60);
     expect(window?.operations.map(({ label }) => label)).to.deep.equal(['get → 1']);
     expect(window?.starts).to.deep.equal([{ state: '40', done: [] }]);
   });
 
-  it('names the operations by their places in the whole history', () => {
+  it('identifies operations by their indexes in the full history', () => {
     const window = violationWindow(mapModel(), [
       { input: { type: 'put', key: 'x', value: 'a' }, output: {}, called: 0, returned: 1 },
       { input: { type: 'put', key: 'y', value: 'a' }, output: {}, called: 0, returned: 1 },

@@ -17,7 +17,7 @@ import { correctHistory, servedKey, servedLock, servedRegister } from './support
 const KEYS = Number(process.env['LOL_HISTORY_KEYS'] ?? 30);
 const OPERATIONS = 1000;
 const CLIENTS = 5;
-/** Steps for each operation of the history; a step takes well under a microsecond for a register, and one or two for a lock. */
+/** Allowed steps per operation. A step takes well under a microsecond for a register, and one or two for a lock. */
 const STEPS = 100;
 
 type Keyed<Input> = Input & { readonly key: string };
@@ -31,14 +31,14 @@ function histories<Input, Output>(
   );
 }
 
-/** The histories of all keys, and those with the answer of one operation of the last key replaced. */
+/** Tests the histories of all keys, unchanged and with one wrong output for the last key. */
 function judges<State extends string | number, Input, Output>(
   name: string,
   model: Model<State, Keyed<Input>, Output>,
   of: (random: SimRandom, key: string) => Operation<Input, Output>[],
   falsify: (operation: Operation<Keyed<Input>, Output>) => Output | undefined,
 ): void {
-  it(`judges ${KEYS * OPERATIONS} operations on ${KEYS} ${name} within steps that take seconds, right or wrong`, () => {
+  it(`decides valid and invalid histories of ${KEYS * OPERATIONS} operations on ${KEYS} ${name} within the step bound`, () => {
     const operations = histories(of);
     expect(operations).to.have.length(KEYS * OPERATIONS);
     const good = checkLinearizability(model, operations);
@@ -75,7 +75,7 @@ describe('the linearizability checker, under load', () => {
     ({ input, output }) => (input.type === 'owner' && output !== undefined ? { owner: 'nobody' } : undefined),
   );
 
-  it('judges thousands of writes of one key whose outcome is unknown, right or wrong', () => {
+  it('decides valid and invalid histories with thousands of writes of unknown outcome to one key', () => {
     const operations = correctHistory(servedRegister, new SimRandom(3), 6000, CLIENTS, 0.5);
     expect(operations.filter(({ output }) => output === undefined).length).to.be.greaterThan(2500);
     const judge = (history: readonly RegisterOp[], type: string): void => {
@@ -97,7 +97,7 @@ describe('the linearizability checker, under load', () => {
   describe('with thousands of unknown writes from before, each of which is read once', () => {
     const COUNT = 2000;
     const unknown = Array.from({ length: COUNT }, (_, i) => lost(put('a', i + 1, [i / COUNT, 1])));
-    /** Between two reads, a swap is refused: another write took effect before it, and the next read tells which. */
+    /** A cas fails between two reads, so another write took effect before it. The next read shows which. */
     const seen = Array.from({ length: COUNT }, (_, i) => ((i * 7) % COUNT) + 1).flatMap((value, i) => [
       get('b', value, [4 * i + 2, 4 * i + 3]),
       cas('b', [value, -1], false, [4 * i + 4, 4 * i + 5]),
@@ -114,7 +114,7 @@ describe('the linearizability checker, under load', () => {
       expect(verdict([...seen.slice(0, -1), get('b', 8, [end, end + 1])])).to.equal('violation');
     }).timeout(60_000);
 
-    it('rejects a refusal that no write is left to explain', () => {
+    it('rejects a failed cas that no remaining write can explain', () => {
       expect(verdict(seen)).to.equal('violation');
     }).timeout(60_000);
   });

@@ -5,7 +5,7 @@ import { checkHistories } from '../../src/sim/check-histories.js';
 import type { SimCluster } from '../../src/sim/index.js';
 
 describe('the check of simulated histories', () => {
-  it('draws what cannot be ordered', () => {
+  it('draws a linearizability violation', () => {
     const read = (value: number, began: number): SimCall => ({
       group: 'main',
       level: 'linearizable',

@@ -18,7 +18,7 @@ interface Place {
 const nameOf = ({ state, done }: Place): string => `${state}/${done}`;
 const bits = (operations: readonly number[]): number => operations.reduce((all, i) => all | (1 << i), 0);
 
-/** Every place that operations called by `time` lead to, from these. */
+/** All configurations reachable from `begin` by operations called up to `time`. */
 function placesFrom(operations: readonly RegisterOp[], time: number, begin: readonly Place[]): Map<string, Place> {
   const model = registerModel();
   const found = new Map(begin.map((place) => [nameOf(place), place]));
@@ -36,7 +36,7 @@ function placesFrom(operations: readonly RegisterOp[], time: number, begin: read
   return found;
 }
 
-/** The same with the earliest called of those open operations that are alike: the search tells them apart by number only. */
+/** Normalizes `done` to the earliest of equivalent open operations, because the search only counts them. */
 function withEarliest(operations: readonly RegisterOp[], done: number): number {
   const open = operations.flatMap((operation, i) => (isOpen(operation) ? [i] : []));
   const nameAt = (i: number): string => JSON.stringify(operations[i]!.input);
@@ -50,7 +50,7 @@ function withEarliest(operations: readonly RegisterOp[], done: number): number {
 }
 
 describe('a search that has failed', () => {
-  it('knows every place that the object can be in before each return, and no other', () => {
+  it('reports exactly the possible configurations before each return', () => {
     let checked = 0;
     fc.assert(
       fc.property(registerHistories, (operations) => {
@@ -73,7 +73,7 @@ describe('a search that has failed', () => {
           for (const place of known.values()) expect(possible).to.deep.include(place);
           for (const { state, done: all } of possible) {
             const done = withEarliest(operations, all);
-            // With the same operations done; or with more reads, or fewer of those that need not take effect.
+            // Matches with the same operations done, with more reads, or with fewer open operations.
             const isKnown = [...known.values()].some(
               (place) =>
                 place.state === state &&

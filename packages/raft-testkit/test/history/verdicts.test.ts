@@ -122,12 +122,12 @@ describe('the linearizability checker, on a register', () => {
     ],
   });
 
-  it('tells how far a wrong history can be explained', () => {
+  it('reports the length of the linearizable prefix', () => {
     const operations = [put('a', 1, [0, 1]), get('b', 1, [2, 3]), get('b', 0, [4, 5]), get('b', 1, [6, 7])];
     expect(check(operations)).to.include({ type: 'violation', stuck: 2 });
   });
 
-  it('gives up, and says so, where the bound is too small', () => {
+  it('is undecided if the bound is too small', () => {
     const operations = [put('a', 1, [0, 1]), get('b', 1, [2, 3]), put('a', 2, [4, 5]), get('b', 2, [6, 7])];
     expect(checkLinearizability(registerModel(), operations, 2).type).to.equal('undecided');
   });

@@ -18,7 +18,7 @@ const watch = (name: string, changes: readonly RecordedChange[], more: Partial<R
 });
 
 describe('the checker of watches', () => {
-  it('takes what happened, of any range, from any revision, and as far as it came', () => {
+  it('accepts correct watches of any range, start revision and end revision', () => {
     const ofB = TRUTH.filter(({ key, revision }) => key === 'b' && revision > 3);
     const watches = [
       watch('all', TRUTH),
@@ -29,7 +29,7 @@ describe('the checker of watches', () => {
     expect(checkWatches({ watches, writes: TRUTH })).to.deep.equal([]);
   });
 
-  it('finds every change that is lost, repeated, out of order, or another one', () => {
+  it('finds every lost, repeated, reordered or altered change', () => {
     const other = watch('other', TRUTH);
     const place = fc.nat(TRUTH.length - 1);
     const fault = fc.constantFrom('lost', 'repeated', 'moved', 'changed');
@@ -41,7 +41,7 @@ describe('the checker of watches', () => {
         else if (what === 'changed') changes.splice(at, 0, { ...one!, value: 'x' });
         else if (what === 'moved') changes.splice(to, 0, one!);
         const isInOrder = changes.every(({ revision }, i) => i === 0 || revision >= changes[i - 1]!.revision);
-        // Of those of one revision, none comes first.
+        // Changes of one revision have no order.
         if (what === 'moved' && isInOrder) return;
         const watched = watch('it', changes, { last: 6 });
         const history = isKnownFromWrites
@@ -53,7 +53,7 @@ describe('the checker of watches', () => {
     );
   });
 
-  it('says what is wrong', () => {
+  it('describes each problem', () => {
     const watches = [watch('w', [TRUTH[1]!, TRUTH[0]!, { revision: 7, key: 'd', value: '5' }], { to: 'c' })];
     expect(checkWatches({ watches, writes: TRUTH.slice(0, 3) })).to.deep.equal([
       'w was told of revision 2: a = 1 after revision 3',

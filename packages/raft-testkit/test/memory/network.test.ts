@@ -14,7 +14,7 @@ import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
 import { MemoryNetwork, type MemoryTransport } from '../../src/index.js';
 
-/** A node that writes down what its transport reports. */
+/** A node that records its transport's events. */
 class Node implements TransportHandlers {
   readonly events: string[] = [];
   readonly transport: MemoryTransport;
@@ -66,7 +66,7 @@ class Node implements TransportHandlers {
   }
 }
 
-/** Every turn that was begun by now, and what those begin, has ended. */
+/** Waits for all pending event loop turns, and those that they schedule. */
 async function turns(): Promise<void> {
   for (let i = 0; i < 5; i++) await new Promise((resolve) => setImmediate(resolve));
 }
@@ -77,7 +77,7 @@ describe('MemoryNetwork', () => {
     network = new MemoryNetwork();
   });
 
-  it('closes what is cut, refuses dials until it is healed, and says so once', async () => {
+  it('closes a cut connection, refuses dials until it is healed, and reports that once', async () => {
     const b = await new Node(network, 'b').start();
     const a = await new Node(network, 'a').start(['b', 'mem:b']);
     await turns();
@@ -98,7 +98,7 @@ describe('MemoryNetwork', () => {
     expect(b.events).to.deep.equal(['up a.1', 'down a.1: the link was cut', 'up a.1']);
   });
 
-  it('lets a later start take the place of an earlier one only when that is cut off, and keeps it then', async () => {
+  it('replaces an incarnation with a later one only once it is cut off, and then keeps the later one', async () => {
     const a = await new Node(network, 'a').start();
     const former = await new Node(network, 'b', 7, 'mem:b1').start(['a', 'mem:a']);
     await turns();
@@ -115,7 +115,7 @@ describe('MemoryNetwork', () => {
     expect(former.events.at(-1)).to.equal(refused);
   });
 
-  it('fires the signal of a stream where its reader leaves, and not where it has ended', async () => {
+  it('aborts the signal of a stream if its reader leaves, but not if it ends normally', async () => {
     const a = await new Node(network, 'a').start();
     const signals: AbortSignal[] = [];
     a.onStream = async function* (_request, { signal }) {

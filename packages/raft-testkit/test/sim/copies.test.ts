@@ -21,7 +21,7 @@ describe('the simulated wire', () => {
     }
   });
 
-  it('J1: shares no byte of snapshots either, nor of their tags; no more does the network in memory', () => {
+  it('J1: shares no byte of snapshots or their tags, and neither does the in-memory network', () => {
     const bytes = (): Uint8Array => Uint8Array.of(1, 2, 3);
     const configuration = { voters: [], outgoing: [], learners: [], clusterVersion: 1 };
     const numbers = { index: 1, term: 1, time: 0, configurationIndex: 0, size: 9, checksum: 0, version: 1 };

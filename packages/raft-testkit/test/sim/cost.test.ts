@@ -11,13 +11,13 @@ interface Cost {
   readonly appends: readonly number[];
 }
 
-/** What it takes to commit so many commands that arrive in one turn. */
+/** The cost of committing `commands` commands that arrive in one turn. */
 async function costOf(cluster: SimCluster, commands: number): Promise<Cost> {
   const leader = leaderOf(cluster);
   const others = othersOf(cluster, leader);
   const before = new Map(cluster.nodes.map((node) => [node, node.disk.writes]));
   const sent: string[] = [];
-  // It only looks.
+  // This filter only counts messages, and holds none.
   const look = hold(cluster, ['append'], (_, to) => {
     sent.push(to);
     return false;
@@ -36,7 +36,7 @@ async function costOf(cluster: SimCluster, commands: number): Promise<Cost> {
   };
 }
 
-describe('what writes cost', () => {
+describe('the cost of writes', () => {
   for (const commands of [1, 16, 256, 1_000])
     it(`${commands} of one turn: one message to each follower, and one write to each disk`, async () => {
       expect(await costOf(await settled(), commands)).to.deep.equal({ leader: 1, followers: [1, 1], appends: [1, 1] });

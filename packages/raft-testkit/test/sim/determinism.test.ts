@@ -9,19 +9,19 @@ import { GOLDEN } from './golden.js';
 const BIN = fileURLToPath(new URL('../../src/cli/lol-sim.js', import.meta.url));
 const run = promisify(execFile);
 
-/** Those that other versions of Node run too. */
+/** The seeds that also run on other versions of Node. */
 const ELSEWHERE = [1, 11];
 
 describe('the simulator', () => {
   for (const [seed, golden] of GOLDEN) {
-    it(`runs seed ${seed} as it always has`, async () => {
+    it(`gives the golden trace hash for seed ${seed}`, async () => {
       const { hash, violation } = await runSeed(seed);
       expect({ hash, violation }).to.deep.equal({ hash: golden, violation: undefined });
     });
   }
 
   for (const version of ['22', '24']) {
-    it(`runs them so on Node ${version} too`, async function () {
+    it(`gives the same hashes on Node ${version}`, async function () {
       if (process.env['CI'] === undefined) {
         console.log(`      skipped: Node ${version} is fetched from npm only in CI (CI=true)`);
         this.skip();
@@ -48,7 +48,7 @@ describe('the simulator', () => {
     }).timeout(300_000);
   }
 
-  it('tells the same story for the same seed, byte for byte', async () => {
+  it('prints the same trace for the same seed, byte for byte', async () => {
     const tell = async (): Promise<{ lines: string; hash: string }> => {
       const lines: string[] = [];
       const { hash } = await runSeed(8, { onLine: (line) => lines.push(line) });

@@ -35,7 +35,7 @@ describe('the check of truncations', () => {
     expect(violationIn(6, 5), 'a full disk has delayed the write').to.equal(undefined);
   });
 
-  it('judges a write that also stores a later term by the entries that replace the removed one', () => {
+  it('uses the term of the replacing entries if the write also stores a later term', () => {
     const by = (term: number) => ({
       hardState: { term: 7, votedFor: undefined },
       entries: [

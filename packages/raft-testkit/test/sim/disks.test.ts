@@ -16,7 +16,7 @@ import {
   write,
 } from './support.js';
 
-describe('stories of disks', () => {
+describe('disk scenarios', () => {
   for (const nodes of [1, 3]) {
     it(`D1: of ${nodes} node${nodes === 1 ? '' : 's'}, a crash at any write loses nothing that was acknowledged`, async () => {
       for (const point of ['before', 'hardState', 'after'] as CrashPoint[]) {
@@ -58,7 +58,7 @@ describe('stories of disks', () => {
     });
   }
 
-  it('D5: a leader whose disk hangs gives up within its timeout, and the others serve', async () => {
+  it('D5: a leader whose disk hangs steps down within its timeout, and the others serve', async () => {
     const cluster = await settled({ seed: 3 });
     const leader = leaderOf(cluster);
     leader.disk.hang();
@@ -76,7 +76,7 @@ describe('stories of disks', () => {
     await agreed(cluster);
   });
 
-  it('a write is never answered by the entry that took its place', async () => {
+  it('a write never gets the response of the entry that replaced it', async () => {
     const cluster = await settled({ seed: 4 });
     const old = leaderOf(cluster);
     const [next, third] = othersOf(cluster, old) as [typeof old, typeof old];
@@ -110,7 +110,7 @@ describe('stories of disks', () => {
     await agreed(cluster);
   });
 
-  it('a log read that another leader has overtaken stops nothing', async () => {
+  it('a log read that is pending during a leader change does not stop the group', async () => {
     const cluster = await settled({
       seed: 5,
       nodes: 5,

@@ -5,7 +5,7 @@ import { SimCluster, type CrashPoint } from '../../src/sim/index.js';
 import { bootstrapRecordOf } from '../../src/sim/new-groups.js';
 import { agreed, hold, leaderOf, onlyCandidate, othersOf, settled, split, stateOf, untilLeads } from './support.js';
 
-describe('stories of elections', () => {
+describe('election scenarios', () => {
   it('E1: a crash at every write of an election never lets a node vote twice', async () => {
     let crashes = 0;
     for (const point of ['before', 'hardState', 'after'] as CrashPoint[]) {
@@ -30,10 +30,11 @@ describe('stories of elections', () => {
 
   it('E2: a candidate that yields to the leader of its own term does not vote again in it', async () => {
     const cluster = new SimCluster({ seed: 3 });
-    // Whoever is refused would hear of the other's term, and ask for the next one.
+    // A refused node would learn the other's term, and campaign for the next one.
     const refusals = hold(cluster, ['preVoteReply'], (_from, _to, m) => m.type === 'preVoteReply' && !m.granted);
     const requests = cluster.nodes.map((node) => hold(cluster, ['voteRequest'], (from) => from === node.id));
-    // One only votes: three candidates would have no winner. The other two ask only it, or one would give way.
+    // n1 only votes, because three candidates would have no winner. The others send pre-votes only to n1, or one would
+    // yield.
     hold(cluster, ['preVoteRequest'], (_from, to) => to !== 'n1');
     for (const node of cluster.nodes) node.bootstrapRecord = bootstrapRecordOf(cluster.nodes);
     cluster.startAll();
@@ -73,7 +74,7 @@ describe('stories of elections', () => {
     await agreed(cluster);
   });
 
-  it('E3: one grant, five times over, is one vote', async () => {
+  it('E3: a grant delivered five times counts as one vote', async () => {
     const cluster = new SimCluster({ seed: 4, nodes: 5 });
     const all = hold(cluster, ['voteReply']);
     const one = hold(cluster, ['voteReply'], (from) => from === 'n1');
@@ -107,7 +108,7 @@ describe('stories of elections', () => {
     await cluster.until('a new leader', () => rest.some((node) => stateOf(node).role === 'leader'));
   });
 
-  it('E5: two of four with the terms apart still elect', async () => {
+  it('E5: two of four nodes with diverged terms do not prevent an election', async () => {
     const cluster = await settled({ seed: 6, nodes: 4 });
     const leader = leaderOf(cluster);
     const [early, ...rest] = othersOf(cluster, leader);
@@ -121,7 +122,7 @@ describe('stories of elections', () => {
     await agreed(cluster);
   });
 
-  it('E8: a node that was cut off for a hundred timeouts disturbs nobody', async () => {
+  it('E8: a node that was cut off for a hundred timeouts does not disrupt the cluster', async () => {
     const cluster = await settled({ seed: 7 });
     const leader = leaderOf(cluster);
     const { term } = stateOf(leader);
@@ -146,7 +147,7 @@ describe('stories of elections', () => {
     expect(stateOf(leader).term).to.equal(term);
   });
 
-  it('only the candidate that may ask is elected', async () => {
+  it('only the candidate whose requests are delivered is elected', async () => {
     const cluster = await settled({ seed: 9, nodes: 5 });
     const old = leaderOf(cluster);
     const wanted = othersOf(cluster, old)[2]!;

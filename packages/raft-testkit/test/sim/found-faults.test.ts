@@ -88,7 +88,7 @@ const CASES: readonly (readonly [title: string, seeds: readonly number[], scenar
   ],
 ];
 
-describe('scenarios that have shown faults', () => {
+describe('regression scenarios', () => {
   for (const [title, seeds, scenario] of CASES) {
     it(title, async () => {
       for (const seed of seeds) {

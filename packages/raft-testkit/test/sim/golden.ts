@@ -1,6 +1,6 @@
 /**
- * The whole runs of some seeds as one number each, equal on every machine and every version of Node. A change of raft-core's behaviour,
- * or of what the simulator draws, changes them: where that is meant, `lol-sim --seed N --trace` ends with the new one.
+ * The trace hashes of some seeds, equal on every machine and version of Node. They change with raft-core's behaviour
+ * and with the simulator's random draws. After an intended change, `lol-sim --seed N --trace` prints the new hash.
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, 'da87f00c900e6c29'],

@@ -10,7 +10,7 @@ async function chain(length: number): Promise<void> {
 }
 
 describe('simulated time', () => {
-  it('each step is over with all its microtasks before it is looked at, and before the next one', async () => {
+  it('finishes all microtasks of a step before its inspection and the next step', async () => {
     const kernel = new Kernel(1);
     const told: string[] = [];
     const looker = { inspect: () => told.push(`look ${kernel.now}`) };
@@ -24,7 +24,7 @@ describe('simulated time', () => {
     expect(kernel.now).to.equal(10);
   });
 
-  it('waits for the microtasks of an event that touches nobody, too, unless it is said to have none', async () => {
+  it('waits for the microtasks of an event that touches no process, unless it was scheduled quietly', async () => {
     const kernel = new Kernel(1);
     const told: number[] = [];
     kernel.after(1, () => {
@@ -39,7 +39,7 @@ describe('simulated time', () => {
     expect(told).to.deep.equal([1, 2]);
   });
 
-  it('asks after every step whether it is done, also after quiet ones', async () => {
+  it('evaluates the end condition after every step, including quiet ones', async () => {
     const kernel = new Kernel(1);
     let events = 0;
     for (let at = 1; at <= 5; at++) kernel.quietly(at, () => events++);
@@ -47,7 +47,7 @@ describe('simulated time', () => {
     expect(kernel.now).to.equal(3);
   });
 
-  it('what a look or the question whether it is done throws, ends the run', async () => {
+  it('ends the run if an inspection or the end condition throws', async () => {
     const kernel = new Kernel(1);
     const wrong = (): never => {
       throw new RangeError('wrong');
@@ -59,7 +59,7 @@ describe('simulated time', () => {
     expect(await failure(kernel.run(() => false, 10))).to.equal('wrong');
   });
 
-  it('an error that escapes from an event is a broken rule', async () => {
+  it('reports an uncaught error of an event as a violation', async () => {
     const kernel = new Kernel(1);
     kernel.after(1, () => {
       throw new RangeError('wrong');

@@ -11,7 +11,7 @@ import { agreed, leaderOf, othersOf, settled, split, stateOf, write } from './su
 
 const settings = { leases: true, maxClockDrift: 100 };
 
-/** Reads from the lease of `node` all the time; what it answers is checked as it comes. */
+/** Sends lease reads to `node` continuously. Each response is checked on arrival. */
 function reader(cluster: SimCluster, node: SimNode): CallEnd[] {
   const ends: CallEnd[] = [];
   const again = (): void => {
@@ -22,7 +22,10 @@ function reader(cluster: SimCluster, node: SimNode): CallEnd[] {
   return ends;
 }
 
-/** A leader whose clock runs at `slow` is cut off, and the others, at `fast`, elect and write; it answers from its lease all the while. */
+/**
+ * Isolates a leader with clock rate `slow`, which keeps getting lease reads. The others, at `fast`, elect a leader and
+ * write.
+ */
 async function deposed(slow: number, fast: number, more: Partial<ClusterSettings> = {}): Promise<CallEnd[]> {
   const cluster = await settled({ seed: 1, settings, ...more });
   await write(cluster, 1, 5);
@@ -39,8 +42,8 @@ async function deposed(slow: number, fast: number, more: Partial<ClusterSettings
   return ends;
 }
 
-describe('stories of leases', () => {
-  it('R5: within the declared drift a lease is over before anybody else is elected', async () => {
+describe('lease scenarios', () => {
+  it('R5: within the declared drift, a lease expires before another leader is elected', async () => {
     for (const [slow, fast] of [
       [1, 1],
       [1, 1.1],
@@ -56,7 +59,7 @@ describe('stories of leases', () => {
     ['the check of leases', {}, 'lease'],
     ['what clients are told', { leaseChecks: false }, 'lease read'],
   ] as const) {
-    it(`R5: outside of it, two leaders answer at once, and ${what} shows it`, async () => {
+    it(`R5: beyond the declared drift, two leaders serve at once, and ${what} shows it`, async () => {
       let found: unknown;
       await deposed(0.4, 1.2, more).catch((error: unknown) => (found = error));
       expect(found).to.be.instanceOf(SimulationError);
@@ -64,7 +67,7 @@ describe('stories of leases', () => {
     });
   }
 
-  it('J3: reads that came while the leader was paused are not answered from a lease that is over', async () => {
+  it('J3: reads that arrived while the leader was paused are not served from an expired lease', async () => {
     const cluster = await settled({ seed: 2, settings });
     await write(cluster, 1, 5);
     await agreed(cluster);
@@ -79,7 +82,7 @@ describe('stories of leases', () => {
     expect(ends.some((end) => end.type === 'ok' && end.value === 6)).to.equal(true);
   });
 
-  it('at followers too, the leader answers from its lease, without a round of messages', async () => {
+  it('a lease read at a follower needs no heartbeat round at the leader', async () => {
     const cluster = await settled({ seed: 3, settings, network: { delayMin: 1, delayMax: 1 } });
     await write(cluster, 1, 5);
     const leader = await agreed(cluster);
@@ -90,7 +93,7 @@ describe('stories of leases', () => {
     cluster.read(follower!, 0, 1, { level: 'lease' }, (end) => ends.push(end));
     await cluster.until('the answer', () => ends.length > 0);
     expect(ends[0]).to.include({ type: 'ok', value: 5 });
-    // There and back once, where a confirmation takes twice as long.
+    // One round trip. Confirming leadership would take two.
     expect(cluster.now - from).to.be.below(3.5);
     expect((stateOf(leader).leadership?.round ?? NaN) - (round ?? NaN)).to.be.at.most(1);
   });

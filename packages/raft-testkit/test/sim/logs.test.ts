@@ -15,7 +15,7 @@ import {
   write,
 } from './support.js';
 
-describe('stories of logs', () => {
+describe('log scenarios', () => {
   it('L1: heartbeats alone never commit a divergent tail', async () => {
     const cluster = await settled({ seed: 1 });
     const old = leaderOf(cluster);
@@ -36,7 +36,7 @@ describe('stories of logs', () => {
     expect(stateOf(old).commitIndex).to.be.greaterThan(before + 4);
   });
 
-  it('L2: an entry of an old term that a majority has is not committed by that (Figure 8)', async () => {
+  it('L2: an entry of an old term is not committed by counting replicas (Figure 8)', async () => {
     const cluster = await settled({ seed: 2, nodes: 5, consensus: { maxAppendBytes: 1 } });
     const s1 = leaderOf(cluster);
     const [s2, s3, s4, s5] = othersOf(cluster, s1) as [typeof s1, typeof s1, typeof s1, typeof s1];

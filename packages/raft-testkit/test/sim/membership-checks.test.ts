@@ -46,7 +46,9 @@ class Trial {
     return this;
   }
 
-  /** What `a`, which leads term 1 with a log of 5 entries, must not say to `to`, whose disk has `held` of them. */
+  /**
+   * The violation, if any, when `a` (leader of term 1, with 5 entries) sends this to `to`, which has `held` entries.
+   */
   says(message: ConsensusMessage, to: NodeId, held = 5): string | undefined {
     const log = { lastIndex: 5, lastTerm: 1 };
     const state = { term: 1, log, configuration: configurationOf([a, b]) } as unknown as ConsensusState;
@@ -57,11 +59,11 @@ class Trial {
 }
 
 describe('the checks of membership', () => {
-  it('let a voter with the whole log take over', () => {
+  it('allow a transfer to a voter with the complete log', () => {
     expect(new Trial().says({ type: 'timeoutNow', term: 1 }, b)).to.equal(undefined);
   });
 
-  it('see who is told to take over, and must not be', () => {
+  it('detect a transfer to an ineligible target', () => {
     expect(new Trial().says({ type: 'timeoutNow', term: 1 }, c), 'no voter').to.equal('transfer');
     expect(new Trial().says({ type: 'timeoutNow', term: 1 }, b, 4), 'without the last entry').to.equal('transfer');
     const late = new Trial();
@@ -69,7 +71,7 @@ describe('the checks of membership', () => {
     expect(late.says({ type: 'timeoutNow', term: 1 }, b), 'by another than the leader').to.equal('election safety');
   });
 
-  it('let those be told of their removal that a committed configuration has removed, and nobody else', () => {
+  it('allow a removal notice only to a member whose removal is committed', () => {
     const removed = configurationOf([a], [b]);
     expect(new Trial().commit(configurationOf([a, b]), removed).says({ type: 'memberRemoved', term: 1 }, b)).to.equal(
       undefined,
@@ -80,7 +82,7 @@ describe('the checks of membership', () => {
     expect(new Trial().commit(removed).says({ type: 'memberRemoved', term: 1 }, c)).to.equal('removed for ever');
   });
 
-  it('see a removal that is not remembered, and a removed id that comes back', () => {
+  it('detect an unrecorded removal, and a removed id that returns', () => {
     const sound = new Trial().commit(configurationOf([a, b]), configurationOf([a], [b]), configurationOf([a, c], [b]));
     expect(sound.kernel.violation).to.equal(undefined);
     const forgotten = new Trial().commit(configurationOf([a, b]), configurationOf([a]));

@@ -3,8 +3,8 @@ import { describe, it } from 'mocha';
 import type { CallEnd } from '../../src/sim/index.js';
 import { hold, leaderOf, othersOf, read, settled, split, stateOf, write } from './support.js';
 
-describe('stories of reads', () => {
-  it('R1: a fresh leader answers no read before an entry of its own term is committed', async () => {
+describe('read scenarios', () => {
+  it('R1: a new leader serves no read before an entry of its own term is committed', async () => {
     const cluster = await settled({ seed: 1 });
     await write(cluster, 1, 5);
     const old = leaderOf(cluster);
@@ -23,11 +23,11 @@ describe('stories of reads', () => {
   });
 
   for (const nodes of [2, 3, 4, 5, 6]) {
-    it(`${nodes % 2 === 0 ? 'R3' : 'R2'}: of ${nodes} nodes, a leader without a majority answers no read`, async () => {
+    it(`${nodes % 2 === 0 ? 'R3' : 'R2'}: of ${nodes} nodes, a leader without a majority serves no read`, async () => {
       const cluster = await settled({ seed: 20 + nodes, nodes });
       await write(cluster, 1, 5);
       const old = leaderOf(cluster);
-      // The larger half that is no majority stays with the old leader.
+      // The old leader keeps the largest side that is not a majority.
       const companions = othersOf(cluster, old).slice(0, Math.floor(nodes / 2) - 1);
       const rest = othersOf(cluster, old, ...companions);
       split(cluster, [old, ...companions], rest);

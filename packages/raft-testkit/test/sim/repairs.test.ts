@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import type { SimNode } from '../../src/sim/index.js';
 import { agreed, hold, leaderOf, othersOf, read, settled, stateOf, write } from './support.js';
 
-describe('stories of repairs', () => {
+describe('repair scenarios', () => {
   it('rule 23: an outvoted replica serves nothing after a restart, if the last report has no majority', async () => {
     const cluster = await settled({ consensus: { checkInterval: 100 }, compaction: {} });
     const leader = leaderOf(cluster);

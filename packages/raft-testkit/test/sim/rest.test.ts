@@ -25,7 +25,7 @@ const groupMessages = (cluster: SimCluster): (() => number) => {
   return () => sent;
 };
 
-describe('stories of groups at rest', () => {
+describe('rest scenarios', () => {
   it('a quiet group sends nothing, whatever time passes, and serves at once', async () => {
     const cluster = await settled();
     await write(cluster, 1, 5);
@@ -39,7 +39,7 @@ describe('stories of groups at rest', () => {
     for (const node of cluster.nodes) expect(await read(cluster, node, 1)).to.include({ type: 'ok', value: 6 });
   });
 
-  it('the death of the leader’s host is found out, and nothing is lost', async () => {
+  it('followers detect the death of the leader’s host, and nothing is lost', async () => {
     const cluster = await settled({ seed: 3 });
     await write(cluster, 1, 5);
     await atRest(cluster);
@@ -49,7 +49,7 @@ describe('stories of groups at rest', () => {
     expect(await read(cluster, leaderOf(cluster), 1)).to.include({ type: 'ok', value: 5 });
   });
 
-  it('a leader whose host was paused at rest answers nothing that is out of date', async () => {
+  it('a leader whose host was paused at rest serves no stale read', async () => {
     for (const leases of [false, true]) {
       const cluster = await settled({ seed: 4, settings: { leases, maxClockDrift: 100 } });
       await write(cluster, 1, 5);
@@ -60,7 +60,7 @@ describe('stories of groups at rest', () => {
       await cluster.until('a new leader', () => others.some((node) => stateOf(node).role === 'leader'));
       await write(cluster, 1, 6);
       await cluster.pass(1_000);
-      // It is asked in the moment in which it goes on, and takes itself for the leader still.
+      // The read arrives as the node resumes, while it still considers itself the leader.
       const ends: unknown[] = [];
       const level = leases ? 'lease' : 'linearizable';
       cluster.read(old, 0, 1, { level }, (end) => ends.push(end.type === 'ok' ? end.value : 'failed'));
@@ -75,7 +75,7 @@ describe('stories of groups at rest', () => {
     const cluster = await settled({ nodes: 3, seed: 5 });
     await atRest(cluster);
     const old = leaderOf(cluster);
-    // Nobody but the one that rests could tell, and what the host has to say is lost once.
+    // Only a host beat can wake the resting followers, and it is lost once.
     const lost = hold(cluster, ['hostBeat'], (from) => from === old.id);
     await cluster.pass(50);
     old.restartGroup(0);
@@ -103,7 +103,7 @@ describe('stories of groups at rest', () => {
     await write(cluster, 1, 8);
   });
 
-  it('who would rest for no reason is found out by the check', async () => {
+  it('the checker detects a replica that rests without a reason', async () => {
     const cluster = await settled({ seed: 7 });
     await atRest(cluster);
     const [left, ...gone] = cluster.nodes;
@@ -118,7 +118,7 @@ describe('stories of groups at rest', () => {
     expect((found as SimulationError).violation.rule).to.equal('rest');
   });
 
-  it('and so is who would rest while its leader is paused', async () => {
+  it('the checker detects a follower that rests while its leader is paused', async () => {
     const cluster = await settled({ seed: 7 });
     await atRest(cluster);
     const leader = leaderOf(cluster);

@@ -5,7 +5,7 @@ import { drawBasicScenario } from '../../src/sim/scenario.js';
 
 describe('groups that are stopped and started again while their host runs', () => {
   for (const seed of [4, 7, 9, 12])
-    it(`lose nothing, and break no promise: seed ${seed}`, async () => {
+    it(`lose nothing and violate no rule: seed ${seed}`, async () => {
       const drawn = drawBasicScenario(new SimRandom(seed));
       const faults = { ...drawn.faults, restartGroup: 30 };
       const every = drawn.consensus.electionTimeoutMin;

@@ -4,17 +4,17 @@ import { runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
 import { drawBasicScenario } from '../../src/sim/scenario.js';
 import { GOLDEN } from './golden.js';
 
-/** Where the machine that proves a change has time for more: about so many milliseconds. */
+/** CI has time to run fresh seeds too. */
 const IN_CI = process.env['CI'] !== undefined && process.env['CI'] !== 'false';
 const CI_MS = 10_000;
-/** The fixed ones that run everywhere. */
+/** The number of fixed seeds, which run everywhere. */
 const FIXED = 40;
 const AT_ONCE = 20;
 
-/** With the version of the simulator that found them; what the fault was stands in docs/track-record.md. */
+/** Seeds that found bugs, with the simulator of that time. docs/track-record.md describes the bugs. */
 const FOUND = [95, 650, 702, 957, 1_796_024_979, 1_796_028_962, 1_796_029_023, 1_796_076_466];
 
-/** Expects nothing but good news. */
+/** Runs a seed and expects no violation. */
 async function pass(seed: number): Promise<number> {
   const { violation, committed } = await runSeed(seed);
   const story = `seed ${seed}: ${violation?.rule}: ${violation?.what}; lol-sim --seed ${seed} --trace tells the story`;
@@ -43,27 +43,27 @@ describe('random clusters under random faults', () => {
     }).timeout(300_000);
   }
 
-  it('those that have found faults', async () => {
+  it('seeds that once found bugs', async () => {
     for (const seed of FOUND) await passAsFound(seed);
   }).timeout(300_000);
 
-  it('lose no disk that a group needs since another voter has no seat', async () => {
+  it('do not lose a disk that a group needs because another voter has no seat', async () => {
     await passAsFound(5253);
   }).timeout(300_000);
 
-  it('keep no node down whose new disk a group has taken, and needs', async () => {
+  it('do not keep a node down if a group has accepted and needs its new disk', async () => {
     await passAsFound(6355);
   }).timeout(300_000);
 
-  it('let a follower rest whose leader is busy whenever the check looks', async () => {
+  it('let a follower rest if its leader is busy at every check', async () => {
     await passAsFound(6811);
   }).timeout(300_000);
 
-  it('wake a follower that has missed the last beat of its leader, and hears other things of that host', async () => {
+  it('wake a follower that missed the last beat of its leader but receives other messages from that host', async () => {
     for (const seed of [25_400, 26_187]) await passAsFound(seed);
   }).timeout(300_000);
 
-  it('tell no removed member that its directory is the wrong one', async () => {
+  it('do not report a wrong directory to a removed member', async () => {
     await passAsFound(24_488);
   }).timeout(300_000);
 

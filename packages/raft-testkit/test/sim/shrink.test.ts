@@ -11,7 +11,7 @@ import {
 } from '../../src/sim/index.js';
 import { drawBasicScenario } from '../../src/sim/scenario.js';
 
-/** A rule that any crash breaks: something to look for. */
+/** An artificial rule that any crash violates, to give the shrinker a failure. */
 const NO_CRASHES: RunOptions = {
   onCluster: (cluster) => {
     for (const node of cluster.nodes) {
@@ -24,13 +24,13 @@ const NO_CRASHES: RunOptions = {
   },
 };
 
-/** One that is soon over: it is run a hundred times. */
+/** The failing run must be short, because it is repeated a hundred times. */
 const FEW_INPUTS = 3_000;
 const SHORT_MS = 10_000;
 
 async function firstFailure() {
   for (let seed = 1; ; seed++) {
-    // Nobody crashes but by a fault at a random moment: not to run another build or lose a disk, or if somebody is elected.
+    // Crashes must come only from random faults, not from upgrades, disk losses or election faults.
     const scenario = drawBasicScenario(new SimRandom(seed));
     const { nodes, groups, compaction, upgrades, membership, losses, electionFaults, duration } = scenario;
     if ([upgrades, membership, losses].some((part) => part !== undefined) || electionFaults > 0) continue;
@@ -41,7 +41,7 @@ async function firstFailure() {
 }
 
 describe('the search for a smaller failure', () => {
-  it('leaves out what the failure does not need, and the rest fails again, exactly so', async () => {
+  it('removes what the failure does not need, and the result replays exactly', async () => {
     const first = await firstFailure();
     const shrunk = await shrink(first, { runs: 300, tries: 2, run: NO_CRASHES });
     const { scenario, result } = shrunk;
@@ -62,7 +62,7 @@ describe('the search for a smaller failure', () => {
     expect(again.violation).to.deep.equal(result.violation);
   }).timeout(300_000);
 
-  it('ends when it is told to, with the best that it has', async () => {
+  it('stops on request with the best result so far', async () => {
     const first = await firstFailure();
     let left = 3;
     const shrunk = await shrink(first, { runs: 300, tries: 5, run: NO_CRASHES, goOn: () => left-- > 0 });
@@ -76,7 +76,7 @@ describe('the search for a smaller failure', () => {
     expect(outcome).to.be.instanceOf(RangeError);
   });
 
-  it('says what is wrong with a file that is none of its own', () => {
+  it('explains why a replay file is invalid', () => {
     expect(() => decodeReplay('{}')).to.throw(/seed and scenario/);
     expect(() => decodeReplay('{"seed":1,"scenario":{"nodes":3}}')).to.throw(/has no groups/);
     expect(() => decodeReplay('nothing')).to.throw(SyntaxError);

@@ -3,7 +3,7 @@ import { type CallEnd, type ClusterSettings, type Hold, SimCluster, type SimNode
 
 /** A cluster whose nodes have met: one leader, every store bound, all logs equal. */
 export async function settled(settings: Partial<ClusterSettings> = {}): Promise<SimCluster> {
-  // Timings that the stories are told in, whatever the defaults are.
+  // Fixed timings, so that the scenarios do not depend on the defaults.
   const consensus = {
     heartbeatInterval: 100,
     electionTimeoutMin: 500,
@@ -50,7 +50,7 @@ export function othersOf(cluster: SimCluster, ...nodes: SimNode[]): SimNode[] {
   return cluster.nodes.filter((node) => !nodes.includes(node));
 }
 
-/** Cuts every link between the two sides; with `at once`, their connections break too. */
+/** Cuts every link between the two sides. With `atOnce`, their connections break too. */
 export function split(cluster: SimCluster, left: SimNode[], right: SimNode[], atOnce = true): void {
   for (const a of left) {
     for (const b of right) {
@@ -81,7 +81,7 @@ export async function untilLeads(cluster: SimCluster, node: SimNode, within = 20
   await cluster.until(`${node.id} leads`, () => cluster.leader() === node && stateOf(node).role === 'leader', within);
 }
 
-/** Asks whoever leads until the write is done. */
+/** Retries at the current leader until the write succeeds. */
 export async function write(cluster: SimCluster, key: number, value: number): Promise<void> {
   for (let tries = 0; tries < 50; tries++) {
     const leader = cluster.leader();
@@ -104,7 +104,7 @@ export async function read(cluster: SimCluster, node: SimNode, key: number): Pro
   return ends[0]!;
 }
 
-/** Starts a write and gives the list that its outcome will be in. */
+/** Starts a write, and returns a list that will receive its outcome. */
 export function startWrite(cluster: SimCluster, node: SimNode, key: number, value: number): CallEnd[] {
   const ends: CallEnd[] = [];
   cluster.write(node, cluster.put(key, value), {}, (end) => ends.push(end));

@@ -19,7 +19,7 @@ function factory(realm?: string): SnapshotFactory {
 }
 
 for (const realm of [undefined, 'shared']) {
-  // Only who adopts a snapshot asks for the realm.
+  // The realm matters only for adoption.
   const groups = snapshotConformance(factory(realm)).filter(({ title }) => realm === undefined || title === 'adoption');
   describe(`MemorySnapshots conforms, ${realm === undefined ? 'alone' : 'in a realm'}`, () => {
     for (const { title, cases } of groups) {

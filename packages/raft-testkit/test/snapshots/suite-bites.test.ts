@@ -12,7 +12,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { MemorySnapshotPlace, MemorySnapshots, snapshotConformance, type SnapshotHook } from '../../src/index.js';
 
-/** A sound store, for one fault each to be put into. */
+/** A correct store, as the base for stores with one bug each. */
 class Wrapped implements SnapshotStore {
   readonly inner: MemorySnapshots;
   readonly place: MemorySnapshotPlace;
@@ -104,7 +104,7 @@ function listing(
     })(place);
 }
 
-/** Lists and deletes what it should not take for its own. */
+/** Lists and deletes snapshots of other owners. */
 function owning(isOwn: (path: string, owner: SnapshotOwner) => boolean): Fault {
   return (place) =>
     new (class extends Wrapped {
@@ -509,7 +509,7 @@ describe('the snapshot conformance suite', () => {
   /** Bytes that each case writes and reads. */
   const weights: number[] = [];
 
-  it('passes the sound one', async () => {
+  it('passes a correct store', async () => {
     let moved = 0;
     const weighed: Fault = (place) =>
       new Wrapped(place, ({ bytes }) => {

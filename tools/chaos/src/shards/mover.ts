@@ -5,23 +5,23 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { placeOf } from '../cluster/place.js';
 import type { ShardedStore } from './sharded-store.js';
 
-/** What an administrator waits for each command; what has begun goes on. */
+/** The timeout of each command. A move that has begun continues after it. */
 const PATIENCE = '60s';
-/** Of four commands about a shard so many are about one that has keys of the callers. */
+/** How many of four shard commands target a shard with keys in use. */
 const BUSY_SHARE = 3;
 
-/** Failures that are no fault while nodes and links fail: the store was busy, or out of reach, or somebody else was faster. */
+/** Errors that are expected under faults: the store was busy or unreachable, or a concurrent command won. */
 const EXPECTED = new Set([
   ...['APP_ERROR', 'DEADLINE_EXCEEDED', 'UNAVAILABLE', 'NOT_LEADER', 'LEADERSHIP_LOST', 'OVERLOADED'],
   ...['GROUP_NOT_FOUND', 'GROUP_REMOVED', 'REMOVED', 'CHANGE_IN_PROGRESS', 'CONFIGURATION_CHANGED'],
   ...['TRANSFER_FAILED', 'SESSION_EXPIRED', 'CLOSED'],
 ]);
 
-/** How often each command of `raftctl shards` has done what it was asked for. */
+/** The number of successes of each `raftctl shards` command. */
 export type Moved = Record<string, number>;
 
 export interface MoverOptions {
-  /** How many shards there are to be, about. */
+  /** The approximate number of shards to maintain. */
   readonly shards: number;
   /** Keys that clients use now. */
   readonly keys: () => readonly string[];
@@ -29,7 +29,7 @@ export interface MoverOptions {
   readonly tell: (line: string) => void;
 }
 
-/** An administrator, who changes shards by `raftctl`, one command after the other. */
+/** An operator that runs random `raftctl shards` commands, one after another. */
 export class Mover {
   readonly #cluster: ChaosCluster;
   readonly #store: ShardedStore;
@@ -47,7 +47,7 @@ export class Mover {
     while (!signal.aborted) for (const command of this.#next()) await this.#call(command);
   }
 
-  /** Commands that belong together. */
+  /** Draws the next sequence of commands. */
   #next(): readonly (readonly string[])[] {
     const random = this.#random;
     const { places, ids } = this.#cluster;
@@ -57,7 +57,7 @@ export class Mover {
     const wish = random.below(16);
     if (wish < 4) return [['move', place.from, random.pick(places).group]];
     if (wish < 10) {
-      // So that there remain about as many as there were.
+      // Keeps the number of shards roughly constant.
       const merges = places.length + random.between(-2, 2) >= shards;
       return [merges ? ['merge', place.from === '' ? (places[1]?.from ?? '') : place.from] : ['split', key]];
     }
@@ -81,7 +81,7 @@ export class Mover {
     }
     const said = notes.at(-1) ?? '';
     tell(`raftctl shards ${command.join(' ')}: ${said}`);
-    // A shard may have gone since this program looked.
+    // The shard may have disappeared since the map was read.
     if (!EXPECTED.has(codeOf(said)) && !said.includes('begins at'))
       throw new Error(`raftctl shards ${command.join(' ')} ended with ${String(code)}: ${notes.join('\n')}`);
   }
@@ -95,7 +95,7 @@ function codeOf(line: string): string {
   }
 }
 
-/** Nobody reads results here. */
+/** A terminal that collects diagnostics and discards results. */
 function collecting(notes: string[]): Terminal {
   return {
     print: () => undefined,
@@ -106,6 +106,6 @@ function collecting(notes: string[]): Terminal {
     isWatched: false,
     progress: () => undefined,
     canAsk: false,
-    ask: () => Promise.reject(new Error('nobody is there to be asked')),
+    ask: () => Promise.reject(new Error('this terminal is not interactive')),
   };
 }

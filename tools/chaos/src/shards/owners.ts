@@ -1,21 +1,21 @@
 import { commonRange, describeRange, type KeyRange, sameRange, type ShardMap, shardsOf } from '@lolraft/sharding';
 
-/** What a group said that it serves. */
+/** The key ranges that a group reported as its own. */
 export interface Look {
   readonly group: string;
-  /** Number of the last move that it has heard of. */
+  /** The number of the last move that the group knows of. */
   readonly last: number;
   readonly held: readonly KeyRange[];
 }
 
 /**
- * Whether no key has two groups that serve it.
- * @param before what groups said, all of it before any of `after`.
- * @throws if two groups served a key at the moment between the two.
+ * Checks that no key is served by two groups.
+ * @param before Reports that were all taken before any report in `after`.
+ * @throws if two groups served a key between the two rounds.
  */
 export function checkOwners(before: readonly Look[], after: readonly Look[]): void {
   const sure = before.flatMap((look) => {
-    // In one move a group gives a range away or gets one, and never both: what it serves before and after, it served all the time.
+    // In one move a group either loses or gains a range. So it has continuously served the ranges in both reports.
     const later = after.find(({ group, last }) => group === look.group && last === look.last);
     return later === undefined ? [] : [{ group: look.group, held: commonRanges(look.held, later.held) }];
   });
@@ -23,8 +23,8 @@ export function checkOwners(before: readonly Look[], after: readonly Look[]): vo
 }
 
 /**
- * Whether groups serve what the map says, while nothing moves.
- * @throws if a key has no group that serves it, or another one, or two.
+ * Checks that the groups serve what the map says. No move may be in progress.
+ * @throws if a key is served by no group, the wrong group, or two groups.
  */
 export function checkWhole(map: Pick<ShardMap, 'shards'>, looks: readonly Look[]): void {
   checkApart(looks);

@@ -6,12 +6,12 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { checkOwners, checkWhole, type Look } from './owners.js';
 
 const ALL = { from: '' };
-/** Milliseconds that one question to the store may take. */
+/** The timeout of one request, in milliseconds. */
 const TIMEOUT = 3_000;
-/** Milliseconds between two comparisons: each asks every group twice. */
+/** Milliseconds between two ownership checks. Each queries every group twice. */
 const PAUSE = 500;
 
-/** The shards of a store: which there are, and who says to serve them. */
+/** Tracks the shard map of a store, and checks which groups serve its keys. */
 export class ShardedStore implements AsyncDisposable {
   readonly #cluster: ChaosCluster;
   readonly #admin: ShardAdmin;
@@ -26,21 +26,24 @@ export class ShardedStore implements AsyncDisposable {
     this.#groups = new GroupClients({ transport, timeout: TIMEOUT });
   }
 
-  /** How often all groups that answered were compared. */
+  /** The number of completed ownership checks. */
   get looks(): number {
     return this.#looks;
   }
 
-  /** Moves that can still be given up, as far as is known. */
+  /** The moves that can still be cancelled, by the last known map. */
   get copying(): readonly number[] {
     return (this.#known?.moves ?? []).flatMap(({ id, phase }) => (phase === 'copy' ? [id] : []));
   }
 
-  /** The map as of now; everybody else here goes on with it. @throws {RaftError} */
+  /**
+   * Reads the current map, and updates the cluster's shard layout from it.
+   * @throws {RaftError}
+   */
   async map(): Promise<ShardMap> {
     const map = await this.#admin.map();
     this.#known = map;
-    // Until the store is founded, one group has all keys.
+    // Until sharding is initialized, one group has all keys.
     if (map.epoch === 0) return map;
     const places = shardsOf(map, ALL).flatMap(({ from, to, group }) => {
       const nodes = map.groups[group]?.hosts ?? [];
@@ -54,7 +57,7 @@ export class ShardedStore implements AsyncDisposable {
   }
 
   /**
-   * Waits until nothing moves, and there are so many shards at least.
+   * Waits until no move is in progress and there are at least `shards` shards.
    * @throws after `bound` milliseconds.
    */
   async rest(shards: number, bound: number): Promise<ShardMap> {
@@ -71,7 +74,10 @@ export class ShardedStore implements AsyncDisposable {
     return map as ShardMap;
   }
 
-  /** Compares what groups serve, again and again, until `signal` fires. @throws if two serve one key. */
+  /**
+   * Checks ownership repeatedly until `signal` fires.
+   * @throws if two groups serve one key.
+   */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await sleep(PAUSE, undefined, { signal }).catch(() => undefined);
@@ -83,13 +89,16 @@ export class ShardedStore implements AsyncDisposable {
     }
   }
 
-  /** Nothing moves: each group serves what the map says, and nothing else. @throws if that is not so. */
+  /**
+   * Checks that each group serves exactly its ranges in the map. No move may be in progress.
+   * @throws if one does not.
+   */
   async checkAll(): Promise<void> {
     const map = await this.map();
     checkWhole(map, await this.#look(map));
   }
 
-  /** Whoever does not answer now is left out. */
+  /** Queries the ranges of all groups, skipping those that do not respond. */
   async #look(map: ShardMap): Promise<Look[]> {
     const orders = new GroupOrders(this.#groups, map);
     const groups = Object.keys(map.groups).filter((group) => group !== map.directory);

@@ -11,7 +11,7 @@ import { ends, freePort, quickProgram, until } from '@lolraft/tool-process-kit';
 const PROGRAM = await quickProgram(new URL('flow-node.js', import.meta.url));
 const GROUP = 'main' as GroupId;
 
-/** Nodes in processes of their own, and what a client may ask of them. */
+/** Nodes in separate processes, with client calls to them. */
 export class FlowCluster {
   readonly ids: readonly string[];
   readonly #root: string;
@@ -81,7 +81,7 @@ export class FlowCluster {
     await ends(gone, `${id} ends`, 30_000);
   }
 
-  /** @param collected after a collection of garbage, which takes its time. */
+  /** @param collected Whether to run a garbage collection first, which is slow. */
   async report(id: string, collected = false): Promise<FlowReport> {
     const process = this.#process(id);
     const answer = once(process, 'message');

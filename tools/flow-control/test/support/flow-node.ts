@@ -18,7 +18,7 @@ export interface FlowNodeOptions {
   readonly consensus: Partial<ConsensusOptions>;
 }
 
-/** Asks for a report; `collected`: of what is left after a collection of garbage. */
+/** Requests a report. With `collected`, the node runs a garbage collection first. */
 export interface FlowReportRequest {
   readonly type: 'report';
   readonly collected: boolean;
@@ -33,14 +33,14 @@ export interface FlowReport {
   readonly failure: string | undefined;
   /** Elections that this node has seen: changes of term since it started. */
   readonly terms: number;
-  /** Bytes on and off the heap; the most that the process has ever held. */
+  /** Current bytes on and off the heap, and the process's peak. */
   readonly memory: number;
   readonly peak: number;
-  /** Bytes on their way to each follower. */
+  /** Bytes in flight to each follower. */
   readonly inflight: readonly number[];
 }
 
-/** Counts commands. One that begins with `block ` blocks the event loop for so many milliseconds. */
+/** Counts commands. The command `block N` blocks the event loop for N milliseconds. */
 class Slow implements RaftApp {
   #count = 0;
 

@@ -7,7 +7,7 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 export interface AccountSettings {
   readonly locks: readonly string[];
   readonly store: readonly string[];
-  /** Of the session, in milliseconds. */
+  /** The session's TTL, in milliseconds. */
   readonly ttl: number;
   readonly lock: string;
   readonly key: string;
@@ -17,9 +17,9 @@ export interface AccountSettings {
 }
 
 export type AccountSaid =
-  /** It holds the lock, has read what is there, and has looked whether it still holds: it is about to write. */
+  /** The process has read the balance and checked that it still holds the lock. It is about to write. */
   | { readonly type: 'looked'; readonly isHeld: boolean; readonly token: number; readonly balance: number }
-  /** Its write is under way. */
+  /** The write is in flight. */
   | { readonly type: 'sent'; readonly hasHeardOfLoss: boolean }
   | { readonly type: 'written' }
   | { readonly type: 'refused'; readonly code: string; readonly token: number; readonly newest: number }
@@ -28,7 +28,7 @@ export type AccountSaid =
 const settings = JSON.parse(process.argv[2] ?? '{}') as AccountSettings;
 const say = (said: AccountSaid): void => void writeSync(1, `${JSON.stringify(said)}\n`);
 
-/** Until it is told a line. */
+/** Blocks until a line arrives on stdin. */
 function standStill(): void {
   const cell = new Int32Array(new SharedArrayBuffer(4));
   for (;;) {
@@ -53,7 +53,7 @@ const balance = Number(new TextDecoder().decode((await store.get(settings.key))?
 const { isHeld, token } = lock;
 say({ type: 'looked', isHeld, token, balance });
 
-// The worst place for a pause: after the look, before the write. As a long garbage collection would, it stops everything here.
+// The worst moment for a pause: between the check and the write. It blocks the process like a long GC pause.
 standStill();
 
 const written = store.put(settings.key, String(balance + settings.add), {

@@ -23,7 +23,7 @@ describe('fencing, with real processes: a holder that is paused past its time to
 
   const balance = async (key: string): Promise<string> => new TextDecoder().decode((await store.get(key))?.value);
 
-  /** Two add to a number of 100, each under the lock: the first is paused between its look and its write. */
+  /** Two processes add to a balance of 100 under the lock. The first pauses between its lock check and its write. */
   async function twoAdd(key: string, isGuarded: boolean): Promise<Record<'first' | 'second', Program<AccountSaid>>> {
     await store.put(key, '100');
     const settings: Omit<AccountSettings, 'add'> = {
@@ -52,14 +52,14 @@ describe('fencing, with real processes: a holder that is paused past its time to
 
     first.tell('go on');
     first.resume();
-    // It sends before anything has told it: no look at a clock could have helped.
+    // The write is sent before the process learns of the loss. Checking a clock could not have helped.
     expect((await first.says('sent')).hasHeardOfLoss).to.equal(false);
     expect((await first.says('after')).isHeld).to.equal(false);
     await first.ended();
     return { first, second };
   }
 
-  it('its late write is refused by a store that knows the tokens', async () => {
+  it('has its late write rejected by a store that checks fencing tokens', async () => {
     const { first, second } = await twoAdd('guarded', true);
     expect(await first.says('refused')).to.deep.equal({
       type: 'refused',
@@ -70,7 +70,7 @@ describe('fencing, with real processes: a holder that is paused past its time to
     expect(await balance('guarded')).to.equal('150');
   });
 
-  it('its late write destroys what the next holder has written, where no token is checked: a lock alone does not help', async () => {
+  it('overwrites the write of the next holder if no fencing token is checked', async () => {
     const { first } = await twoAdd('unguarded', false);
     await first.says('written');
     expect(await balance('unguarded')).to.equal('101');

@@ -12,7 +12,7 @@ import type { WorkerSaid } from './worker-main.js';
 
 const NAMES = ['a', 'b', 'c'];
 const SEED = Number(process.env['SEED'] ?? 1);
-/** What a busy machine may take for something that takes a second or two elsewhere. */
+/** Generous, for a busy machine. These steps normally take a second or two. */
 const PATIENCE = 120_000;
 
 describe('histories of the lock service, on real processes', function () {
@@ -27,7 +27,7 @@ describe('histories of the lock service, on real processes', function () {
   };
   afterEach(endClients);
 
-  it('are judged by a rule that finds two holders, and tokens that do not grow', () => {
+  it('are checked for overlapping holders and tokens that do not grow', () => {
     const section = (token: number, start: number, end: number, lock = 'a'): Section => ({
       ...{ lock, token, start, end, isLost: false },
     });
@@ -38,7 +38,7 @@ describe('histories of the lock service, on real processes', function () {
     expect(problemsOf([section(2, 0, 4), section(1, 5, 9)])).to.have.length(1);
   });
 
-  it(`have one holder at a time, growing tokens, and nobody forgotten, while a holder is paused and leaders die or hang (SEED=${SEED})`, async () => {
+  it(`have one holder at a time, growing tokens and no starved waiter, while a holder is paused and leaders die or hang (SEED=${SEED})`, async () => {
     await using cluster = await AppCluster.start('lock', 3);
     const random = new Random(SEED);
     const sections: Section[] = [];
@@ -53,11 +53,11 @@ describe('histories of the lock service, on real processes', function () {
       }),
     );
     const work = Promise.all(workers.map((worker) => worker.work(() => isOver)));
-    // It is waited for below; until then a failure shows itself where progress is waited for.
+    // Awaited below. Until then, the waits for progress report a failure.
     let failure: unknown;
     work.catch((error: unknown) => (failure = error));
 
-    /** Waits until each lock was granted, and given back, so many times more. */
+    /** Waits until each lock has been granted and released `count` more times. */
     const more = async (count: number, what: string): Promise<void> => {
       const from = sections.length;
       const counts = (): number[] =>
@@ -104,7 +104,7 @@ describe('histories of the lock service, on real processes', function () {
       await more(random.between(1, 5), `it goes on after: ${what}`);
     }
 
-    // Everybody is well: what waits is granted, and each gets each lock once more.
+    // The faults are over: all waiters are granted, and each client gets each lock once more.
     isOver = true;
     await ends(work, 'a worker waits in vain', PATIENCE);
     await ends(Promise.all(workers.map((worker) => worker.onceEach())), 'a worker was forgotten', PATIENCE);
@@ -115,7 +115,7 @@ describe('histories of the lock service, on real processes', function () {
     expect(problemsOf(sections)).to.deep.equal([]);
     expect(sections.filter(({ isLost }) => isLost)).to.not.be.empty;
 
-    // Nothing is left behind of those who have come and gone.
+    // Clients that have left leave no state behind.
     await endClients();
     await using looking = new LockClient({ transport: new WsClientTransport(), endpoints: cluster.endpoints });
     await until(

@@ -6,7 +6,7 @@ import { Worker, type WorkerSettings } from './support/worker.js';
 
 export type WorkerSaid =
   | { readonly type: 'section'; readonly section: Section }
-  /** It is in a section, and stays there until it has lost it. */
+  /** The worker stays in a critical section until it loses the lock. */
   | { readonly type: 'staying'; readonly lock: string }
   | { readonly type: 'done' };
 
@@ -14,7 +14,7 @@ const say = (said: WorkerSaid): void => void writeSync(1, `${JSON.stringify(said
 const settings = JSON.parse(process.argv[2] ?? '{}') as WorkerSettings;
 await using worker = new Worker(settings, (section) => say({ type: 'section', section }));
 
-// `stay`: in the next section, until it is lost; `end`: after the section that is under way, and one more of each lock.
+// `stay`: hold the next lock until it is lost. `end`: finish the current section, hold each lock once more, and exit.
 let told = '';
 const input = createInterface({ input: process.stdin }).on('line', (line) => (told = line));
 const [first = ''] = settings.names;

@@ -9,12 +9,12 @@ import type {
   RegisterOutput,
 } from '../../../src/history/index.js';
 
-/** Few values and few moments, so that answers fit by chance and times meet. */
+/** Few values and times, so that outputs often match and times often tie. */
 const number = fc.nat(2);
 const text = fc.constantFrom('a', 'b', null);
 const maybe = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> => fc.option(value, { nil: undefined, freq: 3 });
 
-/** Without the properties that are undefined, which are not the same to a strict type. */
+/** Removes undefined properties, which exact optional types do not allow. */
 function compact<T extends object>(record: fc.Arbitrary<Record<string, unknown>>): fc.Arbitrary<T> {
   return record.map(
     (value) => Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as unknown as T,

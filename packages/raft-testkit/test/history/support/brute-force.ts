@@ -21,7 +21,7 @@ export function someOrderExplains<State extends string | number, Input, Output>(
 ): boolean {
   const required = items.filter(({ open }) => !open);
   if (required.length === 0) return true;
-  // Whatever takes effect next must have been called before the first of the others has returned.
+  // The next operation must have been called before any remaining required one returned.
   const limit = Math.min(...required.map(({ operation }) => operation.returned));
   return items.some(({ operation }, i) => {
     if (operation.called > limit) return false;
@@ -31,8 +31,8 @@ export function someOrderExplains<State extends string | number, Input, Output>(
 }
 
 /**
- * How many returns one order can explain, of operations that must return; all of them if the history is linearizable.
- * Tries every order too, but none twice from the same state with the same operations left.
+ * The most returns of completed operations that one order can explain: all, if the history is linearizable. Tries
+ * every order, memoized by state and remaining operations.
  */
 export function explainedReturns<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,

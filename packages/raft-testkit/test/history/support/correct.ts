@@ -9,7 +9,7 @@ import type {
 } from '../../../src/history/index.js';
 import type { SimRandom } from '../../../src/sim/index.js';
 
-/** What a correct object does: what a client asks it in a state, and what it answers then. */
+/** A correct object: the requests that clients make in a state, and its responses. */
 export interface Served<State, Input, Output> {
   readonly initial: State;
   readonly ask: (random: SimRandom, state: State, client: string, id: number) => Input;
@@ -17,9 +17,8 @@ export interface Served<State, Input, Output> {
 }
 
 /**
- * The history of clients of a correct object that each ask again as soon as they have an answer: every operation takes
- * effect at a random moment of its own.
- * @param lost how likely a call is given up. Half of those take effect, some much later.
+ * Generates the history of closed-loop clients of a correct object. Each operation takes effect at a random time.
+ * @param lost The probability that a call is abandoned. Half of those take effect, some much later.
  */
 export function correctHistory<State, Input, Output>(
   served: Served<State, Input, Output>,

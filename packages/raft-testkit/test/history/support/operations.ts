@@ -28,7 +28,7 @@ export const cas = (
   [called, returned]: Times,
 ): RegisterOp => ({ input: { type: 'cas', expected, value }, output: { done }, called, returned, process });
 
-/** Nobody knows what became of it. */
+/** An operation of unknown outcome. */
 export const lost = <Input, Output>({
   input,
   called,

@@ -1,7 +1,7 @@
 import type { LockInput, LockOutput, Operation, RegisterInput, RegisterOutput } from '../../../src/history/index.js';
 import type { SimRandom } from '../../../src/sim/index.js';
 
-/** What is undefined is left out: to a strict type, that is not the same. */
+/** Removes undefined properties, which exact optional types do not allow. */
 function compact<T extends object>(record: { readonly [Name in keyof T]: T[Name] | undefined }): T {
   return Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined)) as T;
 }
@@ -25,7 +25,7 @@ function history<Input extends { readonly type: string }, Output>(
     const { input, output } = ask();
     const called = random.int(span);
     if (!isWrite(input) || !random.chance(lost)) return { input, output, called, returned: called + random.int(6) };
-    // A known answer of a call that never returned is possible too.
+    // A call that never returned may also have a known output.
     return { input, output: random.chance(0.9) ? undefined : output, called, returned: Infinity };
   });
 }

@@ -10,11 +10,11 @@ import { ROOT } from '../../support/shell.js';
 export interface AppNode {
   readonly id: string;
   readonly address: string;
-  /** The last one, whether it runs or not. */
+  /** The node's latest process, running or not. */
   process: ServerProcess | undefined;
 }
 
-/** What a busy machine may take to start a process, or to elect. */
+/** The time that a busy machine may need to start a process or elect a leader. */
 const PATIENCE = 120_000;
 
 /** Real processes of `kvs serve` or `lock serve`, in a temporary folder. */
@@ -30,7 +30,7 @@ export class AppCluster implements AsyncDisposable {
     this.#asker = new RaftClient({ transport: new WsClientTransport(), endpoints: this.endpoints, session: false });
   }
 
-  /** Resolves when somebody leads. */
+  /** Resolves once there is a leader. */
   static async start(app: 'kvs' | 'lock', count: number): Promise<AppCluster> {
     const cluster = new AppCluster(app, await freePorts(count));
     try {
@@ -56,7 +56,7 @@ export class AppCluster implements AsyncDisposable {
     node.process = await ServerProcess.start(node.id, process.execPath, [main, 'serve', ...place], log);
   }
 
-  /** What a node says of itself; undefined where it does not answer in time. */
+  /** A node's status, or undefined if it does not respond in time. */
   async status({ address }: AppNode): Promise<NodeStatus | undefined> {
     try {
       return await this.#asker.status(address, { timeout: 1_000 });
@@ -66,7 +66,10 @@ export class AppCluster implements AsyncDisposable {
     }
   }
 
-  /** Waits until a node has somebody to follow, or leads. @throws where it has ended. */
+  /**
+   * Waits until a node knows a leader.
+   * @throws if its process has exited.
+   */
   async joined(node: AppNode): Promise<void> {
     await until(
       async () => {
@@ -78,7 +81,7 @@ export class AppCluster implements AsyncDisposable {
     );
   }
 
-  /** Who leads, of those who answer; waits until somebody does. */
+  /** Waits for a responding node that is the leader. */
   async leader(): Promise<AppNode> {
     let found: AppNode | undefined;
     await until(

@@ -6,7 +6,7 @@ import { until } from '../../support/wait.js';
 
 const PATIENCE = 120_000;
 
-/** A program of this folder in a process of its own: it says lines of JSON, and is told lines. */
+/** Runs a test program in a child process, which prints JSON lines and reads command lines. */
 export class Program<Said extends { readonly type: string }> implements AsyncDisposable {
   readonly said: Said[] = [];
   readonly #name: string;
@@ -20,7 +20,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     const child = spawn(process.execPath, ['--enable-source-maps', file, JSON.stringify(settings)], { stdio: 'pipe' });
     this.#child = child;
     this.#ended = once(child, 'close');
-    // That it has ended is noticed where something of it is waited for.
+    // An exit is noticed by the methods that wait for the process.
     child.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.#errors += text));
     createInterface({ input: child.stdout }).on('line', (line) => {
@@ -34,7 +34,10 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     this.#child.stdin?.write(`${line}\n`);
   }
 
-  /** The first that it has said of this type, once it has. @throws where it fails before. */
+  /**
+   * Waits for the first event of this type.
+   * @throws if the process fails first.
+   */
   async says<T extends Said['type']>(type: T): Promise<Extract<Said, { type: T }>> {
     const find = () => this.said.find((said): said is Extract<Said, { type: T }> => said.type === type);
     await until(
@@ -50,7 +53,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     return find()!;
   }
 
-  /** It stands still until `resume`. */
+  /** Pauses the process until `resume`. */
   pause(): void {
     this.#child.kill('SIGSTOP');
   }
@@ -59,7 +62,10 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     this.#child.kill('SIGCONT');
   }
 
-  /** Waits until it ends by itself. @throws where it fails. */
+  /**
+   * Waits until the process exits.
+   * @throws if it fails.
+   */
   async ended(): Promise<void> {
     await this.#ended;
     if (this.#child.exitCode !== 0) throw new Error(`${this.#name} failed: ${this.#errors}`);

@@ -5,10 +5,10 @@ import type { Lock } from '@lolraft/lock-client';
 export interface Section {
   readonly lock: string;
   readonly token: number;
-  /** The first and the last time at which its holder took it for held: so it was, all the time between. */
+  /** The first and last time at which the holder saw the lock as held. It was held throughout. */
   readonly start: number;
   readonly end: number;
-  /** Its holder had to find out that it is not held any more. */
+  /** Whether the holder lost the lock instead of releasing it. */
   readonly isLost: boolean;
 }
 
@@ -16,9 +16,9 @@ function now(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
 
-/** Holds until `isOver`, or until it is lost; undefined where that was before the first look. */
+/** Holds the lock until `isOver` or until it is lost. Undefined if it was lost before the first check. */
 export async function hold(lock: Lock, isOver: () => boolean): Promise<Section | undefined> {
-  // The clock before the look, at the start as at the end: at that time it was held for sure.
+  // Always read the clock before checking the lock, so that the lock was certainly held at that time.
   const start = now();
   if (!lock.isHeld) return undefined;
   const { name, token } = lock;
@@ -32,7 +32,7 @@ export async function hold(lock: Lock, isOver: () => boolean): Promise<Section |
   }
 }
 
-/** What a history has that no lock service may show: two holders at a time, a token given twice, or one below an earlier holder's. */
+/** Finds violations: two holders at once, a duplicate token, or a token below an earlier holder's. */
 export function problemsOf(sections: readonly Section[]): string[] {
   const problems: string[] = [];
   const last = new Map<string, Section>();

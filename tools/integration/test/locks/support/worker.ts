@@ -6,24 +6,24 @@ import { hold, type Section } from './sections.js';
 
 export interface WorkerSettings {
   readonly endpoints: readonly string[];
-  /** Of its session, in milliseconds. */
+  /** The session's TTL, in milliseconds. */
   readonly ttl: number;
   readonly names: readonly string[];
   readonly seed: number;
 }
 
-/** What may end an attempt while nodes die and clients are paused; another one may then succeed. */
+/** Whether an error is expected under faults, so that a retry may succeed. */
 function isPassing(error: unknown): boolean {
   return (error instanceof LockError || error instanceof RaftError) && error.retryable;
 }
 
-/** A client that acquires one lock after the other, and tells of each section. */
+/** A client that acquires one lock after another, and reports each critical section. */
 export class Worker implements AsyncDisposable {
   readonly #names: readonly string[];
   readonly #client: LockClient;
   readonly #random: Random;
   readonly #onSection: (section: Section) => void;
-  /** Attempts that came to nothing, by their error's code. */
+  /** The error codes of failed attempts. */
   readonly failures: string[] = [];
 
   constructor({ endpoints, ttl, names, seed }: WorkerSettings, onSection: (section: Section) => void) {
@@ -33,7 +33,7 @@ export class Worker implements AsyncDisposable {
     this.#onSection = onSection;
   }
 
-  /** Until `isOver`; the attempt that is under way then is the last, and waits for as long as it takes. */
+  /** Runs until `isOver`. The attempt in progress then still finishes, however long it takes. */
   async work(isOver: () => boolean): Promise<void> {
     while (!isOver()) {
       const rounds = this.#random.between(1, 10);
@@ -42,7 +42,7 @@ export class Worker implements AsyncDisposable {
     }
   }
 
-  /** One attempt; whether it has led to a section that was not lost. */
+  /** Makes one attempt. Returns whether it held the lock without losing it. */
   async once(name: string, isOver: () => boolean): Promise<boolean> {
     try {
       await using lock = await this.#client.acquire(name);
@@ -56,7 +56,7 @@ export class Worker implements AsyncDisposable {
     }
   }
 
-  /** A section of each lock, however many attempts it takes. */
+  /** Holds each lock once, retrying as needed. */
   async onceEach(): Promise<void> {
     for (const name of this.#names) while (!(await this.once(name, () => true)));
   }
