@@ -18,7 +18,7 @@ import { until } from './support/wait.js';
 const OPERATIONS = fileURLToPath(new URL('../../../../docs/operations.md', import.meta.url));
 const MIB = 1024 * 1024;
 
-/** The configuration of the documentation, at these ports: the proxy's and the node's for each server, in the order of the text. */
+/** The documented configuration with these ports: the proxy's and the node's for each server, in order. */
 function configuration(ports: readonly number[]): string {
   const [, example = ''] = /```nginx\n([^]*?)```/.exec(readFileSync(OPERATIONS, 'utf8')) ?? [];
   const left = [...ports];
@@ -50,7 +50,7 @@ describe('nginx in front of a node, set up as the documentation says', function 
     nginx = program;
     await until(() => {
       if (program.exitCode !== null) throw new Error(`nginx has ended: ${said}`);
-      // Without a node behind it, it says so.
+      // nginx responds with an error while no node is behind it.
       return fetch(`http://127.0.0.1:${ports[0] ?? 0}`).then(
         ({ status }) => status === 502,
         () => false,
@@ -66,7 +66,7 @@ describe('nginx in front of a node, set up as the documentation says', function 
     if (folder !== '') rmSync(folder, { recursive: true, force: true });
   });
 
-  /** Who is behind the proxy is reached through it alone. */
+  /** Runs a node that is reached only through the proxy. */
   async function through(
     address: string,
     transport: Transport,
@@ -87,7 +87,7 @@ describe('nginx in front of a node, set up as the documentation says', function 
     await use(asking);
   }
 
-  /** Many times what nginx takes in one request by default. Each is sent once: where a connection is cut, one is in doubt. */
+  /** Writes far more than nginx's default request limit. There are no retries, so a cut connection fails a write. */
   async function writeMuch(client: RaftClient): Promise<void> {
     const writes = Array.from({ length: 16 }, (_, i) => client.write(new Uint8Array(MIB / 2).fill(i)));
     expect(
@@ -99,14 +99,14 @@ describe('nginx in front of a node, set up as the documentation says', function 
     }
   }
 
-  it('passes WebSockets on', async () => {
+  it('forwards WebSockets', async () => {
     const [proxy = 0, own = 0] = ports;
     const address = `ws://127.0.0.1:${proxy}`;
     const transport = new WsTransport({ listen: `127.0.0.1:${own}`, advertise: address });
     await through(address, transport, new WsClientTransport(), writeMuch);
   });
 
-  it('passes gRPC on, however much one stream carries', async () => {
+  it('forwards gRPC, however much one stream carries', async () => {
     const [, , proxy = 0, own = 0] = ports;
     const address = `grpc://127.0.0.1:${proxy}`;
     const transport = new GrpcTransport({ listen: `127.0.0.1:${own}`, advertise: address });

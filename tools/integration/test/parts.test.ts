@@ -43,7 +43,7 @@ class Counter {
     return Number([...this.output.matchAll(/the counter is (\d+)/g)].at(-1)?.[1] ?? 0);
   }
 
-  /** What it has printed as leader: the counter after the write at each index. */
+  /** The counter value at each log index that this node printed as leader. */
   get written(): [index: number, value: number][] {
     const lines = this.output.matchAll(/the counter is (\d+), written at index (\d+)$/gm);
     return [...lines].map(([, value, index]) => [Number(index), Number(value)]);
@@ -62,7 +62,7 @@ describe('the counter from its parts', () => {
   let base = 0;
   let program = '';
   let counters: Counter[] = [];
-  /** Those that were killed; what they had printed still counts. */
+  /** Killed nodes, whose output still counts. */
   const past: Counter[] = [];
   const transport = new WsClientTransport();
 
@@ -101,7 +101,7 @@ describe('the counter from its parts', () => {
     throw new Error(`waited in vain until ${what}:\n${counters.map((c) => c.output).join('\n')}`);
   }
 
-  /** Calls one node, whoever leads, once it answers. */
+  /** Calls one specific node, retrying until it responds. */
   async function ask<T extends ServiceResponse['type']>(
     id: number,
     request: ServiceRequest & { readonly type: T },
@@ -134,7 +134,7 @@ describe('the counter from its parts', () => {
     }
   }
 
-  /** What the counter was after everything up to `index`, as the leaders printed it: known once a later write is printed. */
+  /** The counter value at `index`, from the leaders' output. Known once a later write is printed. */
   function printedAt(index: number): Promise<number> {
     return until(`a write after ${index} is printed`, () => {
       const all = [...past, ...counters].flatMap(({ written }) => written).sort(([a], [b]) => a - b);
@@ -144,7 +144,7 @@ describe('the counter from its parts', () => {
   }
 
   const lastPrinted = (): number => Math.max(0, ...counters.flatMap(({ written }) => written.map(([index]) => index)));
-  /** The status of a node, once it answers and has applied so much. */
+  /** The status of a node, once it responds and has applied `least`. */
   const applied = (id: number, least: number): Promise<NodeStatus> =>
     until(`n${id} has applied ${least}`, async () => {
       try {
@@ -172,7 +172,7 @@ describe('the counter from its parts', () => {
     expect(next.output).to.not.include('Error');
   });
 
-  it('folds one snapshot from nothing and the next from that one, and starts again from it', async function () {
+  it('folds a first snapshot, folds the next onto it, and restarts from that', async function () {
     this.timeout(300_000);
     const nodes = [1, 2, 3];
     await until('one leads', () => counters.find((c) => c.value >= 2));

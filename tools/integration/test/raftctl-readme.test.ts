@@ -28,7 +28,7 @@ describe('the walk-through of raftctl', function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('goes as it is written', async () => {
+  it('works as written', async () => {
     const base = (await freePortRange(4)) - 1;
     const script = walkThrough().replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
     const { code, out, err } = await runShell(script, folder, PATIENCE_MS);

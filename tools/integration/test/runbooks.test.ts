@@ -9,7 +9,7 @@ import { DAYS } from './runbooks/days.js';
 import { blocksOf, FOLDER, read } from './runbooks/pages.js';
 import { ROOT, runShell } from './support/shell.js';
 
-/** In the order in which the first page names them; it is itself the first. */
+/** The index page, followed by the runbooks in its order. */
 function pages(): string[] {
   return ['README.md', ...[...read('README.md').matchAll(/^\d+\. \[.*\]\((.*)\)$/gm)].map(([, name]) => name ?? '')];
 }
@@ -20,12 +20,12 @@ function commandsOf(name: string): string {
   return blocksOf(name, { hasShards: name === 'losing-a-majority.md' }).join('\n');
 }
 
-/** That of the lock service, which has a cluster of its own. */
+/** The runbook of the lock service, which has its own cluster. */
 const LOCK = 'lock.md';
 
 const mark = (name: string): string => `== ${name}`;
 
-/** Numbers of nodes up to 13, and 20 above those. */
+/** Port offsets for nodes up to 13, and for HTTP 20 above those. */
 const PORTS = 34;
 
 describe('the runbooks', function () {
@@ -49,7 +49,7 @@ describe('the runbooks', function () {
     for (const name of run) expect(commandsOf(name), name).to.match(/\S/);
   });
 
-  it('go as they are written, one after the other', async () => {
+  it('work as written, one after another', async () => {
     const script = pages()
       .map((name) => `echo '${mark(name)}'\n${commandsOf(name)}`)
       .join('\n');
@@ -85,7 +85,7 @@ describe('the runbooks', function () {
     expect(err).to.match(/!! UNSAFE/);
   });
 
-  it('of the lock service goes as it is written', async () => {
+  it('the lock service runbook works as written', async () => {
     const { code, out, err } = await runShell(commandsOf(LOCK), folder, 570_000, {
       CLUSTER: path.join(folder, 'practice'),
       PORT: String((await freePortRange(PORTS)) - 1),

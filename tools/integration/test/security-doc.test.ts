@@ -19,7 +19,7 @@ function endGroup({ pid }: ChildProcess): void {
   try {
     if (pid !== undefined) process.kill(-pid, 'SIGKILL');
   } catch (error) {
-    // Nobody of the group is left.
+    // The process group is already empty.
     expect(error).to.have.property('code', 'ESRCH');
   }
 }
@@ -42,7 +42,7 @@ describe('docs/security.md', function () {
     const base = (await freePortRange(3)) - 1;
     const script = block.replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
     const env = { ...process.env, PATH: `${folder}:${process.env['PATH'] ?? ''}` };
-    // A group of its own, so that nothing of it is left whatever happens.
+    // A separate process group, so that all its processes can be ended.
     const shell = spawn('bash', ['-eu', '-o', 'pipefail', '-c', `${script}\necho done`], {
       cwd: folder,
       env,

@@ -14,7 +14,7 @@ const PROGRAM = fileURLToPath(new URL('./services-readme-add.mjs', import.meta.u
 describe('the example of a service that streams both ways', () => {
   afterEach(() => rmSync(PROGRAM, { force: true }));
 
-  it('runs, and answers each message', async () => {
+  it('runs, and responds to each message', async () => {
     const block = blocksOf('packages/raft-core/README.md').find(({ text }) => text.startsWith('// add.ts\n'));
     const [port] = await freePorts(1);
     const { outputText } = ts.transpileModule(block?.text ?? '', {

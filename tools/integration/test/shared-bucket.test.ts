@@ -13,7 +13,7 @@ import { bytes } from './support/journal.js';
 import { memory } from './support/memory-surroundings.js';
 import { ends, until } from './support/wait.js';
 
-/** What stays behind each time is seen after a few; a soak takes a thousand. */
+/** A leak per snapshot shows after a few. A soak run takes a thousand. */
 const SNAPSHOTS = Number(process.env['LOL_SNAPSHOTS'] ?? 60);
 
 const SMALL: ClusterOptions['compaction'] = { entries: 40, growth: 0, trailingEntries: 0, retryMin: 50, retryMax: 200 };
@@ -57,7 +57,7 @@ describe('clusters that share a bucket', function () {
     }
   }
 
-  it('a follower reads the bucket itself, the leader sends no byte, and no cluster touches what is the other one', async () => {
+  it('a follower fetches from the bucket instead of the leader, and no cluster touches the snapshots of the other', async () => {
     await using blue = await Cluster.start(memory, { snapshots: store, compaction: SMALL, token: 'blue' });
     await using green = await Cluster.start(memory, { snapshots: store, compaction: SMALL, token: 'green' });
     const leader = await blue.leader();
@@ -82,7 +82,7 @@ describe('clusters that share a bucket', function () {
     expect(clusters).to.deep.equal(new Set([blue.running[0]?.host.clusterId, green.running[0]?.host.clusterId]));
   });
 
-  it(`${SNAPSHOTS} snapshots leave no more in the bucket than one, at any time`, async () => {
+  it(`${SNAPSHOTS} snapshots never accumulate in the bucket`, async () => {
     const compaction = { ...SMALL, entries: Infinity };
     await using cluster = await Cluster.start(memory, {
       nodes: ['n1'],
@@ -97,13 +97,13 @@ describe('clusters that share a bucket', function () {
     await takeMany(leader, SNAPSHOTS, async (n) => {
       if (n % 20 === 19) most = Math.max(most, (await own()).length);
     });
-    // The one that is recorded, the one before it, which is about to go, and one whose deletion was put off.
+    // The current snapshot, the previous one that is about to be deleted, and one whose deletion was deferred.
     expect(most).to.be.below(4);
     await until(async () => (await own()).length === 1, 'one object is left');
   });
 });
 
-/** One after the other, each of a state that has changed. */
+/** Takes snapshots one after another, changing the state before each. */
 async function takeMany(
   leader: Running,
   count: number,
@@ -119,7 +119,7 @@ async function takeMany(
 describe(`${SNAPSHOTS} snapshots`, function () {
   this.timeout(300_000);
 
-  it('leave no more in the folder than one', async () => {
+  it('do not accumulate in the folder', async () => {
     const folder = await mkdtemp(path.join(tmpdir(), 'lol-thousand-'));
     try {
       const snapshots = (node: string): FsSnapshots => new FsSnapshots(path.join(folder, node), { reserveBytes: 0 });

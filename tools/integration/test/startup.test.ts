@@ -30,7 +30,7 @@ const LOADER = `export async function load(url, context, next) {
   process._rawDebug('loaded ' + url);
   return next(url, context);
 }`;
-/** Says on the standard error which files are loaded, and which modules of Node. */
+/** Prints the loaded files and Node modules to stderr. */
 const TELL = `import { createRequire, register } from 'node:module';
 register('data:text/javascript,' + encodeURIComponent(${JSON.stringify(LOADER)}));
 const { cache } = createRequire(import.meta.resolve('file:///'));
@@ -39,14 +39,14 @@ process.on('exit', () => {
 });`;
 const HOOK = `data:text/javascript,${encodeURIComponent(TELL)}`;
 
-/** What only some calls of a node need, or none. */
+/** Node modules that a client command must not load. */
 const HEAVY = ['tls', 'https', 'child_process', 'zlib', 'readline'].map((name) => `NativeModule ${name}`);
-/** Of the code of a client; it grows by what each of its commands needs. */
+/** The size limit of a client's code, which grows with each command. */
 const MAX_BYTES = 1_400_000;
 
 async function loadedBy(app: string, args: readonly string[]): Promise<string[]> {
   const main = path.join(root, `apps/${app}/bin/${app}.cjs`);
-  // How it ends is tested elsewhere.
+  // The exit status is tested elsewhere.
   const { stderr } = await run(process.execPath, ['--import', HOOK, main, ...args]).catch(
     (error: unknown) => error as { readonly stderr: string },
   );
@@ -121,12 +121,12 @@ describe('a command', function () {
     change('dist/program/client.cjs', '.version(manifest.version)', ".version('bundled')");
     expect(await version()).to.equal('bundled');
 
-    // As the compiler does it: the modules, then its mark.
+    // In the compiler's order: the modules, then the build info.
     change('dist/src/program.js', '.version(manifest.version)', ".version('compiled')");
     change('dist/tsconfig.tsbuildinfo', '"version"', '"version" ');
     expect(await version()).to.equal('compiled');
 
-    // The mark alone may tell of a test.
+    // Newer build info alone may only mean that a test was compiled.
     change('dist/src/program.js', ".version('compiled')", '.version(manifest.version)');
     expect(await version()).to.equal('bundled');
 
@@ -151,7 +151,7 @@ describe('a command', function () {
     expect(await used()).to.equal('');
   });
 
-  it('leaves what V8 has compiled for the next start, also if it is a node that never ends by itself', async function () {
+  it('saves the V8 code cache for the next start, even in a node that never exits', async function () {
     // Newer versions of Node do that.
     if ('enableCompileCache' in nodeModule) this.skip();
     const [port] = await freePorts(1);
@@ -167,7 +167,7 @@ describe('a command', function () {
       node.kill('SIGKILL');
       await ended;
     }
-    // V8 refuses code that it has made with other flags, and a node changes one when it has started.
+    // V8 rejects cached code made with other flags, and a node changes a flag after it starts.
     const tell = path.join(folder, 'tell.cjs');
     writeFileSync(tell, TELL_REJECTED);
     const again = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members, '--check-config'];

@@ -18,7 +18,7 @@ function block(language: string, start: string): string {
   return found;
 }
 
-/** What a reader would have written beside the examples. The stores on disks run the suite in their own tests. */
+/** The adapter that a reader would supply for the examples. The disk stores run the suite in their own tests. */
 const STORAGE = `
 import { MemoryStorage } from '@lolraft/storage-memory';
 export const MyStorage = { open: async () => new MemoryStorage() };
@@ -35,10 +35,7 @@ export const MyClientTransport = function () {
 };
 `;
 
-/**
- * All but the cases that take longest. The packages of these two adapters run the whole suites: here it is the programs of the page that
- * are tried.
- */
+/** Skips the slowest cases. This test is about the README's programs: the adapters' packages run the full suites. */
 const QUICK = '/^(?!.*(MiB|large|thousand|steps|step,|however often|same moment|backlog|mesh))/';
 
 describe('the examples of the test kit', () => {
@@ -56,7 +53,7 @@ describe('the examples of the test kit', () => {
     const { status, stdout, stderr } = spawnSync(process.execPath, [...args, file], {
       cwd: folder,
       encoding: 'utf8',
-      // Else the runner of Node takes itself for a child of another.
+      // Otherwise Node's test runner would act as the child of another runner.
       env: { ...process.env, NODE_TEST_CONTEXT: undefined },
     });
     expect({ status, stderr }, stdout).to.deep.equal({ status: 0, stderr: '' });
@@ -67,7 +64,7 @@ describe('the examples of the test kit', () => {
     ['storage.test.mjs', 'my-storage.mjs', STORAGE],
     ['transport.test.mjs', 'my-transport.mjs', TRANSPORT],
   ] as const) {
-    it(`${file} passes with a sound adapter`, () => {
+    it(`${file} passes with a correct adapter`, () => {
       const output = run(file, ['--test', '--test-reporter=tap', `--test-name-pattern=${QUICK}`], {
         [file]: block('js', `// ${file}`),
         [name]: source,

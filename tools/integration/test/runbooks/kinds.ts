@@ -40,7 +40,7 @@ function openKvs(connection: Connection): Store {
   };
 }
 
-/** The lock service has room for 1,024. */
+/** The lock service allows 1,024. */
 const NAMESPACES = 1_000;
 
 /** Writes quotas, because a restore keeps those and ends all locks. */

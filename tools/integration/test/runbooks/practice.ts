@@ -16,7 +16,7 @@ import { blocksOf, type PracticeNode, type Roles, withNodes } from './pages.js';
 /** The practice functions serve HTTP 20 ports above a node. */
 const NUMBERS = 20;
 const REPLICAS = 3;
-/** Milliseconds after a day until the replicas must be complete, and between two looks at them. */
+/** Milliseconds after a day until the replicas must be complete, and between two checks. */
 const COMPLETE = { within: 60_000, pause: 500 };
 /** Characters of the transcript and of each log that a failure shows. */
 const SHOWN = { transcript: 4_000, log: 1_000 };

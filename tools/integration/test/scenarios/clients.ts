@@ -33,7 +33,7 @@ async function withClients(
 }
 
 export function clients(surroundings: Surroundings): void {
-  it('a client writes, reads, asks for the status, and hears the same errors as within the process', async () => {
+  it('a client writes, reads, gets the status, and receives the same errors as an in-process caller', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const [follower] = cluster.followersOf(leader) as [Running];
@@ -61,7 +61,7 @@ export function clients(surroundings: Surroundings): void {
     });
   });
 
-  it('a watched status tells of the next leader', async () => {
+  it('a status watch reports the next leader', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const [follower] = cluster.followersOf(leader) as [Running];
@@ -81,7 +81,7 @@ export function clients(surroundings: Surroundings): void {
     });
   });
 
-  it('open calls settle when the leader closes, when their time is up, and when they are aborted', async () => {
+  it('pending calls settle when the leader closes, on timeout and on abort', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     await withClients(cluster, async (to) => {
@@ -103,7 +103,7 @@ export function clients(surroundings: Surroundings): void {
     });
   });
 
-  it('a query that never answers ends with its time, and with its node', async () => {
+  it('a query that never responds ends on timeout, and when its node closes', async () => {
     const app = (): RaftApp => {
       const journal = new Journal();
       return {

@@ -31,7 +31,7 @@ export function diskFaults(surroundings: Surroundings): void {
         expect(await failureOf(victim.group(group).read(bytes('')), 'read')).to.include({ code: 'STORAGE_FAILED' });
       }
       await writer.more(20);
-      // As an operator would: the disk is well again, and the node starts from what it holds.
+      // As an operator would: repair the disk, and restart the node on its data.
       await cluster.stop(victim.id);
       await cluster.start(victim.id);
       await writer.more(20);
@@ -52,7 +52,7 @@ export function diskFaults(surroundings: Surroundings): void {
     for (const { disk } of cluster.followersOf(leader)) disk.resume();
   });
 
-  it('a full disk of the leader: writes are refused until another node, with room, has taken over', async () => {
+  it('a leader with a full disk refuses writes until a node with free space takes over', async () => {
     await using cluster = await Cluster.start(surroundings);
     const writer = new Writer(cluster);
     await writer.more(20);
@@ -69,11 +69,11 @@ export function diskFaults(surroundings: Surroundings): void {
     writer.check(await cluster.agree());
   });
 
-  it('no disk has room: STORAGE_FULL at once, reads go on under the same leader, and writes resume when there is room', async () => {
+  it('if all disks are full, writes fail at once with STORAGE_FULL, reads continue under the same leader, and writes resume once there is space', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const { index } = await leader.group().write(bytes('first'));
-    // Else whoever has more of what is committed on its disk than the leader is given the leadership, rightly.
+    // Otherwise leadership would rightly go to a node that has synced more committed entries than the leader.
     await until(
       () => cluster.running.every((node) => node.status().durableIndex >= index),
       'all have it on their disks',
@@ -85,14 +85,14 @@ export function diskFaults(surroundings: Surroundings): void {
     await full;
     const refused = await failureOf(leader.group().write(bytes('refused')), 'write to a full disk');
     expect(refused).to.include({ code: 'STORAGE_FULL', outcome: 'not_applied', retryable: true });
-    // Nobody would lead better, but nobody is kept waiting either.
+    // No other node would be a better leader, but the write must not hang either.
     expect(await taken)
       .to.have.property('error')
       .that.includes({ code: 'STORAGE_FULL', outcome: 'unknown' });
     expect(leader.status()).to.include({ role: 'leader', term });
     const { value } = await leader.group().read(bytes(''));
     expect(JSON.parse(text(value))).to.deep.equal(['first']);
-    // The leader's first, for the same reason.
+    // Free the leader's disk first, for the same reason.
     leader.disk.full = false;
     await until(() => !isFull(leader), 'the disk of the leader has room');
     for (const { disk } of cluster.running) disk.full = false;
@@ -103,7 +103,7 @@ export function diskFaults(surroundings: Surroundings): void {
     expect(entries).not.to.include('refused');
   });
 
-  it('a disk that hangs makes a leader step down; what it had taken ends as unknown', async () => {
+  it('a leader steps down if its disk hangs, and its accepted writes end as unknown', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     await leader.group().write(bytes('first'));

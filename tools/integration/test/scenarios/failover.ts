@@ -9,7 +9,7 @@ import { ends, until } from '../support/wait.js';
 import { Writer } from '../support/writer.js';
 
 export function failover(surroundings: Surroundings): void {
-  it('the leader goes, the next one serves, the old one comes back: nothing acknowledged is lost', async () => {
+  it('no acknowledged write is lost when the leader stops, is replaced and returns', async () => {
     await using cluster = await Cluster.start(surroundings);
     const writer = new Writer(cluster);
     await writer.more(50);
@@ -25,7 +25,7 @@ export function failover(surroundings: Surroundings): void {
     expect(cluster.running.length).to.equal(3);
   });
 
-  it('in an idle cluster too, the closed connection of the leader is enough: nobody waits for a timeout', async () => {
+  it('a closed leader connection starts an election without a timeout, even in an idle cluster', async () => {
     const clock = new StoppableClock();
     await using cluster = await Cluster.start(surroundings, { clock, consensus: { closedConnectionSpread: 0 } });
     const leader = await cluster.leader();
@@ -37,16 +37,16 @@ export function failover(surroundings: Surroundings): void {
         ({ host }) =>
           new Promise((resolve) => host.events.on('state', ({ role }) => role === 'preCandidate' && resolve(role))),
       );
-    // By the nodes' time, no timeout can pass from here on.
+    // With the nodes' clock stopped, no timeout can expire.
     clock.stop();
     await cluster.stop(leader.id);
     await ends(Promise.race(asked), 'a follower asks for votes');
-    // Votes that were split are asked for again after a while.
+    // A split vote needs a timer to retry.
     clock.goOn();
     await cluster.leader();
   });
 
-  it('all nodes stop and come back with everything', async () => {
+  it('all nodes restart with all their data', async () => {
     await using cluster = await Cluster.start(surroundings);
     for (let round = 0; round < 2; round++) {
       const leader = await cluster.leader();
@@ -59,7 +59,7 @@ export function failover(surroundings: Surroundings): void {
     expect(await cluster.agree()).to.deep.equal([...expected, 'end']);
   });
 
-  it('a node that was away gets what it missed', async () => {
+  it('a node catches up after downtime', async () => {
     // Smaller than what is written, so that the entries come from the disk.
     await using cluster = await Cluster.start(surroundings, { consensus: { logCacheBytes: 64 * 1024 } });
     const leader = await cluster.leader();
@@ -71,11 +71,11 @@ export function failover(surroundings: Surroundings): void {
     expect(await cluster.agree()).to.have.length(400);
   });
 
-  it('every open call settles when the leader closes, and says what is known', async () => {
+  it('every pending call settles with its outcome when the leader closes', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const others = cluster.followersOf(leader);
-    // Followers cannot acknowledge, so these stay open.
+    // Followers cannot acknowledge, so these calls stay pending.
     for (const { disk } of others) disk.hold('before');
     const writes = Array.from({ length: 20 }, (_, i) => settled(leader.group().write(bytes(`w${i}`)), `write ${i}`));
     await until(() => leader.status().lastIndex >= 20, 'appended');
@@ -97,7 +97,7 @@ export function failover(surroundings: Surroundings): void {
     expect(await failureOf(leader.group().write(bytes('late')), 'late write')).to.include({ code: 'CLOSED' });
   });
 
-  it('a leader without a quorum steps down, and its open writes end as unknown', async () => {
+  it('a leader without a quorum steps down, and its pending writes end as unknown', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const others = cluster.followersOf(leader);
@@ -116,7 +116,7 @@ export function failover(surroundings: Surroundings): void {
     expect((await cluster.agree()).at(-1)).to.equal('again');
   });
 
-  it('a follower refuses writes, and says who leads; it answers reads, also linearizable ones', async () => {
+  it('a follower refuses writes with a leader hint, and serves reads, including linearizable ones', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     await leader.group().write(bytes('one'));

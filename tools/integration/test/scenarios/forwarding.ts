@@ -10,7 +10,7 @@ import { ends, until } from '../support/wait.js';
 const group = 'main' as GroupId;
 
 export function forwarding(surroundings: Surroundings): void {
-  it('a node that does not lead passes writes and transfers on, for its own callers and for clients', async () => {
+  it('a follower forwards writes and transfers, for in-process callers and for clients', async () => {
     await using cluster = await Cluster.start(surroundings, { forward: true });
     const leader = await cluster.leader();
     const [follower, other] = cluster.followersOf(leader) as [Running, Running];
@@ -38,7 +38,7 @@ export function forwarding(surroundings: Surroundings): void {
     expect(await cluster.agree()).to.deep.equal(['one', 'two', 'three', 'four']);
   });
 
-  it('a write that is passed on to a leader that dies settles, and the next leader takes the one after it', async () => {
+  it('a write forwarded to a leader that dies settles, and the next leader accepts the next write', async () => {
     await using cluster = await Cluster.start(surroundings, { forward: true });
     const leader = await cluster.leader();
     const [follower] = cluster.followersOf(leader) as [Running];
@@ -54,7 +54,7 @@ export function forwarding(surroundings: Surroundings): void {
     await ends(node.group().write(bytes('two')), 'a write at the other node');
   });
 
-  it('reads from leases, at the leader and elsewhere, see what was acknowledged', async () => {
+  it('lease reads at the leader and at followers see acknowledged writes', async () => {
     await using cluster = await Cluster.start(surroundings, { settings: { leases: true } });
     const leader = await cluster.leader();
     for (let i = 1; i <= 5; i++) {

@@ -8,7 +8,7 @@ import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
 import { ends, until } from '../support/wait.js';
 
-/** Changes the members until these are the voters: on a busy machine, hosts may answer the leader too late. */
+/** Retries the change until the voters are `wanted`. On a busy machine, hosts may respond too late. */
 async function changeTo(client: RaftClient, wanted: string, change: MemberChange): Promise<void> {
   for (;;) {
     try {
@@ -24,7 +24,7 @@ async function changeTo(client: RaftClient, wanted: string, change: MemberChange
 }
 
 export function groupLives(surroundings: Surroundings): void {
-  it('a group that is created late goes from host to host while a client writes, and is removed', async () => {
+  it('a group created at run time moves between hosts while a client writes, and is removed', async () => {
     await using cluster = await Cluster.start(surroundings);
     const [n1, n2, n3] = ['n1', 'n2', 'n3'].map((id) => cluster.node(id)) as [
       (typeof cluster.running)[number],
@@ -37,12 +37,12 @@ export function groupLives(surroundings: Surroundings): void {
     const appOf = (id: string): Journal => journals.get(id) as Journal;
     for (const { id, host } of [n1, n2]) await host.createGroup('late', { initial: 'new', members, app: appOf(id) });
 
-    // It begins to look at a host without the group.
+    // The client starts at a host without the group.
     const client = new RaftClient({
       transport: cluster.world.client(),
       endpoints: ['n3', 'n1', 'n2'].map((id) => cluster.world.address(id)),
       group: 'late',
-      // Its members come, go and elect while other programs use the machine.
+      // Membership changes and elections can be slow on a busy machine.
       timeout: 120_000,
     });
     try {
@@ -53,7 +53,7 @@ export function groupLives(surroundings: Surroundings): void {
       };
       await write('first');
 
-      // As soon as a member asks for it, the third host has a part in it.
+      // The third host creates its replica as soon as a member contacts it.
       n3.host.events.on('groupMissing', ({ group }) => {
         void n3.host.createGroup(group, { initial: 'existing', app: appOf('n3') });
       });
@@ -61,7 +61,7 @@ export function groupLives(surroundings: Surroundings): void {
       const writing = (async () => {
         for (let i = 0; goesOn; i++) await write(`while it moves ${i}`);
       })();
-      // The reason why they fail is the one that this test tells.
+      // If the writes fail, the test reports the cause itself.
       writing.catch(() => undefined);
       await changeTo(client, 'n1, n2, n3', {
         type: 'add',

@@ -8,7 +8,7 @@ import type { Surroundings } from '../support/surroundings.js';
 
 const GROUPS = ['red', 'green', 'blue'];
 
-/** Asks whoever leads, until it is answered: on a busy machine there may be an election at any time. */
+/** Retries at the current leader until the call succeeds. A busy machine can cause an election at any time. */
 async function insist<T>(cluster: Cluster, group: string, ask: (at: RaftGroup) => Promise<T>): Promise<T> {
   for (;;) {
     const leader = await cluster.leader(group);
@@ -56,7 +56,7 @@ export function groups(surroundings: Surroundings): void {
 
     const refused = await failureOf(follower?.group('red').write(bytes('more')) ?? Promise.resolve(), 'write');
     expect(refused).to.include({ code: 'APP_FAILED', outcome: 'not_applied' });
-    // The rest goes on: the same group without that node, and the other groups with it.
+    // This group continues without that node, and the other groups continue with it.
     await leader.group('red').write(bytes('after'));
     for (const group of ['green', 'blue']) {
       await (await cluster.leader(group)).group(group).write(bytes('alive'));

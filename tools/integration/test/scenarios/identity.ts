@@ -38,7 +38,7 @@ export function identity(surroundings: Surroundings): void {
     expect(leader.status().role).to.equal('leader');
   });
 
-  it('a wiped voter never makes the quorum', async () => {
+  it('a wiped voter never counts towards a quorum', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     await leader.group().write(bytes('before'));

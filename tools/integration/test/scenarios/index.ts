@@ -13,8 +13,8 @@ import { services } from './services.js';
 import { snapshots } from './snapshots.js';
 
 /**
- * Everything that a cluster must do, whatever it stands on.
- * @param parts Without `disks`: not what only disks and their owners have to do with.
+ * The scenarios that a cluster must pass on any transport and storage.
+ * @param parts If `disks` is false, skips the disk fault and identity scenarios.
  */
 export function clusterScenarios(
   surroundings: Surroundings,
@@ -23,7 +23,7 @@ export function clusterScenarios(
   describe(`a cluster ${surroundings.name}`, function () {
     this.timeout(300_000);
     describe('groups', () => groups(surroundings));
-    describe('groups that come and go', () => groupLives(surroundings));
+    describe('group creation and removal', () => groupLives(surroundings));
     describe('failover', () => failover(surroundings));
     describe('clients', () => clients(surroundings));
     describe('services of the app', () => services(surroundings));

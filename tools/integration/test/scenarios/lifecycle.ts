@@ -7,7 +7,7 @@ import type { Surroundings } from '../support/surroundings.js';
 import { until } from '../support/wait.js';
 
 export function lifecycle(surroundings: Surroundings): void {
-  it('close leaves nothing behind, a hundred times over', async function () {
+  it('close leaks nothing in a hundred cycles', async function () {
     this.timeout(300_000);
     // Mocha's own timer runs from the first await on.
     await Promise.resolve();
@@ -23,7 +23,7 @@ export function lifecycle(surroundings: Surroundings): void {
     expect(resources()).to.deep.equal(before);
   });
 
-  it('close is idempotent, and works in the middle of everything', async () => {
+  it('close is idempotent, and works with operations in flight', async () => {
     const cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const writes = Array.from({ length: 100 }, (_, i) =>
@@ -37,7 +37,7 @@ export function lifecycle(surroundings: Surroundings): void {
     await cluster.remove();
   });
 
-  it('a start that fails closes what it was given', async () => {
+  it('a failed start closes its storage and transport', async () => {
     // Mocha's own timer runs from the first await on.
     await Promise.resolve();
     const before = resources();
@@ -47,13 +47,13 @@ export function lifecycle(surroundings: Surroundings): void {
     await first.stopAll();
     const failure = await Cluster.start(fixed, { nodes: ['n1'], token: 'another' }).catch((error: unknown) => error);
     expect(failure).to.have.property('code', 'IDENTITY_MISMATCH');
-    // Were it still open, its lock or its address would be taken.
+    // If an adapter were still open, its lock or address would be in use.
     const again = await Cluster.start(fixed, { nodes: ['n1'] });
     await again.remove();
     await until(() => resources().length <= before.length, 'nothing is left');
   });
 
-  it('events tell the story: roles, leaders, peers, configurations', async () => {
+  it('events report roles, leaders, peers and configurations', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     const watcher = cluster.followersOf(leader)[0] as Running;

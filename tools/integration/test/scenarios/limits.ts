@@ -13,8 +13,8 @@ const WRITES_ONLY = { checkInterval: Infinity };
 const MIB = 1024 * 1024;
 
 /**
- * Three nodes copy, check and write large values on one event loop here, perhaps of a busy machine. That the defaults do for processes is
- * tested by tools/flow-control, and so are values of 32 MiB over WebSockets and RocksDB.
+ * Long timeouts, because three nodes copy, check and write large values on one event loop, perhaps on a busy machine.
+ * tools/flow-control tests separate processes, including values of 32 MiB over WebSockets and RocksDB.
  */
 const PATIENT = { heartbeatInterval: 100, electionTimeoutMin: 10_000, electionTimeoutMax: 20_000 };
 
@@ -161,14 +161,14 @@ export function limits(surroundings: Surroundings): void {
 
     for (const { disk } of cluster.followersOf(leader)) disk.resume();
     await (await cluster.leader()).group().write(bytes('last'));
-    // "unknown" it was; nobody withdrew them.
+    // Their outcome was unknown, and they were still applied.
     expect(await cluster.agree()).to.deep.equal(['first', 'aborted', 'late', 'last']);
   });
 }
 
-/** For what stands for a transport of its own: it takes seconds. */
+/** Takes seconds, so only some transports run it. */
 export function veryLargeValues(surroundings: Surroundings): void {
-  it('a value of 32 MiB passes where the limit allows it, without an election', async function () {
+  it('a value of 32 MiB replicates without an election if the limit allows it', async function () {
     this.timeout(300_000);
     await using cluster = await Cluster.start(surroundings, {
       limits: { maxEntryBytes: 32 * MIB, maxPendingWriteBytes: 128 * MIB },

@@ -18,7 +18,7 @@ import { ends, until } from '../support/wait.js';
 
 const NAME = 'lol.scenario.v1.Journal';
 
-/** The journal as a service: what a lock service does, in small. */
+/** The journal as a service, with the same kinds of calls as the lock service. */
 function journalService(
   cluster: () => Cluster,
   id: string,
@@ -89,7 +89,7 @@ function journalService(
           },
         },
         duplex: {
-          // Appends what its caller says, and answers with what it has made of each.
+          // Appends each message of the caller, and responds with its result.
           Dictate: {
             role: 'write',
             handle: async function* (messages, { signal }) {
@@ -110,7 +110,7 @@ function running({ cluster }: { readonly cluster?: Cluster }): Cluster {
 }
 
 export function services(surroundings: Surroundings): void {
-  it('a service of the app is called, waited for and watched, through the end of a leader', async () => {
+  it('calls, waiting calls and watches of an app service survive a leader change', async () => {
     const signals: AbortSignal[] = [];
     const holder: { cluster?: Cluster } = {};
     await using cluster = await Cluster.start(surroundings, {
@@ -144,7 +144,7 @@ export function services(surroundings: Surroundings): void {
     expect(await append('two')).to.equal('2');
     expect(text((await ends(watch.next(), 'the second item')).value ?? bytes(''))).to.equal('two');
 
-    // Given up by its caller: its method is told, here and over every wire.
+    // The handler is notified when its caller aborts, on every transport.
     const controller = new AbortController();
     const before = signals.length;
     const given = failureOf(
@@ -163,7 +163,7 @@ export function services(surroundings: Surroundings): void {
     await cluster.stop(leader.id);
     const end = await third;
     expect(end.code).to.be.oneOf(['UNAVAILABLE', 'CLOSED', 'NOT_LEADER', 'APP_ERROR'], end.message);
-    // A node that closes lets its methods have the last word.
+    // A closing node lets its handlers send their own errors.
     expect(await last).to.include({ appCode: 'NODE_GOES', message: 'ClosedError: the node is closed' });
     await cluster.leader();
     const again = client.stream(NAME, 'Watch', bytes('3'), { idempotent: true });
@@ -171,11 +171,11 @@ export function services(surroundings: Surroundings): void {
     expect(await append('three')).to.equal('3');
     expect(text((await ends(next, 'the third item')).value ?? bytes(''))).to.equal('three');
     await again.return();
-    // Its first leader has gone, and it waited on with the next one.
+    // The call kept waiting at the next leader after the first had stopped.
     expect(text(await ends(waits, 'the call that waits'))).to.equal('three');
     expect(await cluster.agree()).to.deep.equal(['one', 'two', 'three']);
   });
-  it('a service of the app is dictated to, until its leader ends', async () => {
+  it('a bidirectional stream of an app service runs until its leader stops', async () => {
     const signals: AbortSignal[] = [];
     const holder: { cluster?: Cluster } = {};
     await using cluster = await Cluster.start(surroundings, {
@@ -207,7 +207,7 @@ export function services(surroundings: Surroundings): void {
     expect(text((await ends(open.next(), 'an answer')).value ?? bytes(''))).to.equal('201');
     await open.return();
     await until(() => signals[1]?.aborted === true, 'the method is told that its caller has left');
-    // The caller's generator waits for something of its own, so it has not come to its end.
+    // The caller's generator is blocked on its own promise, so it has not finished.
     expect(putAway).to.equal(false);
 
     const last = client.duplex(NAME, 'Dictate', endless());

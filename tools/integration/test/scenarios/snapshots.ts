@@ -12,7 +12,7 @@ import { Writer } from '../support/writer.js';
 
 const SMALL: Partial<CompactionOptions> = { entries: 50, growth: 0, trailingEntries: 5, retryMin: 20, retryMax: 100 };
 
-/** Stores of one node each, in places that outlive the nodes; or, with a realm, all in one place. */
+/** Snapshot stores whose data outlives the nodes: one per node or, with a realm, shared. */
 class Places {
   readonly #places = new Map<string, MemorySnapshotPlace>();
   readonly #realm: string | undefined;
@@ -37,7 +37,7 @@ class Places {
       ...(this.#realm === undefined ? undefined : { realm: this.#realm }),
     });
 
-  /** What is there of one node, whole and partial. */
+  /** The paths of a node's complete and partial snapshots. */
   paths(node: string): string[] {
     return this.of(node).paths.filter((path) => path.includes(`/${node}/`));
   }
@@ -53,7 +53,7 @@ export function snapshots(surroundings: Surroundings): void {
   const start = (places: Places, options: ClusterOptions = {}): Promise<Cluster> =>
     Cluster.start(surroundings, { snapshots: places.store, compaction: SMALL, ...options });
 
-  it('log and place stay small under load, and every node has the same state', async () => {
+  it('the log and the snapshot store stay small under load, and every node has the same state', async () => {
     const places = new Places();
     await using cluster = await start(places);
     await cluster.leader();
@@ -176,7 +176,7 @@ export function snapshots(surroundings: Surroundings): void {
       if (away && node === blind.id && what === 'open')
         throw new SnapshotStoreError('the bucket is away', { retryable: true });
     };
-    // No other node gives it one either.
+    // Keeps the other nodes from sending it a new snapshot.
     for (const node of [leader, other]) node.group().tuneCompaction({ entries: Infinity });
     const back = await cluster.start(blind.id);
     const failed = eventsOf(back, 'snapshotFailed');
@@ -197,7 +197,7 @@ export function snapshots(surroundings: Surroundings): void {
     expect(await cluster.agree()).to.have.length(125);
   });
 
-  it('a damaged snapshot is never installed: another node gives its own', async () => {
+  it('a corrupt snapshot is never installed, and is replaced from another node', async () => {
     const places = new Places();
     await using cluster = await start(places);
     await fill(cluster, 120);
@@ -241,7 +241,7 @@ export function snapshots(surroundings: Surroundings): void {
     expect(await cluster.agree()).to.deep.equal([...entries, 'last0']);
   });
 
-  it('what crashes have left is collected', async () => {
+  it('snapshots orphaned by crashes are deleted', async () => {
     const places = new Places();
     await using cluster = await start(places, { compaction: { ...SMALL, entries: Infinity } });
     await fill(cluster, 20);

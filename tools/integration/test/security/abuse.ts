@@ -16,7 +16,7 @@ const IDLE = 2_000;
 const IDLERS = fileURLToPath(new URL('./idlers-main.js', import.meta.url));
 const MIB = 1024 * 1024;
 
-// As much of HTTP/2 (RFC 9113, RFC 7541) as it takes to be a nuisance.
+// Just enough HTTP/2 (RFC 9113, RFC 7541) to misbehave.
 const [HEADERS, RST_STREAM, SETTINGS] = [1, 3, 4];
 const END_HEADERS = 4;
 const CANCEL = Buffer.from([0, 0, 0, 8]);
@@ -37,14 +37,14 @@ function frame(type: number, flags: number, stream: number, payload: Buffer): Bu
   return Buffer.concat([header, payload]);
 }
 
-/** What strangers do, while two nodes and a client go on as if nothing were. */
+/** Abusive connections must not disturb two nodes and a client. */
 export function abuseScenarios(site: Site): void {
-  describe('what strangers do', function () {
+  describe('abuse by unauthenticated peers', function () {
     this.timeout(300_000);
     const { token, record } = createToken('t', 'read', Infinity);
     const access = { tokens: [record], certificates: [], anonymous: undefined };
     let authority: Authority;
-    /** Whom clients trust; undefined where there is no TLS. */
+    /** The CA that clients trust. Undefined without TLS. */
     let ca: ClientTlsOptions | undefined;
     let nodes: [Witness, Witness];
     let honest: Honest;
@@ -84,7 +84,7 @@ export function abuseScenarios(site: Site): void {
       await honest.work();
     };
 
-    /** A socket that is not closed by us, and whether it has been closed. */
+    /** Opens a socket and leaves it to the node to close. */
     function dial(from = '127.0.0.1'): Socket {
       const socket = connect({ port: nodes[0].port, host: '127.0.0.1', localAddress: from });
       return keep(socket);
@@ -111,16 +111,16 @@ export function abuseScenarios(site: Site): void {
       return socket;
     }
 
-    describe('with connections that they do not finish', () => {
+    describe('with incomplete handshakes', () => {
       beforeEach(() => start(2_000));
 
-      it('is cut off in time, at whatever stage they dribble', async () => {
+      it('times out at every stage of a slow handshake', async () => {
         const [a] = nodes;
         const bytes = readFileSync(fileURLToPath(import.meta.url));
         const hello = Buffer.concat([Buffer.from([0x16, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3]), bytes.subarray(0, 400)]);
         const slow: { readonly socket: Socket; readonly text: Buffer; at: number }[] = [];
         for (let i = 0; i < 20; i++) {
-          // Silence on TCP, a TLS hello byte by byte, and an honest beginning byte by byte behind an honest TLS.
+          // A silent TCP connection, a TLS hello byte by byte, and a valid opening byte by byte over TLS.
           dial();
           slow.push({ socket: dial(), text: hello, at: 0 });
           slow.push({ socket: await secured(), text: Buffer.from(site.opening), at: 0 });
@@ -139,7 +139,7 @@ export function abuseScenarios(site: Site): void {
         await honest.work();
       });
 
-      it('is cut off where they say hello and show no credential', async () => {
+      it('is disconnected after a hello without a credential', async () => {
         const [a] = nodes;
         const client = site.client({ ca: authority.cert });
         const first = await client.connect(a.address);
@@ -148,15 +148,15 @@ export function abuseScenarios(site: Site): void {
         const others = await Promise.allSettled(Array.from({ length: 20 }, () => client.connect(a.address)));
         const connected = others.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
         await Promise.all([first, ...connected].map(({ closed }) => closed));
-        // The one that has shown its token is older than they are.
+        // The authenticated client's connection is older than those, and stays open.
         await honest.work();
       });
     });
 
-    describe('with noise', () => {
+    describe('with garbage bytes', () => {
       beforeEach(() => start(60_000));
 
-      it('costs them their connection, and nobody else anything', async () => {
+      it('closes only the offending connection', async () => {
         const noise = [
           'GET / HTTP/1.1\r\nHost: x\r\n\r\n',
           '\0'.repeat(1000),
@@ -169,14 +169,14 @@ export function abuseScenarios(site: Site): void {
           socket.write(text, 'latin1');
         }
         await honest.work();
-        // Whoever may be waiting for the rest of something is told that there is none.
+        // End the sockets, in case the node is waiting for the rest of a frame.
         for (const socket of strangers) socket.end();
         await until('all are gone', () => strangers.size === 0);
         await honest.work();
       });
 
       if (site.name === 'gRPC') {
-        it('of streams that are opened and reset without end ends with their connection (CVE-2023-44487)', async () => {
+        it('closes a connection that keeps opening and resetting streams (CVE-2023-44487)', async () => {
           const socket = await secured();
           socket.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
           socket.write(frame(SETTINGS, 0, 0, Buffer.alloc(0)));
@@ -197,12 +197,12 @@ export function abuseScenarios(site: Site): void {
       }
     });
 
-    // Over one transport they are all kept, as if there were no bound, and in the clear; over the other the bound does its work.
+    // WebSockets run without TLS and keep all connections. The other transport tests the connection limit.
     const isKept = site.name === 'WebSockets';
     describe('with very many connections', () => {
       beforeEach(() => start(600_000, isKept ? { maxPendingConnections: 2 * IDLE } : {}, !isKept));
 
-      it(`keeps nobody out: ${String(IDLE)} that say nothing`, async function () {
+      it(`does not lock clients out with ${String(IDLE)} idle connections`, async function () {
         const room = /Max open files +(\d+)/.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
         if (room !== undefined && Number(room) < IDLE + 500) {
           console.log(`      skipped: needs ${String(IDLE + 500)} open files, and has ${room}`);
@@ -213,7 +213,7 @@ export function abuseScenarios(site: Site): void {
         child = fork(IDLERS, [String(a.port), String(IDLE)], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
         let opened = 0;
         child.on('message', (count) => (opened = Number(count)));
-        // Meanwhile all goes on, and newcomers get in: of another address, and of the same one.
+        // Meanwhile the cluster works, and new clients connect from the same and from another address.
         let newcomers = 0;
         const client = site.client(ca);
         for (let next = IDLE / 4; next <= IDLE; next += IDLE / 4) {
@@ -231,7 +231,7 @@ export function abuseScenarios(site: Site): void {
         );
         expect(newcomers).to.be.at.least(1);
         expect(grown).to.be.below(80);
-        // What is told of them is bounded as well.
+        // The number of reported refusals is bounded too.
         if (isKept) expect(a.refused).to.deep.equal([]);
         else expect(a.refused.some((reason) => reason.includes('of which nothing was said'))).to.equal(true);
         expect(a.refused.length).to.be.below(IDLE);
@@ -246,10 +246,10 @@ export function abuseScenarios(site: Site): void {
       });
     });
 
-    describe('with more clients than there may be', () => {
+    describe('with more clients than the limit', () => {
       beforeEach(() => start(60_000, { maxConnections: 3 }));
 
-      it('is told so, and takes no room from nodes', async () => {
+      it('is refused with a reason, and does not keep nodes from connecting', async () => {
         const [a] = nodes;
         const client = site.client({ ca: authority.cert });
         const others: ClientConnection[] = [];

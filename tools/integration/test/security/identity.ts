@@ -6,9 +6,9 @@ import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
 import type { Site } from './site.js';
 import { codeOf, QUERY, until, Witness, type WitnessOptions } from './witness.js';
 
-/** Who gets in as a node, and whom a client believes. */
+/** How nodes authenticate each other, and clients authenticate nodes. */
 export function identityScenarios(site: Site): void {
-  describe('who a node is', () => {
+  describe('node identity', () => {
     let authority: Authority;
     let foreign: Authority;
     const nodes: Witness[] = [];
@@ -51,7 +51,7 @@ export function identityScenarios(site: Site): void {
       return [a, b];
     }
 
-    it('is shown by a certificate that names it', async () => {
+    it('is proven by a certificate that names the node', async () => {
       await pair();
     });
 
@@ -62,7 +62,7 @@ export function identityScenarios(site: Site): void {
       ['of a client', /not of URI:lol:\/\/node\/b/, () => ({ ...authority.issueFor('b'), ca: authority.cert })],
     ];
     for (const [what, pattern, certificate] of impostors) {
-      it(`is not shown by a certificate ${what}, whichever side dials`, async () => {
+      it(`is not proven by a certificate ${what}, whichever side dials`, async () => {
         const [a, b] = [await start('a', own('a')), await start('b', certificate())];
         b.reach(a);
         await until('a has refused it', () => a.wasRefused(pattern));
@@ -75,7 +75,7 @@ export function identityScenarios(site: Site): void {
       });
     }
 
-    it('is what the program makes of a certificate, where it says so, or what its pattern says', async () => {
+    it('can be derived from a certificate by a callback or a pattern', async () => {
       const authorizePeer: TlsOptions['authorizePeer'] = (peer, { subject }) =>
         subject.CN === `the ${peer.node}` ? undefined : 'not the one';
       const named = (common: string): TlsOptions => ({ ...authority.issueFor(common), ca: authority.cert });
@@ -89,12 +89,12 @@ export function identityScenarios(site: Site): void {
       expect([...a.up]).to.deep.equal(['b']);
     });
 
-    it('does not matter to one who speaks without TLS to one who speaks with it, nor the other way round', async () => {
+    it('is not accepted between a TLS node and a plaintext node, in either direction', async () => {
       const [a, plain] = [await start('a', own('a')), await start('b', undefined)];
       plain.transport.setPeers(new Map([[a.id, a.address.replace(site.secure, site.plain)]]));
       a.transport.setPeers(new Map([[plain.id, plain.address.replace(site.plain, site.secure)]]));
       await until('both have tried', () => a.refused.length > 0 && plain.refused.length > 0);
-      // An address without TLS in the configuration does not talk a node out of it.
+      // A plaintext address in the configuration does not downgrade a TLS node.
       const before = a.refused.length;
       a.reach(plain);
       await until('it asks for a certificate all the same', () =>
@@ -114,16 +114,16 @@ export function identityScenarios(site: Site): void {
       expect(a.up.size).to.equal(0);
     });
 
-    it('cannot be taken over by repeating what it says: its connection stays', async () => {
+    it('cannot be spoofed by repeating its hello, and the real connection stays open', async () => {
       const [a, b] = await pair();
-      // All that b says of itself, store and incarnation included, with the certificate of somebody else.
+      // The same identity as b, including store and incarnation, but with another node's certificate.
       const impostor = await start('b', own('c'));
       impostor.reach(a);
       await until('the impostor is refused', () => a.wasRefused(/not of URI:lol:\/\/node\/b/));
       expect([a.downs, b.downs]).to.deep.equal([[], []]);
     });
 
-    it('cannot be taken over by replaying its bytes', async () => {
+    it('cannot be spoofed by replaying its bytes', async () => {
       const [a, b] = await pair();
       const tape = await record(b, a);
       const replays = Array.from({ length: 5 }, () => {
@@ -133,7 +133,7 @@ export function identityScenarios(site: Site): void {
         open.push(() => socket.destroy());
         return new Promise<void>((resolve) => socket.resume().once('close', () => resolve()));
       });
-      // What the old keys have sealed is no TLS to new ones.
+      // Records encrypted with the old session keys are invalid in a new session.
       await Promise.all(replays);
       a.beat(b, 7);
       b.beat(a, 7);
@@ -141,7 +141,7 @@ export function identityScenarios(site: Site): void {
       expect([a.downs, b.downs, [...a.up]]).to.deep.equal([[], [], ['b']]);
     });
 
-    /** What one who speaks as `from` sends to `to` from its first byte on, as one on the wire sees it. */
+    /** Captures the raw bytes that `from` sends to `to`. */
     async function record(from: Witness, to: Witness): Promise<Buffer> {
       const chunks: Buffer[] = [];
       const sockets: Socket[] = [];
@@ -168,13 +168,13 @@ export function identityScenarios(site: Site): void {
       return Buffer.concat(chunks);
     }
 
-    it('is not asked of clients, but a client asks it of the node', async () => {
+    it('is verified by clients, which need no certificate themselves', async () => {
       const a = await start('a', own('a'));
       expect(await call(a, { ca: authority.cert })).to.equal('query');
       expect(await codeOf(call(a, { ca: foreign.cert }))).to.equal('PROTOCOL');
     });
 
-    it('and of everybody, where everybody needs a certificate', async () => {
+    it('requires certificates of clients too, if configured', async () => {
       const a = await start('a', { ...own('a'), require: 'everybody' });
       expect(await call(a, { ca: authority.cert, ...authority.issueFor('client') })).to.equal('query');
       expect(await codeOf(call(a, { ca: authority.cert }))).not.to.equal('ok');
@@ -183,7 +183,7 @@ export function identityScenarios(site: Site): void {
       expect(a.calls).to.have.length(1);
     });
 
-    it('refuses options that cannot work, at once', () => {
+    it('rejects invalid options immediately', () => {
       const tls = { ...authority.issue('a'), key: authority.issue('b').key };
       expect(() => site.node({ tls })).to.throw('TLS options are not valid');
       expect(() => site.node({ tls: { ...own('a'), nodeName: 'CN:any' } })).to.throw('is not valid');

@@ -1,7 +1,7 @@
-// So many connections that say nothing, opened one after the other; those that the node leaves open stay. See abuse.ts.
+// Opens many idle connections, and keeps those that the node leaves open. See abuse.ts.
 import { connect, type Socket } from 'node:net';
 
-/** Fewer than the queue of a listener. */
+/** Less than the listen backlog. */
 const AT_ONCE = 100;
 
 const [, , port = '0', wanted = '0'] = process.argv;

@@ -6,7 +6,7 @@ import { afterEach, describe, it } from 'mocha';
 import type { Site } from './site.js';
 import { codeOf, QUERY, until, Witness } from './witness.js';
 
-/** Other certificates, without a restart. */
+/** Replacing certificates without a restart. */
 export function reloadScenarios(site: Site): void {
   describe('certificates that are replaced while nodes run', () => {
     const nodes: Witness[] = [];
@@ -23,7 +23,7 @@ export function reloadScenarios(site: Site): void {
       return node;
     }
 
-    it('count for handshakes from then on, in both directions, and connections that are open stay', async () => {
+    it('apply to new handshakes in both directions, and leave open connections intact', async () => {
       const [old, fresh] = [new Authority('old'), new Authority('fresh')];
       const a = await start('a', { ...old.issue('a'), ca: old.cert });
       const b = await start('b', { ...old.issue('b'), ca: old.cert });
@@ -43,7 +43,8 @@ export function reloadScenarios(site: Site): void {
       connections.push(after);
       expect(await codeOf(after.call(QUERY))).to.equal('ok');
 
-      // One that still has the old certificate is not let in, and one that has a new one is: a dials with its new one too.
+      // A node with an old certificate is refused, and one with a new one is accepted. `a` also dials with its new
+      // one.
       const late = await start('c', { ...old.issue('c'), ca: old.cert });
       late.reach(a);
       await until('they do not come together', () => late.refused.length > 0);
@@ -55,7 +56,7 @@ export function reloadScenarios(site: Site): void {
       await until('it is reached', () => dialled.up.has(a.id));
     });
 
-    it('stay as they were where the new ones cannot be used', async () => {
+    it('stay unchanged if the new ones are unusable', async () => {
       const authority = new Authority('authority');
       const tls = { ...authority.issue('a'), ca: authority.cert };
       const a = await start('a', tls);

@@ -8,9 +8,9 @@ import { codeOf, QUERY, TRANSFER, until, Witness, WRITE } from './witness.js';
 
 const DAY = 86_400_000;
 
-/** Who may call what, by token and by certificate. */
+/** Authorization by token and by certificate. */
 export function roleScenarios(site: Site): void {
-  describe('what a caller may do', () => {
+  describe('authorization', () => {
     let authority: Authority;
     let node: Witness;
     const connections: ClientConnection[] = [];
@@ -51,7 +51,7 @@ export function roleScenarios(site: Site): void {
       return Promise.all(Object.values(REQUESTS).map((request) => codeOf(connection.call(request, options))));
     }
 
-    it('goes by its token', async () => {
+    it('follows the role of the token', async () => {
       const connection = await connect();
       expect(await codes(connection, tokens.read.token)).to.deep.equal([
         'ok',
@@ -63,7 +63,7 @@ export function roleScenarios(site: Site): void {
       expect(node.calls).to.have.length(6);
     });
 
-    it('is nothing without a token, with a wrong one, or with one that has expired', async () => {
+    it('denies a missing, wrong or expired token', async () => {
       const connection = await connect();
       const none = ['UNAUTHENTICATED', 'UNAUTHENTICATED', 'UNAUTHENTICATED'];
       expect(await codes(connection)).to.deep.equal(none);
@@ -77,7 +77,7 @@ export function roleScenarios(site: Site): void {
       expect(node.wasRefused(/the token old has expired/)).to.equal(true);
     });
 
-    it('is told in an error that says what is known: nothing was done, and trying again is of no use', async () => {
+    it('denies with an error that is not applied and not retryable', async () => {
       const connection = await connect();
       const error = (await connection.call(WRITE).catch((caught: unknown) => caught)) as RaftError;
       expect(error).to.include({ name: 'UnauthenticatedError', outcome: 'not_applied', retryable: false });
@@ -101,20 +101,20 @@ export function roleScenarios(site: Site): void {
       expect(await read(tokens.admin.token)).to.equal(1);
     });
 
-    it('goes by its certificate, where that is named', async () => {
+    it('follows the role of a certificate that the policy names', async () => {
       const certified = async (common: string, uris: readonly string[], days = 1): Promise<string[]> =>
         codes(await connect(authority.issueFor(common, days, uris)));
       expect(await certified('x', ['app://orders'])).to.deep.equal(['ok', 'ok', 'PERMISSION_DENIED']);
       expect(await certified('app://orders', ['app://other'])).to.include('UNAUTHENTICATED');
       expect(await certified('x', ['app://orders'], -1)).to.include('UNAUTHENTICATED');
       const forged = new Authority('authority').issueFor('x', 1, ['app://orders']);
-      // TLS may break off by itself over a signature that is wrong.
+      // The TLS handshake itself may fail on an invalid signature.
       const query = async (): Promise<unknown> => (await connect(forged)).call(QUERY);
       expect(await codeOf(query())).to.be.oneOf(['UNAUTHENTICATED', 'UNAVAILABLE', 'PROTOCOL']);
       expect(node.calls.filter(({ type }) => type === 'query')).to.have.length(1);
     });
 
-    it('is to look, for a node, and to pass on what others asked it', async () => {
+    it('lets a node read the status and forward calls', async () => {
       const connection = await connect(authority.issue('b'));
       expect(await codes(connection)).to.deep.equal(['ok', 'PERMISSION_DENIED', 'PERMISSION_DENIED']);
       expect(await codeOf(connection.call(WRITE, { forwarded: true }))).to.equal('ok');
@@ -134,7 +134,7 @@ export function roleScenarios(site: Site): void {
       expect(await codes(connection)).to.deep.equal(['ok', 'PERMISSION_DENIED', 'PERMISSION_DENIED']);
     });
 
-    it('does not keep nodes from each other', async () => {
+    it('does not block connections between nodes', async () => {
       const tls = { ...authority.issue('b'), ca: authority.cert };
       const other = await Witness.start(site, 'b', { tls, access: policy() });
       try {
@@ -146,7 +146,7 @@ export function roleScenarios(site: Site): void {
     });
   });
 
-  it('a token works without TLS as well, on the own machine', async () => {
+  it('accepts a token without TLS on loopback', async () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const node = await Witness.start(site, 'a', {
       access: { tokens: [record], certificates: [], anonymous: undefined },

@@ -18,15 +18,15 @@ export interface Site {
   readonly name: string;
   readonly plain: string;
   readonly secure: string;
-  /** What TLS agrees on, as ALPN names it. */
+  /** The ALPN protocol names. */
   readonly protocols: readonly string[];
-  /** How an honest connection begins, once TLS is there. */
+  /** The first bytes of a valid connection, after the TLS handshake. */
   readonly opening: string;
   node(options: NodeOptions): NodeTransport;
   client(tls?: ClientTlsOptions): Dialler;
 }
 
-/** For clients that no test wants cut off, however busy the machine is. */
+/** Long enough that valid clients do not time out on a busy machine. */
 const timings = { handshakeTimeout: 120_000 };
 
 export const SITES: readonly Site[] = [

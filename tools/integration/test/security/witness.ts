@@ -13,7 +13,7 @@ import {
 } from '@lolraft/raft-core';
 import type { NodeOptions, NodeTransport, Site } from './site.js';
 
-/** Resolves once the condition holds; fails, with what it waited for, where it never does. */
+/** Resolves once the condition holds. On timeout, rejects with `what`. */
 export async function until(what: string, condition: () => boolean, timeout = 120_000): Promise<void> {
   const end = performance.now() + timeout;
   while (!condition()) {
@@ -45,14 +45,14 @@ export const WRITE: ServiceRequest = {
 
 export const TRANSFER: ServiceRequest = { type: 'transferLeadership', group: DEFAULT_GROUP, target: undefined };
 
-/** A transport that writes down what it is told, and answers whatever it is asked. */
+/** A transport with handlers that record all events and respond to every call. */
 export class Witness implements TransportHandlers {
   readonly id: NodeId;
   readonly transport: NodeTransport;
   readonly refused: string[] = [];
   readonly downs: string[] = [];
   readonly up = new Set<NodeId>();
-  /** Of the heartbeats that came. */
+  /** The latest heartbeat round received. */
   round = 0;
   readonly calls: { readonly type: string; readonly context: CallContext }[] = [];
 
@@ -138,7 +138,7 @@ export async function codeOf(work: Promise<unknown>): Promise<string> {
   );
 }
 
-/** Two nodes and a client that go on working, whatever others do meanwhile. */
+/** Two nodes and a client that must keep working during abuse. */
 export class Honest {
   readonly #nodes: readonly [Witness, Witness];
   readonly #connection: ClientConnection;
@@ -150,7 +150,7 @@ export class Honest {
     this.#credential = credential;
   }
 
-  /** Resolves when heartbeats have gone both ways and calls were answered; throws where they are not, or a node went down. */
+  /** Exchanges heartbeats both ways and makes calls. Throws if that fails or a peer went down. */
   async work(): Promise<void> {
     const [a, b] = this.#nodes;
     for (let i = 0; i < 5; i++) {

@@ -36,7 +36,7 @@ const host = await RaftHost.start({
 });
 
 const say = (message: FromNode): void => {
-  // Its parent may go meanwhile: then so does this.
+  // If the parent exits meanwhile, this process exits too.
   if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
 };
 let beat = 0;

@@ -38,11 +38,11 @@ export interface ClusterOptions {
   readonly compaction?: Partial<CompactionOptions>;
   readonly restore?: RestoreSource;
   readonly settings?: Partial<GroupSettings>;
-  /** Nodes pass on what only a leader does. */
+  /** Whether followers forward requests to the leader. */
   readonly forward?: boolean;
-  /** The machine's by default. */
+  /** Default: the system clock. */
   readonly clock?: Clock;
-  /** What is mounted beside the service that every node has. */
+  /** Additional services to mount. */
   readonly services?: (node: string) => Mounting<RaftHost>;
   /** In place of a `Journal`. */
   readonly app?: (node: string, group: string) => RaftApp;
@@ -59,7 +59,7 @@ export interface Running {
   journal(id?: string): Journal;
 }
 
-/** A cluster within this process, in whatever surroundings. */
+/** An in-process cluster on any transport and storage. */
 export class Cluster {
   readonly world: World;
   readonly ids: readonly string[];

@@ -5,7 +5,7 @@ import { ends } from './wait.js';
 
 const AT_ONCE = 20;
 
-/** Writes `w0`, `w1` and so on. Each is applied once, whoever leads meanwhile. */
+/** Writes `w0`, `w1` and so on. Each is applied once, even if the leader changes. */
 export async function fill(cluster: Cluster, count: number, prefix = 'w'): Promise<void> {
   const { ids, world } = cluster;
   await using client = new RaftClient({

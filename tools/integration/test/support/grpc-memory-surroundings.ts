@@ -4,7 +4,7 @@ import { memory } from './memory-surroundings.js';
 import type { Surroundings, World } from './surroundings.js';
 
 export interface GrpcSurroundings {
-  /** What a node shows; without it, nobody shows anything. */
+  /** Each node's TLS options. Default: no TLS. */
   readonly tls?: (node: string) => TlsOptions;
   readonly reflection?: boolean;
 }

@@ -8,8 +8,8 @@ export const bytes = (text: string): Uint8Array => encoder.encode(text);
 export const text = (data: Uint8Array): string => decoder.decode(data);
 
 /**
- * A state machine that remembers every command, so that a test can compare replicas entry by entry. Long commands are
- * kept as length and checksum. Answers the number of commands so far; a query answers them all, as JSON.
+ * A state machine that records every command, so that a test can compare replicas entry by entry. Long commands are
+ * stored as length and checksum. A command returns the count so far, and a query returns all commands as JSON.
  */
 export class Journal implements RaftApp {
   entries: string[] = [];
@@ -42,7 +42,7 @@ export class Journal implements RaftApp {
   }
 
   snapshot(): SnapshotSource {
-    // Entries are only ever added, so a prefix of the list is a view that stays.
+    // The list is append-only, so a prefix of it is a stable view.
     const { entries } = this;
     const count = entries.length;
     return { read: () => pieces(entries, count) };

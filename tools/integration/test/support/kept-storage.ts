@@ -9,7 +9,7 @@ import type {
 } from '@lolraft/raft-core';
 import { ClosedError } from '@lolraft/raft-core';
 
-/** A handle to a store that stays when the handle is closed: memory that stands for a disk. */
+/** A handle to an in-memory store that survives `close`, like a disk. */
 export class KeptStorage implements RaftStorage {
   readonly #disk: RaftStorage;
   #closed = false;

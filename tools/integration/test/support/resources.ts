@@ -1,4 +1,4 @@
-/** What holds this process, without the shared clock's port and the reporter's pipes. */
+/** The resources that keep this process alive, except the shared clock's port and the reporter's pipes. */
 export function resources(): string[] {
   return process
     .getActiveResourcesInfo()

@@ -7,13 +7,13 @@ import { fileURLToPath } from 'node:url';
 export const ROOT = new URL('../../../../../', import.meta.url);
 const PROGRAMS = ['kvs', 'lock', 'raftctl'];
 
-/** Puts commands into a folder, as an installation puts them into one of the PATH. */
+/** Links the programs into a folder, as an installation does in the PATH. */
 export function linkPrograms(folder: string, programs: readonly string[] = PROGRAMS): void {
   for (const program of programs)
     symlinkSync(fileURLToPath(new URL(`apps/${program}/bin/${program}.cjs`, ROOT)), path.join(folder, program));
 }
 
-/** For what was left running, to end by itself. */
+/** The time that leftover processes get to exit. */
 const GRACE_MS = 10_000;
 
 export interface Ran {
@@ -22,17 +22,17 @@ export interface Ran {
   readonly err: string;
 }
 
-/** Ends what a script has left running where it failed: first as one is asked to, so that whoever has begun others ends them too. */
+/** Signals a script's leftover processes. Send SIGTERM first, so that they can end their own children. */
 export function endGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): void {
   try {
     if (pid !== undefined) process.kill(-pid, signal);
   } catch (error) {
-    // Nobody of the group is left.
+    // The process group is already empty.
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
 }
 
-/** Runs commands as a reader would paste them, up to the first that fails, in a folder with `kvs`, `lock` and `raftctl` in the PATH. */
+/** Runs a script up to its first failing command, in a folder with `kvs`, `lock` and `raftctl` in the PATH. */
 export async function runShell(
   script: string,
   folder: string,
@@ -40,10 +40,10 @@ export async function runShell(
   env: Readonly<Record<string, string>> = {},
 ): Promise<Ran> {
   linkPrograms(folder);
-  // A group of its own, so that nothing of it is left whatever happens.
+  // A separate process group, so that all its processes can be ended.
   const shell = spawn('bash', ['-eu', '-o', 'pipefail', '-c', script], {
     cwd: folder,
-    // What programs print is read here by other programs, whatever the tests are printed with.
+    // Other programs parse the output, so it must have no colours.
     env: { ...process.env, FORCE_COLOR: '0', ...env, PATH: `${folder}:${process.env['PATH'] ?? ''}` },
     detached: true,
   });
@@ -57,7 +57,7 @@ export async function runShell(
   endGroup(shell, 'SIGTERM');
   const tooLate = setTimeout(() => {
     endGroup(shell, 'SIGKILL');
-    // Somebody outside of the group may still hold them open.
+    // A process outside the group may still hold the pipes open.
     for (const stream of [shell.stdout, shell.stderr]) stream.destroy();
   }, GRACE_MS);
   await closed;

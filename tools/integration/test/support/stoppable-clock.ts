@@ -1,9 +1,9 @@
 import { type Clock, systemClock, type Timer } from '@lolraft/raft-core';
 
-/** The machine's clock, which a test can stop: nothing is ever late while it stands. */
+/** A system clock that a test can stop. No timeout expires while it is stopped. */
 export class StoppableClock implements Clock {
   readonly #clock = systemClock();
-  /** What the clock is behind the machine's, in milliseconds. */
+  /** Milliseconds by which this clock lags the system clock. */
   #behind = 0;
   #stoppedAt: number | undefined;
 
@@ -25,7 +25,7 @@ export class StoppableClock implements Clock {
     return this.#clock.random();
   }
 
-  /** May come too early by this clock; its owner looks at `now` then, and sets it again. */
+  /** The timer may fire early by this clock. Its owner then checks `now` and sets it again. */
   setTimer(delay: number, callback: () => void): Timer {
     return this.#clock.setTimer(delay, callback);
   }

@@ -1,6 +1,6 @@
 import type { ClientTransport, RaftStorage, Transport } from '@lolraft/raft-core';
 
-/** What a cluster is built on. The scenarios are the same over each of them. */
+/** A transport and a storage to run the cluster scenarios on. */
 export interface Surroundings {
   readonly name: string;
   /** Fresh addresses and disks for these nodes. */
@@ -13,11 +13,11 @@ export interface World {
   /** A new transport each time, at the node's address. */
   transport(node: string): Transport;
   client(): ClientTransport;
-  /** Opens the node's disk as its last holder left it. */
+  /** Opens the node's disk with its existing data. */
   open(node: string): Promise<RaftStorage>;
-  /** The node's disk is lost: an empty one stands in its place. The node must not run. */
+  /** Replaces the node's disk with an empty one. The node must be stopped. */
   wipe(node: string): Promise<void>;
-  /** Puts the disk of `from` into the place of that of `to`. Neither may run. */
+  /** Gives `to` the disk of `from`. Both must be stopped. */
   swap(from: string, to: string): Promise<void>;
   remove(): Promise<void>;
 }

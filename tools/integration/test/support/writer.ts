@@ -3,7 +3,7 @@ import type { Cluster } from './cluster.js';
 import { bytes } from './journal.js';
 import { until } from './wait.js';
 
-/** Numbered writes to whoever leads, one after the other, as a client without a session would send them. */
+/** Sends numbered writes to the current leader, one at a time and without a session. */
 export class Writer {
   readonly acknowledged: string[] = [];
   readonly unknown: string[] = [];

@@ -8,7 +8,7 @@ import { root } from './root.js';
 export interface Declared {
   readonly names: readonly string[];
   readonly options: readonly { readonly names: readonly string[]; readonly takesValue: boolean }[];
-  /** Arguments besides options; null: as many as one likes. */
+  /** The minimum and maximum number of positional arguments. null: unlimited. */
   readonly least: number;
   readonly most: number | null;
   readonly commands: readonly Declared[];
@@ -17,17 +17,17 @@ export interface Declared {
 const PRINT = fileURLToPath(new URL('./print-declared.js', import.meta.url));
 const EVERYWHERE = ['-h', '--help', '-V', '--version'];
 
-/** Asks the program itself. */
+/** Reads the declarations from the program itself. */
 export function declaredBy(program: string): Declared {
   const file = path.join(root, `apps/${program}/dist/src/main.js`);
   return JSON.parse(execFileSync(process.execPath, [PRINT, file], { encoding: 'utf8' })) as Declared;
 }
 
 /**
- * What the program would refuse of a command line, if anything.
+ * The reason why the program would reject a command line, if any.
  *
- * @param words without the name of the program
- * @param isWhole false for one that stands for many, where arguments are left out
+ * @param words The command line without the program name.
+ * @param isWhole False for an abbreviated command line that omits arguments.
  */
 export function faultOf(program: Declared, words: readonly string[], isWhole: boolean): string | undefined {
   const chain = [program];

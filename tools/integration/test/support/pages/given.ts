@@ -1,6 +1,6 @@
 /**
- * What the programs of the pages take from their readers: names that a page does not define, because they are the reader's own. A program that
- * defines one of them itself has its own.
+ * Declarations of the names that examples leave for the reader to define. An example's own definition takes
+ * precedence.
  */
 export const GIVEN = `
 import type { HostOptions, NodeOptions, RaftApp, RaftHost, RaftNode } from '@lolraft/raft-core';

@@ -7,12 +7,12 @@ export interface Block {
   /** From the root of the repository. */
   readonly page: string;
   readonly line: number;
-  /** What stands behind the fence: a language, and perhaps a word more. */
+  /** The fence's info string: a language, and perhaps one more word. */
   readonly language: string;
   readonly text: string;
 }
 
-/** All pages but those that are written by programs, and the history. */
+/** All pages except generated ones and the changelog. */
 export function pages(): string[] {
   return execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.md'], { cwd: root, encoding: 'utf8' })
     .split('\n')
@@ -32,7 +32,7 @@ export function blocksOf(page: string): Block[] {
   }));
 }
 
-/** Code within the text, each on one line. */
+/** The inline code spans, each as one line. */
 export function spansOf(page: string): string[] {
   const prose = read(page).replaceAll(/^```[\s\S]*?^```$/gm, '');
   return [...prose.matchAll(/(?<!`)`([^`]+)`(?!`)/g)].map(([, code = '']) => code.replaceAll(/\s+/g, ' '));

@@ -1,10 +1,10 @@
-// print-declared.js PROGRAM: prints which commands and options a program of commander has, in the place of running it.
+// print-declared.js PROGRAM: prints the commands and options of a commander program instead of running it.
 import { createRequire } from 'node:module';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import type { Declared } from './declared.js';
 
-/** What is used of commander's. */
+/** The part of commander's `Command` that is used here. */
 interface Command {
   name(): string;
   readonly aliases: () => string[];
@@ -25,7 +25,7 @@ const describeCommand = (command: Command): Declared => ({
 });
 
 const [, , program = ''] = process.argv;
-// The one that the program itself gets.
+// The same copy of commander that the program loads.
 const commander = createRequire(program)('commander') as { readonly Command: { readonly prototype: object } };
 Object.assign(commander.Command.prototype, {
   parseAsync(this: Command) {

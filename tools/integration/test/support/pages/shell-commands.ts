@@ -1,6 +1,6 @@
 /** Words that stand before a command. */
 const BEFORE = new Set(['!', '{', 'do', 'else', 'elif', 'exec', 'if', 'then', 'time', 'until', 'while']);
-/** What begins with these is no command, or only the end of one. */
+/** Keywords that do not start a simple command. */
 const NO_COMMAND = new Set(['}', 'case', 'done', 'esac', 'fi', 'for']);
 const END = /[\n;&|()]/;
 
@@ -13,7 +13,7 @@ class Reader {
     this.#text = text;
   }
 
-  /** Up to the end, or to the bracket that closes a command within another. */
+  /** Reads to the end, or to the closing bracket of a nested command. */
   read(isInner = false): this {
     let words: string[] = [];
     const end = (): void => {
@@ -30,7 +30,7 @@ class Reader {
         this.#at++;
       } else {
         const word = this.#word();
-        // The number of what is redirected is no argument.
+        // The file descriptor of a redirection is not an argument.
         if (!/^\d$/.test(word) || !/[<>]/.test(this.#text[this.#at] ?? '')) words.push(word);
       }
     }
@@ -44,7 +44,7 @@ class Reader {
     return end < 0 ? this.#text.length : end;
   }
 
-  /** With the file that it names, or the lines of a document that follows. */
+  /** Skips a redirection with its file or here-document. */
   #redirection(): void {
     const [all, , mark] = /^(<<'?(\w+)'?|[<>]+&?\d?\s*)/.exec(this.#text.slice(this.#at)) ?? [''];
     this.#at += all.length;
@@ -84,8 +84,8 @@ class Reader {
   }
 }
 
-/** The commands of a script, each as its words, those within others too. Enough of a shell's grammar for what pages show. */
+/** Splits a script into commands and words, including nested commands. Covers only the shell syntax of the docs. */
 export function commandsIn(script: string): string[][] {
-  // A line that goes on is one line.
+  // Joins continuation lines.
   return new Reader(script.replaceAll('\\\n', ' ')).read().commands;
 }
