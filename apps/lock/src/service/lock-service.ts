@@ -10,7 +10,7 @@ import {
 } from '@lolraft/raft-core';
 import type { LockApp, LockEvent } from '../machine/index.js';
 import { answer } from '../machine/state/answer.js';
-import { Acquiring } from './acquiring.js';
+import { Acquiring, type AcquiringSite } from './acquiring.js';
 import { Commands } from './commands.js';
 import type { LockFeed } from './feed.js';
 import { ANY_QUERY, type LockGroup } from './lock-group.js';
@@ -101,7 +101,7 @@ export class LockService implements Disposable {
       },
       withdraw: (session, request) => acquiring.withdraw(session, request),
     });
-    const acquiringSite = { clock, app, commands, leadership, keeper: this.#keeper, room: this.#room, tally };
+    const acquiringSite: AcquiringSite = { clock, app, commands, leadership, keeper: this.#keeper, room: this.#room, tally };
     const acquiring = new Acquiring(acquiringSite);
     const { maxWatches, maxWatchEvents: maxEvents } = options;
     this.#watches = new Watches({ group, app, feed, tally, maxWatches, maxEvents });
