@@ -18,7 +18,7 @@ import { CONNECT } from './methods.js';
 import { GrpcListener } from './serve/listener.js';
 import { dialOptions, type GrpcSettings } from './settings.js';
 
-/** Channels over bidirectional streams of gRPC. */
+/** Channels over bidirectional gRPC streams. */
 export class GrpcCarrier implements Carrier {
   readonly plain = 'grpc';
   readonly secure = 'grpcs';
@@ -27,7 +27,7 @@ export class GrpcCarrier implements Carrier {
   readonly #channel: ChannelOptions;
   #tls: DialTls;
 
-  /** @throws {InvalidArgumentError} where the TLS options are not valid. */
+  /** @throws {InvalidArgumentError} if the TLS options are invalid. */
   constructor(
     limits: TransportLimits,
     timings: TransportTimings,

@@ -44,7 +44,7 @@ export class GrpcClientTransport implements ClientTransport {
   #tls: DialTls;
   readonly #turn = new Turn();
 
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: GrpcClientTransportOptions = {}) {
     const names = { tls: true, limits: true, timings: true, compression: true, windowBytes: true };
     checkOptionNames('GrpcClientTransport', options, names);
@@ -59,8 +59,8 @@ export class GrpcClientTransport implements ClientTransport {
   }
 
   /**
-   * Connects with these certificates from now on; connections that are open stay.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new connections. Open connections are unaffected.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);
@@ -68,10 +68,10 @@ export class GrpcClientTransport implements ClientTransport {
 
   /**
    * @param address `grpc://host:port` or `grpcs://host:port`
-   * @throws {InvalidArgumentError} where the address is none.
-   * @throws {UnavailableError} where nobody answers.
-   * @throws {ProtocolError} where somebody else does.
-   * @throws {AbortedError} where `signal` fires first.
+   * @throws {InvalidArgumentError} if the address is invalid.
+   * @throws {UnavailableError} if the address is unreachable.
+   * @throws {ProtocolError} if the server is not a compatible node.
+   * @throws {AbortedError} if `signal` fires first.
    */
   async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     const destination = parseAddress(address);
@@ -120,7 +120,7 @@ export class GrpcClientTransport implements ClientTransport {
   }
 }
 
-/** Of the network, not of what somebody said. */
+/** Matches network errors, as opposed to protocol errors. */
 const UNREACHABLE = /\bE(?!RR_|PROTO)[A-Z_]{3,}\b|closed before|dropped|hang up/;
 
 function failure(message: string, cause: unknown): Error {

@@ -11,11 +11,11 @@ const OPTIONS: OptionNames<GrpcTransportOptions> = {
 };
 
 /**
- * Peers and clients over gRPC: one listener for both, one stream for each pair of peers, one frame for each turn of the event
- * loop; and `lol.v1.Raft` for whoever speaks gRPC.
+ * The gRPC transport. Peers and clients share one listener. Each pair of peers has one stream, and the messages of one
+ * event loop turn share a frame. Any gRPC client can use the `lol.v1.Raft` service.
  */
 export class GrpcTransport extends FrameTransport {
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: GrpcTransportOptions = {}) {
     checkOptionNames('GrpcTransport', options, OPTIONS);
     const settings = resolveSettings(options);

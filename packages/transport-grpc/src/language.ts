@@ -1,11 +1,11 @@
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '@lolraft/raft-wire';
 
-/** What the messages of a stream mean. */
+/** Encodes and decodes the messages of a stream. */
 export interface Language {
   frame(frame: Uint8Array): Uint8Array;
   readonly ping: Uint8Array;
   readonly pong: Uint8Array;
-  /** Undefined: the status of the stream says why it ends. */
+  /** Undefined if the protocol has no close message. The stream's status then gives the reason. */
   goodbye(code: number, reason: string): Uint8Array | undefined;
   /** @throws {ProtocolError} */
   read(bytes: Uint8Array): LinkMessage;
@@ -22,7 +22,7 @@ export const LINK: Language = {
 
 const NOTHING = new Uint8Array();
 
-/** `lol.v1.Raft/Pipeline`, the caller's side: whole client and server frames; an empty one is a sign of life. */
+/** The client side of `lol.v1.Raft/Pipeline`. Each message is a complete frame; an empty one is a keep-alive. */
 export const CALLER: Language = {
   frame: (frame) => frame,
   ping: NOTHING,
@@ -31,7 +31,7 @@ export const CALLER: Language = {
   read: (frame) => (frame.length === 0 ? { type: 'pong' } : { type: 'frame', frame }),
 };
 
-/** The same, the node's side. */
+/** The node's side of `lol.v1.Raft/Pipeline`. */
 export const SERVER: Language = {
   ...CALLER,
   read: (frame) => (frame.length === 0 ? { type: 'ping' } : { type: 'frame', frame }),

@@ -9,7 +9,7 @@ import {
 import { decodeMethodRequest, encodeMethodItem, encodeMethodResponse, SERVICE_METHODS } from '@lolraft/raft-wire';
 
 export type MethodType = keyof typeof SERVICE_METHODS;
-/** Messages are read and written by our own codec, so that what is wrong with them is said in our own words. */
+/** A method with raw bytes as messages. lol's codec decodes them, so that malformed ones produce lol's errors. */
 export type BytesMethod = MethodDefinition<Uint8Array, Uint8Array>;
 
 /** The same bytes as a `Buffer`. */
@@ -33,11 +33,11 @@ function method(path: string, requestStream: boolean, responseStream: boolean): 
 
 export const RAFT = 'lol.v1.Raft';
 export const PIPELINE = method(`/${RAFT}/Pipeline`, true, true);
-/** A header of the answer to `Pipeline`: the node's build knows calls that stream both ways (`Call.invoke_duplex`). */
+/** A response header of `Pipeline`, which says that the node supports duplex calls (`Call.invoke_duplex`). */
 export const DUPLEX_HEADER = 'lol-duplex';
 export const CONNECT = method('/lol.v1.Link/Connect', true, true);
 
-/** The method of the service for each kind of request: what is `takeSnapshot` to us is `TakeSnapshot` to gRPC. */
+/** The gRPC method for each request type: `takeSnapshot` maps to `TakeSnapshot`. */
 export const METHODS: readonly { readonly type: MethodType; readonly definition: BytesMethod }[] = (
   Object.keys(SERVICE_METHODS) as MethodType[]
 ).map((type) => ({
@@ -45,10 +45,10 @@ export const METHODS: readonly { readonly type: MethodType; readonly definition:
   definition: method(`/${RAFT}/${type.charAt(0).toUpperCase()}${type.slice(1)}`, false, SERVICE_METHODS[type].stream),
 }));
 
-/** What a method's messages are to us. */
+/** Converts between a method's bytes and lol's requests and responses. */
 export interface MethodCodec {
   /**
-   * @param bytes None where the caller streams.
+   * @param bytes Empty if the client streams its requests.
    * @throws {ProtocolError}
    */
   request(bytes: Uint8Array): AnyRequest;
@@ -81,11 +81,11 @@ export interface ServedMethod {
   readonly codec: MethodCodec;
 }
 
-/** Those of a service of the app: their messages pass as they are. */
+/** The methods of an app's service, whose messages are opaque bytes. */
 export function appMethods({ name: service, methods, duplex = {} }: ServiceDescription): ServedMethod[] {
   const served = (
     name: string,
-    [asks, answers]: readonly [asks: boolean, answers: boolean],
+    [asks, answers]: readonly [boolean, boolean],
     request: MethodCodec['request'],
   ): ServedMethod => ({
     name,
@@ -118,7 +118,7 @@ const PLAIN: Omit<MethodCodec, 'request'> = {
   },
 };
 
-/** The same bytes, not as a `Buffer`, whose `slice` shares: they are the app's from here on. */
+/** A plain view of the same bytes for the app, because `Buffer.slice` does not copy as `Uint8Array.slice` does. */
 export function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

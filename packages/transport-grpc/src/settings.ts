@@ -3,15 +3,15 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { LINK_MESSAGE_BYTES } from '@lolraft/raft-wire';
 import type { TransportLimits, TransportTimings } from '@lolraft/transport-kit';
 
-/** What gRPC has and other carriers have not. */
+/** Options specific to gRPC. */
 export interface GrpcOptions {
-  /** Calls and streams at once on one connection, as HTTP/2 counts them. Default: 256. */
+  /** Limit on concurrent HTTP/2 streams per connection. Default: 256. */
   readonly maxStreams?: number;
-  /** What this side's dialled streams are compressed with. Default: nothing; payloads are the app's to compress. */
+  /** Compression for the streams that this side opens. Default: none, since the app can compress its payloads. */
   readonly compression?: 'gzip' | 'deflate';
-  /** Bytes of a stream that may be under way without having been read. Default: 1 MiB. */
+  /** The flow control window of a stream, in bytes. Default: 1 MiB. */
   readonly windowBytes?: number;
-  /** Whether the node describes its services to whoever asks (grpc.reflection.v1). Default: true. */
+  /** Whether the node serves grpc.reflection.v1 to all clients. Default: true. */
   readonly reflection?: boolean;
 }
 
@@ -38,7 +38,7 @@ export function resolveSettings(options: GrpcOptions): GrpcSettings {
   return { maxStreams, windowBytes, compression, reflection };
 }
 
-/** What a message may have beside its content. */
+/** The allowance for a message's envelope. */
 const RESERVE = 64 * 1024;
 
 function common(maxMessageBytes: number, windowBytes: number): ChannelOptions {
@@ -50,7 +50,7 @@ function common(maxMessageBytes: number, windowBytes: number): ChannelOptions {
   };
 }
 
-/** Of a node's server. Messages of streams between nodes are no longer than a frame; calls may be. */
+/** The options of a node's server. Messages between peers fit one frame, but client calls may be larger. */
 export function nodeOptions(
   { maxMessageBytes }: TransportLimits,
   { clientKeepAlive }: TransportTimings,
@@ -64,7 +64,7 @@ export function nodeOptions(
   };
 }
 
-/** Of a channel that is one connection, dialled once: who wants another one dials anew. */
+/** The options of a channel with a single connection and no retries. To reconnect, create a new channel. */
 export function dialOptions(maxMessageBytes: number, { windowBytes, compression }: GrpcSettings): ChannelOptions {
   return {
     ...common(Math.max(maxMessageBytes, LINK_MESSAGE_BYTES), windowBytes),

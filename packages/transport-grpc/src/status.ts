@@ -3,14 +3,14 @@ import { NotLeaderError, type ErrorCode, type RaftError } from '@lolraft/raft-co
 import { encodeError, toWireError } from '@lolraft/raft-wire';
 import { asBuffer } from './methods.js';
 
-/** Trailers of an error. The first has all of it, for those who know our messages; the others are for people and proxies. */
+/** The trailers of an error. The first has the complete encoded error; the others are plain text. */
 export const ERROR_TRAILER = 'lol-error-bin';
 export const LEADER_ID_TRAILER = 'lol-leader-id';
 export const LEADER_ADDRESS_TRAILER = 'lol-leader-address';
 
 /**
- * What a program that knows gRPC and not us makes of our errors. Never UNAVAILABLE for what may have had an effect, since
- * generic clients are set up to retry that: it stands for "not applied" alone.
+ * The status that generic gRPC clients see for each error. They retry UNAVAILABLE, so it always means "not applied",
+ * and is never sent for a call that may have had an effect.
  */
 const STATUS_OF: Readonly<Record<ErrorCode, status>> = {
   INVALID_ARGUMENT: status.INVALID_ARGUMENT,
@@ -34,7 +34,7 @@ const STATUS_OF: Readonly<Record<ErrorCode, status>> = {
   IDENTITY_MISMATCH: status.FAILED_PRECONDITION,
   SESSION_EXPIRED: status.FAILED_PRECONDITION,
   SEQUENCE_FORGOTTEN: status.FAILED_PRECONDITION,
-  // It was applied before.
+  // The write has already been applied.
   RESPONSE_EVICTED: status.ALREADY_EXISTS,
   TOO_MANY_SESSIONS: status.RESOURCE_EXHAUSTED,
   CLUSTER_VERSION: status.FAILED_PRECONDITION,
@@ -51,7 +51,7 @@ const STATUS_OF: Readonly<Record<ErrorCode, status>> = {
   SNAPSHOT_EXISTS: status.ALREADY_EXISTS,
   UNKNOWN_ENTRY: status.UNIMPLEMENTED,
   APP_FAILED: status.INTERNAL,
-  // Nothing was done: where it may be tried again as it is, ABORTED; where something may have been done, UNKNOWN.
+  // For "not applied". `statusOf` returns ABORTED if the error is retryable, and UNKNOWN if the outcome is unknown.
   APP_ERROR: status.FAILED_PRECONDITION,
   METHOD_NOT_FOUND: status.UNIMPLEMENTED,
   UNAUTHENTICATED: status.UNAUTHENTICATED,
@@ -60,25 +60,25 @@ const STATUS_OF: Readonly<Record<ErrorCode, status>> = {
   INTERNAL: status.INTERNAL,
 };
 
-/** What gRPC sends at the end of a call that has failed. */
+/** The status and trailers of a failed call. */
 export interface Failure {
   readonly code: status;
   readonly details: string;
   readonly metadata: Metadata;
 }
 
-/** As an encoded error has it. */
+/** The limit on the message of an encoded error. */
 const MAX_MESSAGE_BYTES = 4_096;
 const PRINTABLE = /^[\x20-\x7e]+$/;
 
 /**
- * Clients take 8 KiB of headers and trailers by default, and put an error of their own in the place of what has more. These bounds, in
- * bytes before base64 and after percent encoding, leave room for the others.
+ * By default, clients accept 8 KiB of headers and trailers, and replace anything larger with their own error. These
+ * limits leave space for the other fields. The first applies before base64, the second after percent encoding.
  */
 const MAX_ERROR_BYTES = 4_736;
 const MAX_DETAILS = 1_024;
 
-/** Whole where it fits; else with a message that is cut, since an app's own details are for programs. */
+/** Encodes an error. If it is too large, truncates the message rather than the app's details, which programs parse. */
 function errorTrailer(error: RaftError): Buffer {
   const wire = toWireError(error);
   const bytes = encodeError(wire);
@@ -90,7 +90,7 @@ function errorTrailer(error: RaftError): Buffer {
   );
 }
 
-/** As many whole characters as fit. */
+/** The longest prefix that fits, without splitting a character. */
 function cut(text: string, room: number, sizeOf: (character: string) => number): string {
   let end = 0;
   let left = room;
@@ -102,7 +102,7 @@ function cut(text: string, room: number, sizeOf: (character: string) => number):
   return text;
 }
 
-/** What a character takes in `grpc-message`. */
+/** The length of a character in `grpc-message`. */
 function percentEncoded(character: string): number {
   return /^[\x20-\x24\x26-\x7e]$/.test(character) ? 1 : 3 * Buffer.byteLength(character);
 }

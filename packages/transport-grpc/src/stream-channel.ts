@@ -2,7 +2,7 @@ import { securityOf, type Channel, type ChannelEvents, type ChannelSecurity } fr
 import type { Socket } from 'node:net';
 import type { Language } from './language.js';
 
-/** What the two sides of a bidirectional stream have in common. */
+/** The interface that the client and server sides of a bidirectional stream share. */
 export interface BytesStream {
   write(bytes: Uint8Array, callback: (error?: Error | null) => void): boolean;
   on(event: 'data', listener: (bytes: Uint8Array) => void): unknown;
@@ -11,20 +11,20 @@ export interface BytesStream {
   resume(): unknown;
 }
 
-/** What they have not. */
+/** The operations that differ between the client and server sides. */
 export interface StreamSide {
   readonly remote: string;
-  /** Below the stream; undefined where it has gone already. */
+  /** The underlying socket; undefined if it has already closed. */
   readonly socket: Socket | undefined;
   readonly ended: Promise<void>;
-  /** Writes what is unsent, and ends the own direction, or the whole stream where nothing is to come any more. */
+  /** Flushes unsent data and half-closes, or ends the entire stream if no more input is expected. */
   end(code: number, reason: string): void;
-  /** The other side's last words have come, or it has ended its direction. */
+  /** Ends this side after the other side's goodbye or half-close. */
   leave(): void;
   terminate(): void;
 }
 
-/** A bidirectional stream of gRPC as a channel of frames. */
+/** Adapts a bidirectional gRPC stream to a `Channel`. */
 export class StreamChannel implements Channel {
   readonly remote: string;
   readonly ended: Promise<void>;
@@ -39,7 +39,7 @@ export class StreamChannel implements Channel {
   #pings = 0;
   #pongs = 0;
   #isPongUnsent = false;
-  /** What the other side's goodbye said. */
+  /** The code and reason of the other side's goodbye. */
   #farewell: { readonly code: number; readonly reason: string } | undefined;
 
   constructor(stream: BytesStream, side: StreamSide, language: Language) {
@@ -77,7 +77,7 @@ export class StreamChannel implements Channel {
     return this.#taken;
   }
 
-  // HTTP/2 gathers what one turn has written by itself.
+  // HTTP/2 already coalesces the writes of one event loop turn.
   cork(): void {}
   uncork(): void {}
 
@@ -88,7 +88,7 @@ export class StreamChannel implements Channel {
   #write(message: Uint8Array, onSent?: () => void): void {
     const { length } = message;
     this.#unsent += length;
-    // Called when the bytes have left for the socket: the windows of HTTP/2 are in it.
+    // The callback runs once the bytes reach the socket, so it reflects HTTP/2 flow control.
     this.#stream.write(message, () => {
       this.#unsent -= length;
       this.#taken += length;
@@ -132,7 +132,7 @@ export class StreamChannel implements Channel {
     }
   }
 
-  /** One pong on its way answers any number of pings. */
+  /** One unsent pong acknowledges any number of pings. */
   #answer(): void {
     if (!this.isOpen || this.#isPongUnsent) return;
     this.#isPongUnsent = true;
@@ -157,7 +157,7 @@ export class StreamChannel implements Channel {
     this.#side.terminate();
   }
 
-  /** The stream is over; reasons of its status count where no goodbye has given one. */
+  /** Reports that the stream has ended. `reason` is used only if no goodbye was received. */
   over(reason: string): void {
     if (this.#state === 'over') return;
     this.#state = 'over';
@@ -166,5 +166,5 @@ export class StreamChannel implements Channel {
   }
 }
 
-/** As a WebSocket that breaks (RFC 6455 section 7.1.5). */
+/** The WebSocket code for an abnormal closure (RFC 6455 section 7.1.5). */
 const ABNORMAL = 1006;

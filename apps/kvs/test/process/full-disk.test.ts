@@ -39,7 +39,7 @@ describe('kvs serve and a full disk', function () {
       await put(node.client, 'after', '2');
       expect(await get(node.client, 'before')).to.equal('1');
       expect(await get(node.client, 'after')).to.equal('2');
-      expect(node.log).to.include('there is room on the disk again');
+      expect(node.log).to.include('the disk has free space again');
     } finally {
       await node.stop();
       spawnSync('umount', [disk]);

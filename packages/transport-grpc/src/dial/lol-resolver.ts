@@ -1,7 +1,7 @@
 import { experimental, Metadata, status, type ChannelOptions } from '@grpc/grpc-js';
 import type { Destination } from '../address.js';
 
-/** Option of a channel: where it goes to, and the signal that destroys its sockets in whatever state they are. */
+/** A channel option with the destination, and a signal that destroys the channel's sockets in any state. */
 export const ROUTE = 'lol.route';
 export interface Route extends Pick<Destination, 'host' | 'port'> {
   readonly signal: AbortSignal;
@@ -10,9 +10,9 @@ export interface Route extends Pick<Destination, 'host' | 'port'> {
 const SCHEME = 'lol';
 
 /**
- * Gives a channel its one address as it is. What gRPC does with an address is `net.connect(address)`: so names are looked up
- * by Node, at each dial, and the signal, which `net.connect` knows, ends a connection attempt that nobody answers. gRPC itself
- * has no way to do that, and would keep the process alive for the minutes that the system tries.
+ * Resolves a channel to its `Route` unchanged, which grpc-js passes to `net.connect`. So Node looks up the name on
+ * each dial, and the route's signal can abort a hanging connection attempt. grpc-js cannot abort one itself, and would
+ * keep the process alive for minutes.
  */
 class LolResolver implements experimental.Resolver {
   readonly #listener: experimental.ResolverListener;
@@ -24,7 +24,7 @@ class LolResolver implements experimental.Resolver {
     this.#route = options[ROUTE] as Route | undefined;
   }
 
-  /** Asked again at every failure, it has nothing new to say: to answer would be to try again at once, for ever. */
+  /** grpc-js calls this after every failure. Resolving again would cause an endless loop of immediate retries. */
   updateResolution(): void {
     if (this.#hasAnswered) return;
     this.#hasAnswered = true;

@@ -5,8 +5,8 @@ import { connect, type ConnectionOptions } from 'node:tls';
 import type { Destination } from '../address.js';
 
 /**
- * Credentials that make the secure connection themselves, and so know the socket: whose certificate it has, how much it has
- * brought, and when it is gone. (The methods that begin with an underscore are how gRPC's own credentials are made.)
+ * Credentials that set up TLS themselves, to expose the socket: its peer certificate, byte count and close event. The
+ * methods with an underscore are the internal credentials interface of grpc-js.
  */
 export class SocketCredentials extends ChannelCredentials {
   readonly #destination: Destination;
@@ -47,7 +47,7 @@ export class SocketCredentials extends ChannelCredentials {
     const { host } = this.#destination;
     const { secureContext, servername } = this.#tls;
     const options: ConnectionOptions = { socket, host, ALPNProtocols: ['h2'], ...(secureContext && { secureContext }) };
-    // An address is no name to ask for (RFC 6066), but it is what the certificate is compared with.
+    // SNI must not be an IP address (RFC 6066), but the certificate is still checked against `host`.
     if (servername !== undefined || isIP(host) === 0) options.servername = servername ?? host;
     return new Promise((resolve, reject) => {
       const secured = connect(options, () => resolve(secured));

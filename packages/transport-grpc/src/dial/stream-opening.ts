@@ -21,7 +21,7 @@ export interface StreamOpeningOptions {
   readonly method: BytesMethod;
   readonly language: Language;
   readonly channel: ChannelOptions;
-  /** Milliseconds that the connection has to end in order. */
+  /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
 }
 
@@ -29,7 +29,7 @@ export interface StreamOpeningOptions {
 export class StreamRefused extends Error {
   readonly status: status;
 
-  /** @param cause What the network said, where it was the network. */
+  /** @param cause The socket error, if any. */
   constructor({ code, details }: StatusObject, cause: unknown) {
     super(details === '' ? `status ${String(code)}` : details, { cause });
     this.name = 'StreamRefused';
@@ -37,7 +37,7 @@ export class StreamRefused extends Error {
   }
 }
 
-/** One attempt to reach an address over a connection of its own, up to the headers of the answer. */
+/** One attempt to open a stream on a new connection. It succeeds when the response headers arrive. */
 export class StreamOpening implements Opening {
   readonly ended: Promise<void>;
   readonly #abort = new AbortController();
@@ -76,11 +76,11 @@ export class StreamOpening implements Opening {
       this.#onOpen(authority, language);
     });
     this.#call.once('status', (end) => this.#onStatus(end));
-    // `status` has said it already.
+    // The `status` event reports the same failure.
     this.#call.on('error', () => undefined);
   }
 
-  /** What the other side has said of itself, once the stream is open. */
+  /** Whether the response has this header. Valid once the stream is open. */
   hasHeader(name: string): boolean {
     return (this.#headers?.get(name).length ?? 0) > 0;
   }
@@ -106,7 +106,7 @@ export class StreamOpening implements Opening {
         socket: this.#socket,
         ended: this.ended,
         end: () => {
-          // Where no goodbye tells the other side that this is the end of all, it is told that nobody listens any more.
+          // Without a goodbye message, `end` is only a half-close, so cancel the call too.
           if (language.goodbye(0, '') === undefined) call.once('finish', () => call.cancel());
           call.end();
         },
@@ -137,7 +137,7 @@ export class StreamOpening implements Opening {
   }
 
   #destroy(): void {
-    // Those that have not been connected yet, and then the others.
+    // The signal destroys sockets that are still connecting, and the loop destroys the others.
     this.#abort.abort();
     for (const socket of this.#sockets) socket.destroy();
   }

@@ -8,9 +8,9 @@ import { failureOf } from '../status.js';
 import { MessageBoundaries, PREFIX_BYTES } from './message-boundaries.js';
 import { Mutex } from './mutex.js';
 
-/** A request, or one message of a stream, has so long to arrive (milliseconds). */
+/** The time limit for receiving a request, or one message of a stream. */
 const ARRIVAL_MS = 60_000;
-/** What a chunk costs beside its bytes. */
+/** The memory of a chunk in addition to its bytes. */
 const CHUNK_OVERHEAD_BYTES = 256;
 const NOTHING = Buffer.alloc(0);
 const NO_MEMORY = 'the node has no memory left for this request: send fewer at once, or try again later';
@@ -23,7 +23,7 @@ interface ArrivalDeps {
   readonly now: () => number;
 }
 
-/** Counts the messages of clients against the node's budget from their first byte. grpc-js shows only whole ones. */
+/** Counts client messages against the node's budget from their first byte. grpc-js exposes only complete messages. */
 export class ArrivingRequests {
   readonly #deps: ArrivalDeps;
   readonly #connections = new Map<string, ConnectionMemory>();
@@ -98,7 +98,7 @@ function internalsOf(call: object): CallInternals {
 class ConnectionMemory {
   readonly inputs = new Set<CallInput>();
   readonly unfinished: Account;
-  /** Is never evicted: a call that waits for the node is not the client's fault. */
+  /** Never evicted: a call that waits for the node is not the client's fault. */
   readonly complete: Account;
   /** A chunk is a view that keeps a whole read of the socket alive. So each read counts once, while it has chunks. */
   readonly #chunkCounts = new Map<ArrayBufferLike, number>();
@@ -128,7 +128,7 @@ class ConnectionMemory {
   }
 }
 
-/** What grpc-js holds of the messages of one call. */
+/** Tracks the input that grpc-js buffers for one call. */
 class CallInput {
   readonly #call: ServerInterceptingCallInterface;
   readonly #stream: ServerHttp2Stream;

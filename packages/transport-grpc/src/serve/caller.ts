@@ -15,15 +15,15 @@ export type AnyCall = Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getD
 function textOf(metadata: Metadata, key: string, max: number): string | undefined {
   const [value] = metadata.get(key);
   if (typeof value !== 'string' || value === '') return undefined;
-  // Never shows it: it may be a secret.
+  // The error omits the value, which may be a secret.
   if (value.length > max)
     throw new InvalidArgumentError(`the metadata ${key} is longer than ${String(max)} characters`);
   return value;
 }
 
 /**
- * A call of gRPC as a call of ours: deadline, trace and credential come as metadata.
- * @throws {InvalidArgumentError} on metadata that is too long.
+ * Converts a gRPC call to a `CallMessage`. Deadline, trace context and credential come from its metadata.
+ * @throws {InvalidArgumentError} if a metadata value is too long.
  */
 export function callOf(call: AnyCall, request: AnyRequest): CallMessage {
   const authorization = textOf(call.metadata, 'authorization', MAX_CREDENTIAL);
@@ -32,7 +32,7 @@ export function callOf(call: AnyCall, request: AnyRequest): CallMessage {
     id: 1,
     timeout: timeoutOf(call),
     traceparent: textOf(call.metadata, 'traceparent', MAX_TRACEPARENT),
-    // It may come in several pieces, which make up one.
+    // `tracestate` may be split over several headers.
     tracestate: call.metadata.get('tracestate').join() || undefined,
     credential: authorization === undefined ? undefined : BEARER.exec(authorization)?.[1],
     request,

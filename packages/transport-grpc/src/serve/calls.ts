@@ -32,13 +32,13 @@ type WritableCall = ServerWritableStream<Uint8Array, Uint8Array> | ServerDuplexS
 
 const NOTHING = new Uint8Array();
 
-/** What the calls of one connection hold. */
+/** The calls in flight on one connection, and their request bytes. */
 interface Load {
   calls: number;
   bytes: number;
 }
 
-/** The calls that come one by one, as methods of gRPC; those of a `Pipeline` are a `ServedClient`'s. */
+/** Serves calls of individual gRPC methods. `ServedClient` serves the calls on a `Pipeline`. */
 export class Calls {
   readonly unread: UnreadResponses;
   readonly #context: ListenerContext;
@@ -46,14 +46,14 @@ export class Calls {
   readonly #loads = new Map<string, Load>();
   #closing = false;
 
-  /** @param handlersOf What the connection with this other end may ask. */
+  /** @param handlersOf Returns the access-checked handlers for a client's connection. */
   constructor(context: ListenerContext, handlersOf: (peer: string) => ServiceHandlers) {
     this.unread = new UnreadResponses(context.clientMemory, () => context.now());
     this.#context = context;
     this.#handlersOf = handlersOf;
   }
 
-  /** From now on calls are refused; those in flight go on. */
+  /** Rejects new calls. Calls in flight continue. */
   close(): void {
     this.#closing = true;
   }
@@ -69,7 +69,7 @@ export class Calls {
     }
     const served = new ServedCall(message, performance.now(), call.getPeer());
     const end = this.#begin(call, served);
-    // A handler that throws is one that rejects.
+    // The async wrapper turns a synchronous throw into a rejection.
     const answer = (async () => this.#handlersOf(call.getPeer()).onCall(request, served))();
     answer
       .then((response) => {
@@ -97,13 +97,16 @@ export class Calls {
     }
     const served = new ServedStream(message, performance.now(), call.getPeer());
     const end = this.#begin(call, served);
-    // One item at a time waits for the connection: what a slow reader gets late is made late.
+    // Buffer one item at a time, so that a slow reader gets fresh items.
     const sink = this.#sink(codec, call, end, () => 1);
     void served.run(() => this.#handlersOf(call.getPeer()).onStream(request, served), sink);
     served.pull(1);
   }
 
-  /** HTTP/2 bounds what is under way, each direction and each stream for itself; here waits one message of the caller, and a window of answers. */
+  /**
+   * HTTP/2 flow control bounds the data in flight, per stream and direction. In addition, this buffers one client
+   * message and one window of responses.
+   */
   duplex(codec: MethodCodec, call: ServerDuplexStream<Uint8Array, Uint8Array>): void {
     const fail = (error: RaftError): void => void call.emit('error', failureOf(error));
     const message = this.#read(codec, call, fail);
@@ -120,13 +123,13 @@ export class Calls {
       call.pause();
       messages.push(plain(bytes), creditFor(bytes));
     });
-    // Clients on Node's HTTP/2 end their half also before they cancel, so this may be the first that is heard of a caller who has gone.
+    // Clients on node:http2 half-close before they cancel, so `end` may be the first sign of a cancellation.
     call.on('end', () => messages.finish());
     const sink = this.#sink(codec, call, end, (item) => (item.type === 'invokeItem' ? creditFor(item.bytes) : 1));
     void served.run(() => duplexAnswers(this.#handlersOf(call.getPeer()), request, messages, served), sink);
   }
 
-  /** @param creditOf What an item gives back to its stream once the connection has taken it. */
+  /** @param creditOf The credit that an item returns to its stream once it has been written. */
   #sink(codec: MethodCodec, call: WritableCall, end: () => void, creditOf: (item: StreamItem) => number): StreamSink {
     const fail = (error: RaftError): void => void call.emit('error', failureOf(error));
     return {
@@ -180,14 +183,14 @@ export class Calls {
     return undefined;
   }
 
-  /** @returns what ends the call's account. */
+  /** Counts a call towards its connection's limits. @returns a function that releases it. */
   #begin(call: AnyCall, served: ServedCall): () => void {
     const peer = call.getPeer();
     const load = this.#loads.get(peer) ?? { calls: 0, bytes: 0 };
     this.#loads.set(peer, load);
     load.calls++;
     load.bytes += served.cost;
-    // The caller has given up, its deadline has passed, or its connection is gone: all the same to gRPC.
+    // grpc-js emits the same event for a cancellation, a deadline and a lost connection.
     call.once('cancelled', () => {
       const isLate = served.deadline <= performance.now();
       served.end(isLate ? new DeadlineExceededError('unknown') : new AbortedError('unknown'));

@@ -27,15 +27,16 @@ interface Answer {
 type Check = ServerUnaryCall<Question, Answer>;
 type Watch = ServerWritableStream<Question, Answer>;
 
-/** Milliseconds between two looks at what is watched and says nothing. */
+/** The polling interval of a watch. */
 const INTERVAL = 1000;
 
-/** What is asked after: the node itself, one of its groups, or nothing that we know. */
+/** The target of a check: the node, one of its groups, or undefined for an unknown name. */
 type Subject = 'node' | { readonly group: GroupId } | undefined;
 
 /**
- * The standard health service, `grpc.health.v1`: "" and "lol.v1.Raft" are the node, which serves while it is open, and so are the
- * names of the app's services; "lol.v1.Raft/<group>" is one group, which serves while it runs here; whether it has a leader is another matter.
+ * The standard health service, `grpc.health.v1`. The names "", "lol.v1.Raft" and those of the app's services refer to
+ * the node, which is serving until it closes. "lol.v1.Raft/<group>" refers to one group, which is serving while it
+ * runs on this node, even without a leader.
  */
 export class Health {
   readonly #handlers: TransportHandlers;
@@ -63,7 +64,7 @@ export class Health {
     return this.#handlers.services?.some((service) => service.name === name) === true ? 'node' : subjectOf(name);
   }
 
-  /** Tells watchers, and ends their streams: they keep no connection open. */
+  /** Notifies watchers and ends their streams, so that they keep no connection open. */
   close(): void {
     this.#closing = true;
     for (const call of this.#watches) {
@@ -109,7 +110,7 @@ export class Health {
       last = serving;
       await new Promise<void>((resolve) => {
         wake = resolve;
-        // Nobody waits for it but a caller whose connection keeps the process alive anyway.
+        // The watcher's connection already keeps the process alive.
         setTimeout(resolve, INTERVAL).unref();
       });
     }

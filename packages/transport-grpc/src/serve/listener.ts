@@ -50,7 +50,7 @@ interface Visit {
   readonly handlers: ServiceHandlers;
 }
 
-/** The one listener of a node: HTTP/2 with the services of lol, over sockets of its own, so that it can bound and cut them. */
+/** A node's gRPC listener. It accepts the sockets itself, so that it can limit and destroy them. */
 export class GrpcListener implements CarrierListener {
   readonly #context: ListenerContext;
   readonly #settings: GrpcSettings;
@@ -64,7 +64,7 @@ export class GrpcListener implements CarrierListener {
   readonly #calls: Calls;
   readonly #arriving: ArrivingRequests | undefined;
   readonly #health: Health;
-  /** Streams that have not said who they are, and when their time is over. */
+  /** The streams that have not completed their handshake, with their deadlines. */
   readonly #strangers = new Map<Channel, number>();
   #closing = false;
   #prepared: Promise<void> | undefined;
@@ -94,7 +94,7 @@ export class GrpcListener implements CarrierListener {
       );
       listener.on('connection', (socket: Socket) => this.#arrive(socket));
       listener.on('tlsClientError', (error: Error, socket: Socket) => {
-        // A port scan or a broken-off connection is no news; whatever is malformed is.
+        // Report malformed handshakes, but not port scans or reset connections.
         if (!('code' in error) || error.code !== 'ECONNRESET')
           context.onRefused(`malformed request: ${error.message}`, remoteOf(socket));
         socket.destroy();
@@ -134,7 +134,7 @@ export class GrpcListener implements CarrierListener {
       {
         connect: (call: Bidi) => {
           const channel = this.#onStream(call, LINK, (opened) => this.#context.onOpen(opened));
-          // Whoever is admitted in the same turn is none; nobody is.
+          // Safe after `onOpen`, because no channel is admitted synchronously.
           this.#strangers.set(channel, this.#context.now() + this.#context.timings.handshakeTimeout);
         },
       },
@@ -171,7 +171,7 @@ export class GrpcListener implements CarrierListener {
   // Connections
 
   #arrive(socket: Socket): void {
-    // What breaks before there is a session is nobody's concern.
+    // Ignore errors before the HTTP/2 session exists.
     socket.on('error', () => undefined);
     const victim = this.#admission.arrive(socket, this.#context.now());
     if (victim === undefined) return;
@@ -189,7 +189,7 @@ export class GrpcListener implements CarrierListener {
     this.#injector.injectConnection(socket);
   }
 
-  /** Whoever calls a method has shown that it speaks gRPC; where there is an access policy, it takes more than that. */
+  /** Admits a connection on its first call. With an access policy, it must also authenticate. */
   #greet(peer: string): void {
     this.#visit(peer).visitor.enter();
   }
@@ -244,7 +244,7 @@ export class GrpcListener implements CarrierListener {
         socket,
         ended,
         end: (code, reason) => {
-          // The other side answers a goodbye by ending its direction; without one, the status says it all.
+          // The other side responds to a goodbye by half-closing. Without a goodbye, the status carries the reason.
           if (hasGoodbye) return;
           if (code !== CloseCode.GoingAway || this.#closing) call.emit('error', endingOf(code, reason));
           else call.end();
@@ -259,10 +259,10 @@ export class GrpcListener implements CarrierListener {
       language,
     );
     call.once('cancelled', () => over('the stream was cancelled'));
-    // gRPC makes a status of it.
+    // grpc-js turns the error into a status.
     call.on('error', () => undefined);
     socket?.once('close', onBroken);
-    // The headers tell the caller that somebody is there, and what it knows.
+    // The headers tell the client that the stream is open, and which features the node supports.
     const headers = new Metadata();
     headers.set(DUPLEX_HEADER, '1');
     call.sendMetadata(headers);
@@ -286,7 +286,7 @@ export class GrpcListener implements CarrierListener {
     }
   }
 
-  /** Calls in flight go on until the sockets are cut; connections end when there are none. */
+  /** Calls in flight continue until the sockets are destroyed. A connection closes once it has no calls. */
   close(): Promise<void> {
     this.#closing = true;
     this.#calls.close();
@@ -307,7 +307,7 @@ export class GrpcListener implements CarrierListener {
   }
 }
 
-/** As gRPC names the other end of a call. */
+/** Formats the remote address as `getPeer` of grpc-js does. */
 function peerOf({ remoteAddress, remotePort }: Socket): string {
   return `${String(remoteAddress)}:${String(remotePort)}`;
 }

@@ -4,7 +4,7 @@ type Settle = (mayRun: boolean) => void;
 /** Runs one task at a time, the oldest first. */
 export class Mutex {
   readonly #waiting = new Set<Settle>();
-  /** So `cancel` costs what one owner has waiting, not what all have. */
+  /** Makes `cancel` linear in one owner's tasks, rather than in all tasks. */
   readonly #ofOwner = new WeakMap<object, Set<Settle>>();
   #isLocked = false;
 

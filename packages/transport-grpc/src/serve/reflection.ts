@@ -7,17 +7,17 @@ import { asBuffer } from '../methods.js';
 
 let ours: Promise<PackageDefinition> | undefined;
 
-/** Reads the .proto files, once for a process, and only where somebody serves them. */
+/** Loads the .proto files. Runs once per process, and only if reflection is enabled. */
 async function describe(): Promise<PackageDefinition> {
   const { loadSync } = await import('@grpc/proto-loader');
-  // Not the health service, which is everywhere the same: its maps come out of these libraries as nothing that reads back.
+  // Omits the standard health service: these libraries produce unreadable descriptors for its map fields.
   return loadSync(['lol/v1/service.proto', 'lol/v1/link.proto'], {
     includeDirs: [fileURLToPath(PROTO_FOLDER)],
     keepCase: true,
   });
 }
 
-/** @throws {InvalidArgumentError} where it is no `FileDescriptorSet`. */
+/** @throws {InvalidArgumentError} if the descriptors are not a `FileDescriptorSet`. */
 async function read({ name, descriptors }: ServiceDescription): Promise<PackageDefinition> {
   if (descriptors === undefined) return {};
   const { loadFileDescriptorSetFromBuffer } = await import('@grpc/proto-loader');
@@ -29,8 +29,8 @@ async function read({ name, descriptors }: ServiceDescription): Promise<PackageD
 }
 
 /**
- * Adds `grpc.reflection.v1` and its former self, `v1alpha`.
- * @param services of the app: those that bring descriptors are described too.
+ * Adds `grpc.reflection.v1` and its predecessor, `v1alpha`.
+ * @param services The app's services. Those with descriptors are included.
  */
 export async function addReflection(server: Server, services: readonly ServiceDescription[] = []): Promise<void> {
   ours ??= describe();

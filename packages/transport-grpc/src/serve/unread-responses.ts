@@ -1,6 +1,6 @@
 import type { ClientMemory } from '@lolraft/transport-kit';
 
-/** The budget refuses no shorter response: `maxStreams` limits those. */
+/** Responses up to this size are exempt from the budget: `maxStreams` limits them. */
 const SMALL_BYTES = 16 * 1024;
 /** A connection ends if its client finishes reading none of its long responses for so long (milliseconds). */
 const STALL_MS = 60_000;
@@ -24,7 +24,7 @@ export class UnreadResponses {
   }
 
   /**
-   * @param onEnd Takes what to call once, when the response is read or its caller has gone.
+   * @param onEnd Registers a callback that must run once, when the response has been read or the client has gone.
    * @returns false if the connection has no memory for the response.
    */
   hold(peer: string, bytes: number, onEnd: (release: () => void) => void): boolean {
