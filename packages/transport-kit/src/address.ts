@@ -11,7 +11,7 @@ const LOOPBACK = '127.0.0.1';
 const EVERY_INTERFACE = new Set(['0.0.0.0', '::', '']);
 
 /**
- * Reads `host:port`, `[v6]:port`, a bare port, or the two apart. Loopback unless a host is named.
+ * Parses `host:port`, `[v6]:port`, a bare port, or `{ host, port }`. The default host is loopback.
  * @throws {InvalidArgumentError}
  */
 export function parseListen(
@@ -36,8 +36,8 @@ function checkListen(host: string, port: number, given: string): ListenAddress {
 }
 
 /**
- * What an address is refused with that is none; where only the scheme is missing, with the address that was meant.
- * @param schemes without and with TLS.
+ * Creates the error for an invalid address. Suggests a correction if only the scheme is missing.
+ * @param schemes The schemes without and with TLS.
  */
 export function invalidAddress(address: string, [plain, secure]: readonly [string, string]): InvalidArgumentError {
   const given = JSON.stringify(address);
@@ -51,7 +51,7 @@ export function invalidAddress(address: string, [plain, secure]: readonly [strin
   );
 }
 
-/** Whether others can reach what listens there by that same name. */
+/** Whether the host is a wildcard address, which other nodes cannot dial. */
 export function isEveryInterface(host: string): boolean {
   return EVERY_INTERFACE.has(host);
 }
@@ -61,14 +61,12 @@ export function formatAddress(scheme: string, host: string, port: number): strin
   return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${String(port)}`;
 }
 
-/** Schemes whose URLs have a port when they name none. */
 const HAVE_PORTS = new Set(['ws', 'wss']);
 
 /**
- * Checks where others are to dial a node: `scheme://host:port`, as the members of a configuration have it. WebSockets have the ports of
- * URLs, 80 and 443, where none is named.
- * @param schemes what it may begin with.
- * @throws {InvalidArgumentError} on what nobody can dial; the message says what would be right.
+ * Validates a member's address: `scheme://host:port`. WebSocket addresses default to port 80 or 443.
+ * @param schemes The allowed schemes.
+ * @throws {InvalidArgumentError} if the address cannot be dialled. The message shows the correct form.
  */
 export function checkMemberAddress(address: string, schemes: readonly string[]): void {
   const fail = (why: string): never => {

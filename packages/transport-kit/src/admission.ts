@@ -1,19 +1,19 @@
 import { isIPv6, type Socket } from 'node:net';
 
 export interface AdmissionLimits {
-  /** Connections of clients. */
+  /** Limit on client connections. */
   readonly maxConnections: number;
-  /** Those of one address. */
+  /** Limit on client connections from one address. */
   readonly maxConnectionsPerAddress: number;
-  /** Connections of nodes. */
+  /** Limit on peer connections. */
   readonly maxPeerConnections: number;
-  /** Connections that have not shown who they are. */
+  /** Limit on connections that have not yet identified themselves. */
   readonly maxPendingConnections: number;
   /** Milliseconds from the arrival of a connection to the end of its handshake. */
   readonly handshakeTimeout: number;
 }
 
-/** What a connection has turned out to be. */
+/** The kind of an admitted connection. */
 export type Admitted = 'client' | 'peer';
 
 interface Pending {
@@ -27,7 +27,7 @@ function nameOf(socket: Socket): string {
   return `${String(socket.remoteAddress)}|${String(socket.remotePort)}|${String(socket.localPort)}`;
 }
 
-/** Who shares a fate: an address, or what one subscriber has of IPv6. */
+/** The key for per-address limits: an IPv4 address, or the /64 prefix of an IPv6 address. */
 export function addressOf(remoteAddress: string | undefined): string {
   const address = (remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
   if (!isIPv6(address)) return address;
@@ -39,18 +39,17 @@ export function addressOf(remoteAddress: string | undefined): string {
 }
 
 /**
- * Counts the connections of a listener: those of clients, those of nodes, and those that have yet to show who they are.
- * Whoever does not get through TLS, HTTP, handshake and, where one is needed, its first credential in time is cut off,
- * however slowly and at whatever stage it dribbles. Where too many are at that, the address that has most of them loses its
- * oldest, so that a flood takes room from itself, and whoever is quick gets in.
+ * Counts a listener's client, peer and pending connections. A pending connection has a single deadline for TLS, HTTP,
+ * the handshake and, if required, its first credential, so trickling bytes does not extend it. If too many are
+ * pending, the address with the most loses its oldest: a flood evicts its own connections, and fast clients get in.
  */
 export class Admission {
   readonly #limits: AdmissionLimits;
   readonly #sockets = new Set<Socket>();
-  /** By name: one that has closed and has not been told of yet may have a successor. */
+  /** The latest socket for each name. A name can be reused before the previous socket's `close` event. */
   readonly #arrived = new Map<string, Socket>();
   readonly #pending = new Map<string, Pending>();
-  /** Names of those that are pending, oldest first. */
+  /** The names of the pending connections of each address, oldest first. */
   readonly #pendingOf = new Map<string, Set<string>>();
   readonly #admitted = new Map<string, { readonly as: Admitted; readonly address: string }>();
   readonly #clientsOf = new Map<string, number>();
@@ -61,9 +60,9 @@ export class Admission {
   }
 
   /**
-   * Takes in a TCP connection that has just been accepted.
-   * @param now Awake milliseconds.
-   * @returns who has to go for it, where somebody has to.
+   * Registers a TCP connection that has just been accepted.
+   * @param now The time of the `AwakeClock`, in milliseconds.
+   * @returns the pending socket that the caller must destroy to stay within the limit, if any.
    */
   arrive(socket: Socket, now: number): Socket | undefined {
     const name = nameOf(socket);
@@ -103,8 +102,8 @@ export class Admission {
   }
 
   /**
-   * The connection over this socket (TLS or plain) has shown who it is.
-   * @returns why it may not stay, where it may not; it stays pending then.
+   * Admits a connection (TLS or plain) that has identified itself.
+   * @returns the reason if it is rejected. It then remains pending.
    */
   admit(socket: Socket, as: Admitted): string | undefined {
     const name = nameOf(socket);
@@ -135,7 +134,7 @@ export class Admission {
     else this.#clientsOf.set(admitted.address, left);
   }
 
-  /** Calls back for each connection whose time for showing who it is has passed. */
+  /** Calls back for each pending connection whose deadline has passed. */
   expire(now: number, late: (socket: Socket) => void): void {
     for (const [name, { socket, deadline }] of this.#pending) {
       if (deadline > now) continue;
@@ -144,12 +143,12 @@ export class Admission {
     }
   }
 
-  /** Cuts off whatever has not shown who it is. */
+  /** Destroys all pending connections. */
   destroyPending(): void {
     for (const { socket } of this.#pending.values()) socket.destroy();
   }
 
-  /** Cuts off whatever is there. */
+  /** Destroys all connections. */
   destroyAll(): void {
     for (const socket of this.#sockets) socket.destroy();
   }

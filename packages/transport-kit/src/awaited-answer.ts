@@ -5,8 +5,8 @@ import type { ServedCall } from './served-call.js';
 const SETTLED = Promise.resolve();
 
 /**
- * The calls of a connection that have got their answers. A handler answers in the middle of its own work, so they are
- * collected, and handed on together in a microtask.
+ * The settled calls of a connection. A handler responds in the middle of its own work, so responses are collected and
+ * delivered together in a microtask.
  */
 export class GivenAnswers {
   readonly #handOn: (answer: AwaitedAnswer) => void;
@@ -17,7 +17,7 @@ export class GivenAnswers {
   }
 
   add(answer: AwaitedAnswer): void {
-    // `queueMicrotask` of Node costs several times as much.
+    // Node's `queueMicrotask` costs several times as much.
     if (this.#given.push(answer) === 1) void SETTLED.then(this.#handOnAll);
   }
 
@@ -28,12 +28,12 @@ export class GivenAnswers {
   };
 }
 
-/** Takes the answer of a handler to one call. As with a promise, only the first one counts. */
+/** Receives a handler's response to one call. As with a promise, only the first result counts. */
 export class AwaitedAnswer implements ResponseEnd {
   readonly call: ServedCall;
-  /** It may have to be asked again. Other requests are not kept: they would keep the frame that they came in. */
+  /** Kept because a query may have to run again. Other requests are dropped, since they would retain their frame. */
   readonly query: QueryRequest | undefined;
-  /** Undefined if it has failed. */
+  /** Undefined if the call has failed. */
   response: ServiceResponse | undefined;
   error: unknown;
   #given: GivenAnswers | undefined;

@@ -6,8 +6,8 @@ export interface BackoffOptions {
 }
 
 /**
- * How long to wait before the next attempt: a bound that doubles up to the cap, and a uniform draw below it ("full
- * jitter"), so that many who lost the same peer do not come back in step.
+ * Exponential backoff with full jitter: the delay is uniform below a bound that doubles up to the cap. The jitter
+ * keeps nodes that lost the same peer from reconnecting in step.
  */
 export class Backoff {
   readonly #options: BackoffOptions;
@@ -19,7 +19,7 @@ export class Backoff {
     this.#random = random;
   }
 
-  /** Milliseconds to wait now. */
+  /** The next delay, in milliseconds. */
   next(): number {
     const { first, cap } = this.#options;
     const bound = Math.min(cap, first * 2 ** Math.min(this.#failures, 30));
@@ -27,7 +27,7 @@ export class Backoff {
     return this.#random() * bound;
   }
 
-  /** The next wait is drawn below the cap: for a peer that answered, and said no. */
+  /** Raises the bound to the cap at once, for a peer that has explicitly refused. */
   exhaust(): void {
     this.#failures = 30;
   }

@@ -1,8 +1,8 @@
 /**
- * Cuts a turn's messages into batches of about `maxBytes`, at least one message each, and encodes each of them. Where a
- * batch does not encode, because one message in it is not valid, the others of it are encoded one by one.
+ * Splits messages into batches within `limits`, with at least one message each, and encodes each batch. If a batch
+ * fails to encode, its messages are encoded individually.
  *
- * @param onInvalid is told of the message that is not valid.
+ * @param onInvalid Receives each message that cannot be encoded.
  */
 export function encodeBatches<T>(
   messages: readonly T[],
@@ -38,5 +38,5 @@ export function encodeBatches<T>(
   if (from < messages.length) flush(from === 0 ? messages : messages.slice(from));
 }
 
-/** Messages of one turn travel together up to this size: enough to fill a frame, little enough to decode at once. */
+/** The size of a batch: large enough to fill a frame, and small enough to decode in one step. */
 export const BATCH_LIMITS = { bytes: 192 * 1024, messages: 4096 };

@@ -3,13 +3,12 @@ const FIRST_BITS = 6;
 const GOLDEN = 0x9e37_79b1;
 
 /**
- * Calls by their ids, in an array that is used again: each is in the first free slot from its own on. Ids that follow each other have their own slots
- * far from each other, so there are no long runs to look through. Not a `Map`: one whose entries come and go all
- * the time makes a new table again and again, and each old table keeps the next one in memory, with the calls that were in it, until all memory is
- * searched for garbage.
+ * A hash table of calls by id, with linear probing. Fibonacci hashing spreads consecutive ids, which keeps probes
+ * short. A `Map` under constant churn keeps allocating new tables, and each old table retains the next one, with its
+ * calls, until a major garbage collection.
  */
 export class CallTable<T extends { readonly id: number }> {
-  /** A power of two, and at least half of them are free. */
+  /** The length is a power of two, and at least half of the slots are free. */
   #slots: (T | undefined)[] = emptySlots(FIRST_BITS);
   /** The number of slots is 2 to this power. */
   #bits = FIRST_BITS;
@@ -19,7 +18,7 @@ export class CallTable<T extends { readonly id: number }> {
     return this.#size;
   }
 
-  /** @param call has an id that no other has. */
+  /** @param call Its id must not be in the table. */
   add(call: T): void {
     if (this.#size * 2 >= this.#slots.length) this.#grow();
     this.#slots[this.#slotOf(call.id)] = call;
@@ -43,7 +42,7 @@ export class CallTable<T extends { readonly id: number }> {
     }
   }
 
-  /** @returns whether it was there. */
+  /** @returns whether the call was in the table. */
   delete(id: number): boolean {
     let free = this.#slotOf(id);
     if (this.#slots[free] === undefined) return false;
@@ -51,7 +50,7 @@ export class CallTable<T extends { readonly id: number }> {
     for (let slot = (free + 1) & last; ; slot = (slot + 1) & last) {
       const call = this.#slots[slot];
       if (call === undefined) break;
-      // Calls move up to where they are looked for first, but not before their own slot.
+      // Backward-shift deletion: move a call into the gap, unless that would put it before its home slot.
       const isBehind = ((slot - this.#ownSlotOf(call.id)) & last) >= ((slot - free) & last);
       if (!isBehind) continue;
       this.#slots[free] = call;
@@ -62,7 +61,7 @@ export class CallTable<T extends { readonly id: number }> {
     return true;
   }
 
-  /** All, in the order of their ids. */
+  /** All calls, sorted by id. */
   values(): T[] {
     return this.#slots.filter((call) => call !== undefined).sort((a, b) => a.id - b.id);
   }

@@ -7,46 +7,46 @@ import type { TransportLimits, TransportTimings } from './limits.js';
 import type { ServiceHandlers, Visitor } from './security/gate.js';
 import type { ClientTlsOptions, TlsOptions } from './tls.js';
 
-/** Exactly one of the two is called, once, after the call that began; none once the opening is terminated. */
+/** Exactly one callback runs, once and asynchronously. Neither runs after the opening is terminated. */
 export interface OpeningEvents {
-  /** The callee attaches itself to the channel, in the same turn. */
+  /** The callee must attach to the channel synchronously. */
   onOpen(channel: Channel): void;
   onFailed(reason: string, cause: unknown): void;
 }
 
 /** An attempt to open a channel. */
 export interface Opening {
-  /** Resolves when nothing of the attempt is left; where it succeeded, when its channel has ended. */
+  /** Resolves once the attempt has released its resources. After a success, that is when the channel has ended. */
   readonly ended: Promise<void>;
-  /** Cuts off what there is of it. */
+  /** Aborts the attempt, or destroys its channel. */
   terminate(): void;
 }
 
-/** What a listener is told, and whom it tells. */
+/** The settings and callbacks of a listener. */
 export interface ListenerContext {
   readonly listen: ListenAddress;
   readonly tls: TlsOptions | undefined;
   readonly limits: TransportLimits;
   readonly timings: TransportTimings;
   readonly identity: LocalIdentity;
-  /** For the responses to calls that come by other ways than a channel. */
+  /** For calls that do not arrive over a channel. */
   readonly clientMemory?: ClientMemory | undefined;
-  /** For what is answered to everybody. */
+  /** Handlers without access checks, for services that are open to all callers. */
   readonly handlers: TransportHandlers;
   /**
-   * For carriers that take calls by other ways than a channel: what stands between a connection and the handlers.
-   * @param admit Has the connection stay; returns why it may not, where it may not.
+   * Creates the access-checked handlers of a connection, for calls that do not arrive over a channel.
+   * @param admit Admits the connection, or returns the reason for rejecting it.
    */
   visit(
     shown: { readonly security: ChannelSecurity | undefined },
     remote: string,
     admit: () => string | undefined,
   ): { readonly visitor: Visitor; readonly handlers: ServiceHandlers };
-  /** Awake milliseconds. */
+  /** The time of the `AwakeClock`, in milliseconds. */
   now(): number;
-  /** A channel has opened. The carrier cuts it off if it is not admitted within `handshakeTimeout`. */
+  /** A channel has opened. The carrier terminates it unless it is admitted within `handshakeTimeout`. */
   onOpen(channel: Channel): void;
-  /** A channel of whole client and server frames, which needs no handshake, has opened. */
+  /** A client channel has opened that needs no handshake, and carries unfragmented frames. */
   onClient(channel: Channel): void;
   onRefused(reason: string, remote: string): void;
 }
@@ -56,43 +56,43 @@ export interface CarrierListener {
   /**
    * Called again if the host name did not resolve.
    * @returns the port.
-   * @throws {UnavailableError} if the address cannot be had, with the system's error as its cause.
+   * @throws {UnavailableError} if the address cannot be bound, with the system's error as its cause.
    */
   listen(): Promise<number>;
   /**
-   * Whoever is at the other end of this channel has shown who it is: its time limit ends.
-   * @returns why it may not stay, where it may not.
+   * Admits a channel whose remote side has identified itself, and cancels its handshake timeout.
+   * @returns the reason if it is rejected.
    */
   admit(channel: Channel, as: Admitted): string | undefined;
   /**
-   * From now on others are met with these certificates.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new incoming connections.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: TlsOptions): void;
-  /** Cuts off whoever is late with its handshake. */
+  /** Terminates connections whose handshake has timed out. */
   tick(): void;
   /** Stops listening; resolves when the port is free and every connection that came through it has ended. */
   close(): Promise<void>;
-  /** Cuts off every connection that came through here. */
+  /** Destroys all connections that this listener has accepted. */
   destroyAll(): void;
 }
 
-/** How channels are made: the part of a transport that is not the same over everything. */
+/** Creates channels. This is the protocol-specific part of a transport, such as WebSocket or gRPC. */
 export interface Carrier {
-  /** What addresses begin with, before the colon. */
+  /** The address schemes without and with TLS. */
   readonly plain: string;
   readonly secure: string;
-  /** @throws {InvalidArgumentError} where the address is none. */
+  /** @throws {InvalidArgumentError} if the address is invalid. */
   checkAddress(address: string): void;
   /**
-   * @param dialler for the logs of whatever passes connections on; nothing is decided by it.
-   * @throws {InvalidArgumentError} where the address is none.
+   * @param dialler A user agent for the logs of proxies. It has no other effect.
+   * @throws {InvalidArgumentError} if the address is invalid.
    */
   open(address: string, dialler: string, events: OpeningEvents): Opening;
   listener(context: ListenerContext): CarrierListener;
   /**
-   * From now on others are dialled with these certificates.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new outgoing connections.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void;
 }

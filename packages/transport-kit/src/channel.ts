@@ -1,64 +1,64 @@
 import type { PeerCertificate } from 'node:tls';
 
-/** What TLS has found out about the other end. */
+/** The result of the TLS handshake. */
 export interface ChannelSecurity {
-  /** Whether it has shown a certificate that we trust. */
+  /** Whether the remote side has presented a trusted certificate. */
   readonly authorized: boolean;
-  /** Why not, for people. */
+  /** Why the remote side is not authorized, for messages. */
   readonly problem: string;
-  /** The certificate that it has shown, trusted or not. */
+  /** The presented certificate, trusted or not. */
   readonly certificate: PeerCertificate | undefined;
 }
 
-/** What a channel reports; never from within a call into it, but for what `close` and `terminate` bring about. */
+/** The events of a channel. Of its methods, only `close` and `terminate` may emit them synchronously. */
 export interface ChannelEvents {
-  /** A whole frame, whose bytes belong to the receiver. */
+  /** A complete frame. The receiver owns the bytes. */
   onFrame(frame: Uint8Array): void;
-  /** The network has taken something of what was unsent. */
+  /** Some unsent data has been written to the network. */
   onDrain(): void;
-  /** The other side did what the carrier does not allow; nothing it sends from now on is of interest. */
+  /** The remote side has violated the carrier's protocol. Its further input must be ignored. */
   onViolation(reason: string): void;
-  /** The other side has nothing more to say, and still listens. */
+  /** The remote side sends nothing more, but still reads. */
   onHalfClosed(): void;
-  /** It is over: called once. The reason may be empty. */
+  /** Called once when the channel has closed. The reason may be empty. */
   onClosed(code: number, reason: string): void;
 }
 
-/** An open, ordered stream of frames in both directions, as a carrier (WebSockets, gRPC) makes it. */
+/** An open, ordered, bidirectional stream of frames over a carrier (WebSocket or gRPC). */
 export interface Channel {
-  /** The other end, for people. */
+  /** The remote address, for messages. */
   readonly remote: string;
-  /** Undefined where there is no TLS. */
+  /** Undefined without TLS. */
   readonly security: ChannelSecurity | undefined;
   /** Whether frames can still be written. */
   readonly isOpen: boolean;
-  /** Bytes that were written and that the network has not taken. */
+  /** Bytes that were written and are still buffered. */
   readonly unsent: number;
-  /** Whether the memory of frames may be used again once nothing is unsent, and that mostly is so right after a write. */
+  /** Whether frame buffers may be reused once `unsent` is 0, which it usually is right after a write. */
   readonly freesFrames?: boolean;
-  /** Grows with whatever proves that the other side lives. */
+  /** A counter that grows with any input from the remote side. Used to check liveness. */
   readonly received: number;
-  /** Grows with what the other side takes. */
+  /** A counter that grows as the remote side accepts output. */
   readonly taken: number;
-  /** Resolves when nothing is left of it. */
+  /** Resolves once the channel has released its resources. */
   readonly ended: Promise<void>;
-  /** Says who is told; before the end of the turn in which the channel was made. */
+  /** Sets the event listener. Must be called in the event loop turn that created the channel. */
   attach(events: ChannelEvents): void;
-  /** Between the two, what is written leaves together where that can be. */
+  /** Writes between `cork` and `uncork` are coalesced if possible. */
   cork(): void;
   uncork(): void;
   write(frame: Uint8Array): void;
-  /** Asks for a sign of life. */
+  /** Sends a keep-alive ping. */
   ping(): void;
   /**
-   * Pings, and returns a function that says whether the other process has responded. What it sent before it got this
-   * ping never counts. Without this method, each new process of a peer is taken for a restart.
+   * Pings, and returns a function that says whether the other process has responded. Data sent before it received this
+   * ping never counts. Without this method, each new process of a peer is treated as a restart.
    */
   challenge?(): () => boolean;
-  /** Stops or resumes reading: what is not read stays with the other side. */
+  /** Pauses or resumes reading. Pausing applies backpressure to the remote side. */
   pause(paused: boolean): void;
-  /** Writes what is unsent, says why, and closes once the other side agrees. What arrives until then is still delivered. */
+  /** Flushes, sends the reason, and closes once the remote side acknowledges. Input is delivered until then. */
   close(code: number, reason: string): void;
-  /** Cuts it off. */
+  /** Destroys the channel immediately. */
   terminate(): void;
 }

@@ -11,13 +11,13 @@ import {
 import type { CallMessage, ServerMessage } from '@lolraft/raft-wire';
 import type { Mortal } from './deadlines.js';
 
-/** The longest timeout that travels; a caller who waits longer waits this long. */
+/** The longest timeout on the wire. Longer ones are clamped to it. */
 const MAX_TIMEOUT = 2 ** 31 - 1;
 
-/** What a request costs beside its payload. */
+/** The memory of a request in addition to its payload. */
 const CALL_BYTES = 256;
 
-/** A call or stream of a client, from its asking to its end; and the message that asks for it. */
+/** The client's state of one call or stream. It also serves as the request message. */
 export abstract class ClientCall implements Mortal, CallMessage {
   readonly type = 'call';
   readonly id: number;
@@ -27,14 +27,14 @@ export abstract class ClientCall implements Mortal, CallMessage {
   readonly tracestate: string | undefined;
   readonly credential: string | undefined;
   readonly forwarded?: true;
-  /** Bytes that wait while it does. */
+  /** The bytes that the call occupies in the send queue. */
   readonly size: number;
   readonly #signal: AbortSignal | undefined;
   #timeout: number | undefined;
   #onAbort: (() => void) | undefined;
   #state: 'waiting' | 'sent' | 'over' = 'waiting';
 
-  /** @param request stays as it is. */
+  /** @param request Must not be modified afterwards. */
   constructor(id: number, request: AnyRequest, options: CallOptions) {
     this.id = id;
     this.request = request;
@@ -56,12 +56,12 @@ export abstract class ClientCall implements Mortal, CallMessage {
     return this.#state === 'sent';
   }
 
-  /** What was left of its time when it was sent. */
+  /** The time that remained when the call was sent. */
   get timeout(): number | undefined {
     return this.#timeout;
   }
 
-  /** What a failure of the connection, a deadline or an abort leaves open: only what may have arrived may be applied. */
+  /** The outcome if the call fails locally now. Only a request that was sent may have been applied. */
   get outcome(): Outcome {
     return this.#state === 'sent' && mayHaveEffect(this.request) ? 'unknown' : 'not_applied';
   }
@@ -74,14 +74,14 @@ export abstract class ClientCall implements Mortal, CallMessage {
     signal.addEventListener('abort', this.#onAbort, { once: true });
   }
 
-  /** It is encoded now. @param now `performance.now()` */
+  /** Marks the call as sent, just before it is encoded. @param now `performance.now()` */
   sent(now: number): void {
     if (this.#state !== 'waiting') return;
     this.#state = 'sent';
     if (this.deadline !== Infinity) this.#timeout = Math.min(MAX_TIMEOUT, Math.max(1, Math.ceil(this.deadline - now)));
   }
 
-  /** @returns false where it is over already. */
+  /** @returns false if the call had already ended. */
   protected finish(): boolean {
     if (this.#state === 'over') return false;
     this.#state = 'over';
@@ -89,17 +89,17 @@ export abstract class ClientCall implements Mortal, CallMessage {
     return true;
   }
 
-  /** What the server says. @throws {ProtocolError} where that does not answer what was asked. */
+  /** Handles a message from the server. @throws {ProtocolError} if it does not match the request. */
   abstract onServerMessage(message: ServerMessage): void;
   abstract fail(error: Error): void;
 }
 
-/** Calls fail in the middle of whatever a connection does, and who hears of it may call again at once. */
+/** Rejects in a microtask: the callback may start another call, and must not re-enter the connection. */
 export function rejectSoon(end: ResponseEnd, error: Error): void {
   queueMicrotask(() => end.reject(error));
 }
 
-/** A call with one answer. */
+/** A call with one response. */
 export class UnaryCall extends ClientCall {
   readonly #end: ResponseEnd;
 

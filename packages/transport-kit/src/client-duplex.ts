@@ -13,21 +13,20 @@ import { ClientCall } from './client-call.js';
 import { Inbox } from './inbox.js';
 import { Pump } from './pump.js';
 
-/** The connection, as its calls that stream both ways see it. */
+/** What a duplex call needs from its connection. */
 export interface DuplexSite {
-  /** The most bytes of a message. */
   readonly maxMessageBytes: number;
-  /** Whether it takes more messages now; if not, it wakes the call once it does. */
+  /** Whether the connection accepts more messages now. If not, it wakes the call later. */
   hasRoom(call: ClientDuplex): boolean;
-  /** Sends something about the call. */
+  /** Sends a follow-up message for the call. */
   note(message: ClientMessage): void;
-  /** The caller has failed the call: the node is told that it is over. */
+  /** Fails the call locally, and cancels it at the node. */
   fail(call: ClientDuplex, error: Error): void;
-  /** The reader has left. */
+  /** Cancels the call, because its reader has stopped iterating. */
   leave(call: ClientDuplex): void;
 }
 
-/** A call that streams both ways, as its caller sees it; `ServedDuplex` is the other end, and says how the data goes. */
+/** The client side of a duplex call. `ServedDuplex` is the server side, and describes the data flow. */
 export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem> {
   readonly #site: DuplexSite;
   readonly #messages: AsyncIterable<Uint8Array>;
@@ -59,7 +58,7 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
   override sent(now: number): void {
     if (this.isOver || this.isSent) return;
     super.sent(now);
-    // Not within the connection's own work: this calls the caller's code.
+    // Deferred, because this runs the caller's code, which must not re-enter the connection.
     queueMicrotask(() => void this.#send());
   }
 
@@ -80,18 +79,18 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
           `${String(most)} bytes (see maxMessageBytes)`,
       );
     }
-    // It waits for the end of the turn, and the source may use the memory again for its next message.
+    // Copied, because the message is sent at the end of the turn, and the source may reuse its buffer.
     this.#site.note({ type: 'input', id: this.id, bytes: copyBytes(bytes) });
     return creditFor(bytes);
   }
 
-  /** Looks again whether there is room. */
+  /** Checks the connection's capacity again. */
   wake(): void {
     this.#pump.wake();
   }
 
   next(): Promise<IteratorResult<InvokeItem>> {
-    // The node has ended it, and its last answers wait to be read: nobody listens to the signal for us any more.
+    // The abort listener was removed when the node ended the call, but responses may still be unread.
     if (this.isOver && this.#signal?.aborted === true)
       this.#answers.fail(new AbortedError('unknown', this.#signal.reason));
     return this.#answers.next();
@@ -117,7 +116,7 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
 
   protected override finish(): boolean {
     if (!super.finish()) return false;
-    // Where the messages cannot be put away, nobody is left to hear of it: the call is over.
+    // The call has ended, so an error from closing the source cannot be reported.
     this.#pump.stop().catch(() => undefined);
     return true;
   }

@@ -1,6 +1,6 @@
 import type { WriteRequest } from '@lolraft/raft-core';
 
-/** A budget for what a node holds for all its clients. Other servers of the process may use it too. */
+/** A memory budget for all clients of a node. Other servers in the process may share it. */
 export interface ClientMemory {
   /** Each connection has four: for unfinished messages, for requests, for responses, and for reservations. */
   openAccount(
@@ -29,7 +29,7 @@ export class HeldBytes {
     this.#account = memory?.openAccount(kind, evict);
   }
 
-  /** What is counted against the budget. */
+  /** The bytes that count against the budget. */
   get bytes(): number {
     return this.#bytes;
   }

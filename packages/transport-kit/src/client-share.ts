@@ -1,29 +1,30 @@
 import { loudly } from './fail-loudly.js';
 
-/** Milliseconds of each turn of the event loop in which calls of clients are begun. */
+/** The time in each event loop turn that is available for starting client calls. */
 const SHARE = 10;
 
-/** Has work that is done in small pieces. */
+/** Work that runs in small steps. */
 export interface Piecewise {
   /**
-   * Does the next piece.
-   * @returns whether there is more.
+   * Runs the next step.
+   * @returns whether more work remains.
    */
   work(): boolean;
 }
 
 /**
- * What the clients of one transport get of the event loop. They may ask for more than can be begun in a turn: when a leader goes, all who wait ask
- * the next one at once. So calls are begun in pieces, a piece of each connection in turn, until a turn's share is used up; the rest waits until the loop has been round, and
- * whatever else was due: messages of peers, timers, the disk. Nothing that clients do can make a leader's heartbeats late.
+ * Limits the event loop time that a transport's clients get, so that they cannot delay a leader's heartbeats. Calls
+ * can arrive in bursts: after a leader change, all waiting clients retry at once. So calls start in small steps,
+ * round-robin over the connections, until the time slice is used up. The rest waits for the next turn, after peer
+ * messages, timers and disk I/O.
  *
- * Between two pieces those promises go on that have settled, so what handlers do soon after they were called counts as well, and what a turn produces
- * still leaves together.
+ * Microtasks run between steps. So the work that handlers do right after a call counts towards the slice, and the
+ * output of one turn is still batched.
  */
 export class ClientShare {
   readonly #now: () => number;
   readonly #waiting: Piecewise[] = [];
-  /** When this turn's share is used up; undefined while nobody has used any of it. */
+  /** When this turn's time slice ends; undefined until it is first used. */
   #end: number | undefined;
   #isWorking = false;
 
@@ -32,7 +33,7 @@ export class ClientShare {
     this.#now = now;
   }
 
-  /** Begins at once, where no other waits and there is time left. The caller sees to it that it is added once until it has no more to do. */
+  /** Runs at once if the queue is empty and time remains. A task must not be added again before it has finished. */
   add(client: Piecewise): void {
     this.#waiting.push(client);
     if (!this.#isWorking) this.#work();

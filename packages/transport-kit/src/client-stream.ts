@@ -10,14 +10,14 @@ interface Waiter {
 const DONE: IteratorResult<StreamItem> = { done: true, value: undefined };
 
 /**
- * A stream as its reader sees it. Each `next` gives the server credit for one item: so nothing is made that nobody has
- * asked for, and nothing grows old on the way.
+ * The client side of a server stream. Each `next` gives the server credit for one item, so items are produced only on
+ * demand, and do not go stale in a buffer.
  */
 export class ClientStream extends ClientCall implements AsyncIterator<StreamItem> {
   readonly #pull: (stream: ClientStream) => void;
   readonly #cancel: (stream: ClientStream) => void;
   readonly #waiters: Waiter[] = [];
-  /** Why it ended, where no `next` has been told yet. */
+  /** The error that the next call of `next` throws. */
   #failure: Error | undefined;
 
   constructor(

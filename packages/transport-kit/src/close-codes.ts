@@ -1,6 +1,6 @@
-/** Why a connection was closed, as WebSocket close codes (RFC 6455 section 7.4): those of the standard, then our own. */
+/** Why a connection was closed, as WebSocket close codes (RFC 6455 section 7.4). Codes above 4000 are lol's own. */
 export const CloseCode = {
-  /** Closed on purpose: the program ends, or nobody needs the connection. */
+  /** A deliberate close: the program is stopping, or the connection is no longer needed. */
   GoingAway: 1001,
   /** Bytes that the protocol does not allow. */
   Protocol: 1002,
@@ -12,14 +12,14 @@ export const CloseCode = {
   Replaced: 4002,
   /** Another cluster, another protocol version, a wrong or unproven identity. */
   Refused: 4003,
-  /** Nothing was heard for too long. */
+  /** The keep-alive or a message has timed out. */
   Silent: 4004,
   /** Another process of the same store has responded since this one's hello: this store is a copy. */
   Copy: 4005,
 } as const;
 export type CloseCode = (typeof CloseCode)[keyof typeof CloseCode];
 
-/** What fits in a close frame beside the code (RFC 6455 section 5.5), in bytes. */
+/** The maximum length of the reason in a close frame (RFC 6455 section 5.5). */
 const MAX_REASON_BYTES = 123;
 
 /** The longest prefix of `reason` that fits in a close frame, cut between characters. */

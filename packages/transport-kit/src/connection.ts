@@ -7,34 +7,34 @@ import { Silence, type KeepAliveOptions } from './silence.js';
 import type { Flushable, Turn } from './turn.js';
 
 /**
- * Unsent bytes on a channel above which no further frame is given to it: with one more frame of 256 KiB that makes at
- * most 512 KiB that a heartbeat cannot overtake.
+ * No frame is written to a channel with more unsent bytes than this. With one more frame of 256 KiB, a heartbeat waits
+ * behind at most 512 KiB.
  */
 const ENOUGH_UNSENT = 256 * 1024;
-/** Messages that may leave before their turn ends: at least so many, and at least this part of the open calls. */
+/** An early flush needs at least this many messages, and at least the open calls divided by `HASTY_PARTS`. */
 const HASTY_MESSAGES = 32;
 const HASTY_PARTS = 4;
 
-/** Whoever a connection works for; changes when its handshake is complete. */
+/** Receives a connection's events. The owner changes when the handshake is complete. */
 export interface ConnectionOwner {
   /**
-   * A whole message. Its bytes belong to the receiver.
-   * @throws {ProtocolError} where it does not decode: closes the connection.
+   * A complete message. The receiver owns the bytes.
+   * @throws {ProtocolError} if it cannot be decoded, which closes the connection.
    */
   onMessage(type: FrameType, bytes: Uint8Array): void;
-  /** Called after each frame, with the bytes that have arrived of messages that are not complete. */
+  /** Called after each frame, with the buffered bytes of incomplete messages. */
   onUnfinished?(bytes: number): void;
-  /** The turn ends: the last moment to offer what this turn has produced. */
+  /** Called before a flush, so that the owner can offer the messages that it has collected. */
   onFlush(): void;
-  /** What waited has become less. */
+  /** The send queue has shrunk. */
   onDrain(): void;
-  /** The other side has nothing more to say, and still listens; without it, the connection ends. */
+  /** The remote side sends nothing more, but still reads. Without this callback, the connection closes. */
   onHalfClosed?(): void;
-  /** The connection is over: called once. */
+  /** Called once when the connection has closed. */
   onClosed(code: number, reason: string): void;
 }
 
-/** Owns a connection until whoever is to have it takes it over, in the same turn. */
+/** A placeholder that ignores all events until the real owner takes over. */
 export const NOBODY: ConnectionOwner = {
   onMessage: () => undefined,
   onFlush: () => undefined,
@@ -43,13 +43,13 @@ export const NOBODY: ConnectionOwner = {
 };
 
 export interface ConnectionOptions {
-  /** Made for each connection. */
+  /** Called once for each connection. */
   readonly framing: () => Framing;
-  /** Milliseconds that closing may take before the connection is cut. */
+  /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
 }
 
-/** A channel that carries framed messages: queues, writes a turn's messages at its end, and notices its own death. */
+/** Carries framed messages over a channel. Flushes at the end of each event loop turn, and checks liveness. */
 export class Connection implements Flushable, ChannelEvents {
   readonly channel: Channel;
   owner: ConnectionOwner;
@@ -80,26 +80,24 @@ export class Connection implements Flushable, ChannelEvents {
     return this.channel.remote;
   }
 
-  /** Resolves when nothing of the channel is left. */
+  /** Resolves once the channel has released its resources. */
   get ended(): Promise<void> {
     return this.channel.ended;
   }
 
-  /** What the other side may send from the next frame on. */
+  /** Sets the frame types that the remote side may send from now on. */
   accept(...types: readonly FrameType[]): void {
     this.#reader.accept(types);
   }
 
-  /** Sees to it that `onFlush` is called, and what waits is written, at the end of this turn. */
+  /** Schedules `onFlush` and a write of the queue for the end of this turn. */
   schedule(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
     this.#turn.add(this);
   }
 
-  /**
-   * Queues a message, which stands for `count`, for the end of this turn. Does not bound the queue: whoever offers does.
-   */
+  /** Queues an encoded batch of `count` messages until the end of this turn. The caller must bound the queue. */
   offer(type: FrameType, cls: FrameClass, bytes: Uint8Array, count = 1): void {
     this.schedule();
     this.#writer.offer(type, cls, bytes, count);
@@ -116,16 +114,16 @@ export class Connection implements Flushable, ChannelEvents {
 
   /** @param isScheduled Whether a flush is still to come in this turn. */
   #send(isScheduled: boolean): void {
-    // Not behind what waits: a reader that has stopped would keep a block for each turn.
+    // Borrow only if the queue is empty: otherwise a stalled reader would retain one block per turn.
     const hasBorrowed = this.channel.freesFrames === true && this.#isDrained && this.#memory.borrow();
     try {
       try {
         this.owner.onFlush();
       } finally {
-        // Only now: what is offered meanwhile is written below, and needs no other flush.
+        // Cleared only now: messages offered during `onFlush` are written below, and need no other flush.
         this.#scheduled &&= isScheduled;
       }
-      // The owner may have more, although none of what it took could be encoded.
+      // The owner may have more to send, even if none of its messages could be encoded.
       if (!this.#pump() && this.isOpen && this.#isDrained) this.owner.onDrain();
     } finally {
       if (hasBorrowed) this.#memory.release(this.#isDrained);
@@ -137,22 +135,22 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   /**
-   * Writes what there is by now, if that is worth a write of its own, and the socket has taken all before it: so the other side
-   * works on it while this turn brings the rest. Otherwise the two sides of a busy connection work in turns.
-   * @param messages that wait in the owner.
-   * @param open calls on this connection.
+   * Flushes early if enough messages are waiting and the socket has drained. The remote side can then process them
+   * while this turn produces the rest. Otherwise, the two sides of a busy connection would alternate.
+   * @param messages The number of messages that wait in the owner.
+   * @param open The number of open calls on this connection.
    */
   hasten(messages: number, open: number): void {
     if (messages < HASTY_MESSAGES || messages * HASTY_PARTS < open || this.channel.unsent > 0) return;
     this.#send(true);
   }
 
-  /** Messages that wait for the socket to have room; of all classes where none is named. */
+  /** The number of queued messages of one class, or by default of all classes. */
   pendingMessages(cls?: FrameClass): number {
     return this.#writer.pendingMessages(cls);
   }
 
-  /** Bytes that wait for the socket to have room. */
+  /** The bytes of the queued messages. */
   pendingBytes(cls?: FrameClass): number {
     return this.#writer.pendingBytes(cls);
   }
@@ -161,12 +159,12 @@ export class Connection implements Flushable, ChannelEvents {
     return this.channel.isOpen;
   }
 
-  /** Whether what is offered now may still arrive. */
+  /** Whether a message that is offered now can still be sent. */
   get takesMore(): boolean {
     return this.#farewell === undefined && this.isOpen;
   }
 
-  /** @returns whether it has written. */
+  /** @returns whether any frame was written. */
   #pump(): boolean {
     if (!this.isOpen) return false;
     const { channel } = this;
@@ -193,7 +191,7 @@ export class Connection implements Flushable, ChannelEvents {
       for (const { type, bytes } of this.#reader.read(frame)) this.owner.onMessage(type, bytes);
       this.owner.onUnfinished?.(this.#reader.heldBytes ?? 0);
     } catch (error) {
-      // Whatever the bytes broke, they break no more than their own connection.
+      // An error caused by input closes only this connection.
       this.fail(CloseCode.Protocol, error instanceof Error ? error.message : String(error));
     }
   }
@@ -217,7 +215,7 @@ export class Connection implements Flushable, ChannelEvents {
     this.owner.onClosed(ownCode, ownReason === '' ? describe(ownCode) : ownReason);
   }
 
-  /** Stops or resumes reading: what is not read stays with the other side. */
+  /** Pauses or resumes reading. Pausing applies backpressure to the remote side. */
   pause(paused: boolean): void {
     if (paused === this.#paused || (paused && (this.#farewell ?? this.#failure) !== undefined)) return;
     this.#paused = paused;
@@ -225,12 +223,12 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   /**
-   * Looks whether the other side lives.
-   * @param now Awake milliseconds.
+   * Checks whether the remote side is alive.
+   * @param now The time of the `AwakeClock`, in milliseconds.
    */
   tick(now: number, keepAlive: KeepAliveOptions): void {
     const { channel } = this;
-    // While we do not read, what the other side takes is the only sign of its life.
+    // While reading is paused, the only evidence of liveness is that the remote side accepts output.
     const bytes = this.#paused ? channel.taken : channel.received;
     const verdict = this.#silence.judge(now, bytes, keepAlive);
     if (verdict === 'dead') {
@@ -238,12 +236,12 @@ export class Connection implements Flushable, ChannelEvents {
       channel.terminate();
     } else if (!this.isOpen) return;
     else if (this.#paused) {
-      // We do not hear the other side's pings, so we show unasked that we live. What is unsent says so as well.
+      // Its pings go unread, so send an unsolicited keep-alive. Unsent data has the same effect.
       if (channel.unsent === 0) channel.ping();
     } else if (verdict === 'ping') channel.ping();
   }
 
-  /** Writes what waits, says why, and closes. What arrives until then is still delivered. */
+  /** Flushes, sends the reason, and closes. Input is delivered until then. */
   close(code: CloseCode, reason: string): void {
     if (this.#farewell !== undefined || this.#failure !== undefined) return;
     this.#farewell = { code, reason: fitReason(reason) };
@@ -252,7 +250,7 @@ export class Connection implements Flushable, ChannelEvents {
     this.flush();
   }
 
-  /** Closes because of what the other side did; nothing more is delivered. */
+  /** Closes because of a fault of the remote side. No more input is delivered. */
   fail(code: CloseCode, reason: string): void {
     if (this.#failure !== undefined) return;
     this.#failure = { code, reason };

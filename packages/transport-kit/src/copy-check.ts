@@ -8,7 +8,7 @@ const MAX_SILENCE_MS = 1_000;
 
 export interface CopyCheckDeps {
   readonly keepAlive: KeepAliveOptions;
-  /** Awake milliseconds. */
+  /** The time of the `AwakeClock`, in milliseconds. */
   now(): number;
   /** The session that is in use for this node id. */
   current(): PeerSession | undefined;
@@ -61,7 +61,7 @@ export class CopyCheck {
     return this.#isOver;
   }
 
-  /** Decides if that is possible by now. To be called at each tick, and after each change of the link. */
+  /** Admits or refuses the connection if enough is known. Call it at each tick, and after each change of the link. */
   advance(): void {
     if (this.#isOver) return;
     const current = this.#deps.current();

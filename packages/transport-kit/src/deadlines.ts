@@ -1,11 +1,11 @@
-/** Something with a point in time, of `performance.now()`, at which it ends; `Infinity` for none. */
+/** `deadline` is a time of `performance.now()`, or `Infinity` for none. */
 export interface Mortal {
   readonly deadline: number;
 }
 
 /**
- * One timer for the deadlines of all calls of a connection. It is set to the earliest deadline seen; calls that end
- * before theirs cost nothing, and the walk over those in flight happens once per deadline span, not once per call.
+ * One timer for the deadlines of all calls of a connection, set to the earliest one. Calls that finish in time cost
+ * nothing. The calls in flight are scanned only when the timer fires, not once per call.
  */
 export class Deadlines<T extends Mortal> {
   readonly #inFlight: () => Iterable<T>;

@@ -7,7 +7,7 @@ import { Connection, type ConnectionOptions, type ConnectionOwner } from './conn
 import type { Turn } from './turn.js';
 
 export interface DialOptions extends ConnectionOptions {
-  /** Milliseconds from its beginning to the end of the handshake. */
+  /** The time limit for connecting and completing the handshake, in milliseconds. */
   readonly handshakeTimeout: number;
   /** Begins to open a channel. */
   open(events: OpeningEvents): Opening;
@@ -23,7 +23,7 @@ export interface DialEvents {
 
 /** One attempt to reach an address, up to the end of the handshake. */
 export class Dial implements ConnectionOwner {
-  /** Resolves when nothing of the attempt is left; where it succeeded, when its connection has ended. */
+  /** Resolves once the attempt has released its resources. After a success, that is when the connection has ended. */
   readonly ended: Promise<void>;
   readonly #events: DialEvents;
   readonly #opening: Opening;
@@ -53,7 +53,7 @@ export class Dial implements ConnectionOwner {
     );
   }
 
-  /** Whether our hello is out, so that the other side may have accepted us already. */
+  /** Whether the hello has been sent, so that the remote side may already have accepted it. */
   get greeted(): boolean {
     return this.#connection !== undefined;
   }
@@ -90,7 +90,7 @@ export class Dial implements ConnectionOwner {
     this.#events.onFailed(reason, refused, cause, refuser);
   }
 
-  /** Gives up; no event follows. The other side is told why where it can be. */
+  /** Aborts without emitting an event. Sends the reason to the remote side if a connection exists. */
   abort(code: CloseCode, reason: string): void {
     if (this.#settled) return;
     this.#settle();

@@ -16,19 +16,19 @@ import type { Turn } from './turn.js';
 
 export interface EntranceEvents {
   readonly local: LocalIdentity;
-  /** Where others reach this node; undefined where that is not known yet. */
+  /** This node's advertised address; undefined if it is not known yet. */
   readonly address: string | undefined;
   certificateProblem(peer: PeerIdentity, connection: Connection): string | undefined;
-  /** Why somebody who has shown who it is may not stay, if so. */
+  /** Admits the identified connection, or returns the reason for rejecting it. */
   admit(as: 'client' | 'peer'): string | undefined;
   onPeer(connection: Connection, peer: PeerIdentity, hello: PeerHello): void;
   onClient(connection: Connection): void;
   onRefused(reason: string, remote: string): void;
-  /** A node of another cluster has meant to reach this one. */
+  /** A node of another cluster has dialled this node's id. */
   onOtherCluster?(hello: PeerHello): void;
 }
 
-/** Owns a connection that came in until it has said who it is. */
+/** Owns an incoming connection until its handshake is complete. */
 export class Entrance implements ConnectionOwner {
   readonly connection: Connection;
   readonly #events: EntranceEvents;
@@ -56,7 +56,7 @@ export class Entrance implements ConnectionOwner {
         ? { type: 'peer', protocol, identity: local, ...(address === undefined ? undefined : { address }) }
         : { type: 'client', protocol, duplex: true };
     connection.offer('helloReply', 'control', encodeHelloReply(reply));
-    // At once, so that nothing that the new owner sends can come before it.
+    // Flush now, so that the reply precedes anything that the new owner sends.
     connection.flush();
     if (!connection.isOpen) return;
     if (hello.type === 'peer') this.#events.onPeer(connection, identityOf(hello.identity), hello);

@@ -1,7 +1,6 @@
 /**
- * Runs a callback of somebody else. Callbacks of this package promise not to throw; one that does so all the same is a
- * bug that must be seen, but neither by the socket whose event led here nor by the other connections: what it throws
- * is thrown again on its own, where it ends the process unless the program has decided otherwise.
+ * Runs a callback that must not throw. If it does, the bug must be visible without disrupting the current socket or
+ * other connections. So the error is rethrown in a microtask, as an uncaught exception.
  */
 export function loudly(callback: () => void): void {
   try {

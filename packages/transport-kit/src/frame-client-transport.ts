@@ -32,7 +32,7 @@ export interface FrameClientTransportOptions {
   readonly timings?: Pick<TimingOptions, 'handshakeTimeout' | 'keepAlive' | 'closeTimeout'>;
 }
 
-/** What a carrier has to know to dial a node for a client. */
+/** The options with which a carrier dials a node for a client. */
 export interface ClientOpening {
   readonly maxFrameBytes: number;
   /** Milliseconds that a closing handshake may take. */
@@ -40,9 +40,9 @@ export interface ClientOpening {
   readonly tls: DialTls;
 }
 
-/** How channels to nodes are opened: the part of a client that is not the same over everything. */
+/** Opens channels to nodes. This is the protocol-specific part of a client transport. */
 export interface ClientCarrier {
-  /** @throws {InvalidArgumentError} where the address is none. */
+  /** @throws {InvalidArgumentError} if the address is invalid. */
   checkAddress(address: string): void;
   open(address: string, options: ClientOpening, events: OpeningEvents): Opening;
 }
@@ -55,7 +55,7 @@ export class FrameClientTransport implements ClientTransport {
   #tls: DialTls;
   readonly #turn = new Turn();
 
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(carrier: ClientCarrier, options: FrameClientTransportOptions = {}) {
     checkOptionNames('the client transport', options, { tls: true, limits: true, timings: true });
     this.#carrier = carrier;
@@ -69,19 +69,19 @@ export class FrameClientTransport implements ClientTransport {
   }
 
   /**
-   * Connects with these certificates from now on; connections that are open stay.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new connections. Open connections are unaffected.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);
   }
 
   /**
-   * @throws {InvalidArgumentError} where the address is none.
-   * @throws {UnavailableError} where nobody answers.
-   * @throws {ProtocolError} where somebody else does.
-   * @throws {UnauthenticatedError} where it wants to know who we are, and does not believe it.
-   * @throws {AbortedError} where `signal` fires first.
+   * @throws {InvalidArgumentError} if the address is invalid.
+   * @throws {UnavailableError} if the node is unreachable, overloaded or closing.
+   * @throws {ProtocolError} if the server is not a compatible node.
+   * @throws {UnauthenticatedError} if the node rejects the client's identity.
+   * @throws {AbortedError} if `signal` fires first.
    */
   async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     this.checkAddress(address);
@@ -123,7 +123,6 @@ export class FrameClientTransport implements ClientTransport {
   }
 }
 
-/** Refusals that say nothing against another try. */
 const TRY_AGAIN: ReadonlySet<RefusalReason> = new Set(['overloaded', 'closing']);
 
 function failure(address: string, reason: string, refused: RefusalReason | undefined, cause: unknown): Error {
@@ -133,7 +132,7 @@ function failure(address: string, reason: string, refused: RefusalReason | undef
   return refused === 'unauthenticated' ? new UnauthenticatedError(message) : new ProtocolError(message, cause);
 }
 
-/** Whether an error is of the network (ECONNREFUSED, ENOTFOUND, ...) or a silence, and not of what somebody said. */
+/** Whether the cause is a network error (ECONNREFUSED, ENOTFOUND, ...) or a timeout, rather than a protocol error. */
 function isUnreachable(cause: unknown): boolean {
   if (cause === undefined) return true;
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
