@@ -56,15 +56,13 @@ import { Turn } from './turn.js';
 export interface FrameTransportOptions {
   /** `host:port`, `[v6]:port`, a port, or `{ host, port }`; loopback unless a host is named. Default: a free port. */
   readonly listen?: string | number | { readonly host?: string; readonly port: number };
-  /** Where others reach this node. Default: where it listens; needed where it listens on every interface. */
+  /** The address at which others reach this node. Default: the listen address. Required if that is a wildcard. */
   readonly advertise?: string;
-  /** Speaks TLS and dials with this certificate; without it, in the clear. */
+  /** The certificates for incoming and outgoing connections. Without them, traffic is not encrypted. */
   readonly tls?: TlsOptions;
-  /** Who may call this node. Without it, everybody may do everything. */
+  /** The access policy for clients. Without one, every client has full access. */
   readonly access?: AccessPolicy;
-  /**
-   * Called at the start if the node is open to others, or waits for its host name. Default: `process.emitWarning`.
-   */
+  /** Called at startup if the node is exposed, or waits for its host name. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: string) => void;
   readonly limits?: Partial<TransportLimits>;
   /** Limits the requests and responses of all clients together. Default: only each connection is limited. */
@@ -73,19 +71,19 @@ export interface FrameTransportOptions {
   readonly timings?: TimingOptions;
 }
 
-/** For transports that have options beside these. */
+/** The option names, for transports that extend these options. */
 export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
   ...{ listen: true, advertise: true, tls: true, access: true, onWarning: true, limits: true, timings: true },
   clientMemory: true,
 };
 
-/** What can change while a node runs. */
+/** The options that can change while a node runs. */
 export interface ReloadOptions {
   readonly tls?: TlsOptions;
   readonly access?: AccessPolicy;
 }
 
-/** Stands for a cluster that is not known yet, where only the form of a name is looked at. */
+/** A placeholder for validating a name pattern before the cluster id is known. */
 const ANY_CLUSTER = '0'.repeat(32) as ClusterId;
 
 /** Time for a late timer and a handshake, after a peer's longest pause between two dials. */
@@ -94,8 +92,8 @@ const REDIAL_MARGIN_MS = 250;
 type State = 'new' | 'starting' | 'started' | 'closing';
 
 /**
- * Peers and clients over channels of some carrier: one listener for both, one connection for each pair of peers, one frame
- * for each turn of the event loop.
+ * A transport over any `Carrier`. Peers and clients share one listener. Each pair of peers has one connection, and the
+ * messages of one event loop turn share a frame.
  */
 export class FrameTransport implements Transport {
   readonly capabilities: TransportCapabilities;
@@ -111,7 +109,7 @@ export class FrameTransport implements Transport {
   #tls: TlsOptions | undefined;
   #nodes: NodeName;
   readonly #clients = new Set<ServedClient>();
-  /** Resolves when it has ended: one for each connection or dial that exists. */
+  /** The `ended` promise of each open connection or dial. */
   readonly #ends = new Set<Promise<void>>();
   readonly #closed = new AbortController();
   #state: State = 'new';
@@ -125,7 +123,7 @@ export class FrameTransport implements Transport {
   #others: ReadonlyMap<NodeId, string> = new Map();
   #address: string | undefined;
 
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(
     carrier: (limits: TransportLimits, timings: TransportTimings) => Carrier,
     options: FrameTransportOptions,
@@ -158,7 +156,7 @@ export class FrameTransport implements Transport {
     return this.#options.advertise ?? this.#address;
   }
 
-  /** @throws {InvalidArgumentError} before `start`, where no address is advertised. */
+  /** @throws {InvalidArgumentError} before `start`, unless `advertise` is set. */
   get address(): string {
     const address = this.#advertised;
     if (address === undefined) throw new InvalidArgumentError('the address is known once the transport has started');
@@ -242,9 +240,9 @@ export class FrameTransport implements Transport {
   }
 
   /**
-   * Goes on with other certificates, or another access policy, without a restart. Connections that are open stay, and each
-   * call on them is judged by the policy that there is when it comes; handshakes from now on use the new certificates.
-   * @throws {InvalidArgumentError} where they are not valid, or TLS would be switched on or off: then all stays as it was.
+   * Replaces the certificates or the access policy without a restart. Open connections remain, and their later calls
+   * are checked against the new policy. New handshakes use the new certificates.
+   * @throws {InvalidArgumentError} if an option is invalid, or TLS would be switched on or off. Nothing changes then.
    */
   reload({ tls, access }: ReloadOptions): void {
     if (tls !== undefined) {
@@ -253,7 +251,7 @@ export class FrameTransport implements Transport {
       if ((tls.require ?? 'peers') !== (former.require ?? 'peers') || tls.nodeName !== former.nodeName)
         throw new InvalidArgumentError('`require` and `nodeName` cannot change while the node runs');
     }
-    // Whatever can fail comes before anything has changed.
+    // Validate before changing anything.
     const gate = access === undefined ? undefined : this.#gate.prepare(access);
     if (tls !== undefined) {
       this.#carrier.reload(tls);
@@ -268,7 +266,9 @@ export class FrameTransport implements Transport {
     return this.#state === 'closing';
   }
 
-  /** The handlers, silent once the transport closes, and unable to hurt it. `Required` keeps any from being left out. */
+  /**
+   * Mutes the handlers once the transport closes, and isolates their errors. `Required` ensures that none is omitted.
+   */
   #guard(handlers: TransportHandlers): Required<TransportHandlers> {
     const refusals = new RefusalLog((reason, remote) => handlers.onRefused(reason, remote));
     const tell = (callback: () => void): void => {
@@ -291,7 +291,7 @@ export class FrameTransport implements Transport {
       onOriginalRunning: (peer) => tell(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
       onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
-      // What these throw is the caller's answer: see `ServedClient`.
+      // An error from these becomes the client's response: see `ServedClient`.
       onCall: callHandler(answererOf(handlers)),
       onStream: (request, context) => handlers.onStream(request, context),
       onDuplex: (request, messages, context) => duplexAnswers(handlers, request, messages, context),
@@ -341,7 +341,7 @@ export class FrameTransport implements Transport {
     void ended.then(() => this.#ends.delete(ended));
   }
 
-  /** Somebody has opened a channel. */
+  /** Starts the handshake on an incoming channel. */
   #onOpen(local: LocalIdentity, handlers: TransportHandlers, channel: Channel): void {
     const visitor = new Visitor(this.#gate, channel, () => this.#listener?.admit(channel, 'client'));
     const { connection } = new Entrance(channel, this.#turn, this.#connectionOptions, {
@@ -363,7 +363,7 @@ export class FrameTransport implements Transport {
     if (this.#isClosing()) connection.close(CloseCode.GoingAway, 'closing');
   }
 
-  /** A client has come that needs no handshake. */
+  /** Serves a client channel that needs no handshake. */
   #onClient(handlers: TransportHandlers, channel: Channel): void {
     const options = { ...this.#connectionOptions, framing: () => whole('client') };
     const connection = new Connection(channel, NOBODY, this.#turn, options);
@@ -398,7 +398,7 @@ export class FrameTransport implements Transport {
     try {
       this.#carrier.checkAddress(address);
     } catch (error) {
-      // Configurations of older builds may have addresses that are none.
+      // Configurations from older builds may have invalid addresses.
       if (error instanceof InvalidArgumentError) return false;
       throw error;
     }
@@ -430,7 +430,7 @@ export class FrameTransport implements Transport {
     return this.#peers.send(to, envelopes);
   }
 
-  /** A peer that is no longer kept a connection to is forgotten, with its numbers. */
+  /** A peer's counters are dropped once no connection to it is kept. */
   traffic(): ReadonlyMap<NodeId, PeerTraffic> {
     return this.#peers?.traffic() ?? new Map<NodeId, PeerTraffic>();
   }
@@ -443,7 +443,7 @@ export class FrameTransport implements Transport {
   async #close(): Promise<void> {
     this.#state = 'closing';
     this.#closed.abort();
-    // Its own caller is told; here it only has to be over.
+    // The caller of `start` gets any error. This only waits for it to settle.
     await this.#starting?.catch(() => undefined);
     this.#clock?.stop();
     const closed = this.#listener?.close();

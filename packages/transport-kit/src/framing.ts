@@ -1,6 +1,6 @@
 import { FrameReader, FrameWriter, type FrameClass, type FrameLimits, type FrameType } from '@lolraft/raft-wire';
 
-/** How messages become frames, and frames messages, for one connection. */
+/** Converts between messages and frames for one connection. */
 export interface Framing {
   readonly writer: Pick<FrameWriter, 'nextFrame' | 'pendingMessages' | 'pendingBytes'> & {
     offer(type: FrameType, cls: FrameClass, bytes: Uint8Array, count: number): unknown;
@@ -8,12 +8,12 @@ export interface Framing {
   readonly reader: Pick<FrameReader, 'accept' | 'read'> & Partial<Pick<FrameReader, 'heldBytes'>>;
 }
 
-/** The frames of docs/protocol.md: messages of several classes, in pieces that overtake each other. */
+/** The framing of docs/protocol.md: messages are fragmented, so that one class can overtake another. */
 export function piecewise(limits: FrameLimits): Framing {
   return { writer: new FrameWriter(limits), reader: new FrameReader([], limits) };
 }
 
-/** Where a frame is a message of one type, whole: nothing overtakes. */
+/** Each frame is one complete message of a fixed type, in FIFO order. */
 export function whole(received: FrameType): Framing {
   const waiting: { readonly bytes: Uint8Array; readonly count: number }[] = [];
   let messages = 0;

@@ -13,13 +13,13 @@ export function refusal(reason: RefusalReason, message: string): HelloRefused {
   return { type: 'refused', reason, message };
 }
 
-/** What handlers are told of a peer; its cluster is ours. */
+/** A peer's identity for handlers. Omits the cluster, which equals the local one. */
 export function identityOf(peer: LocalIdentity): PeerIdentity {
   const { cluster: _, ...identity } = peer;
   return identity;
 }
 
-/** The version to speak with whoever said `hello`, or the refusal where there is none. */
+/** The protocol version to use with the sender of `hello`, or a refusal if no version is shared. */
 export function agreeOnProtocol(hello: Hello): number | HelloRefused {
   return (
     chooseProtocol(hello) ??
@@ -31,8 +31,8 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
 }
 
 /**
- * Why a node that dialled us is refused, if it is. Asks for cluster and identity only, never for membership: a voter
- * answers whoever asks (rule 8), and who belongs to the cluster is decided by logs.
+ * The refusal for an incoming peer, if any. Checks only cluster and identity, never membership: a voter responds to
+ * any node (rule 8), and the logs determine membership.
  */
 export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
@@ -56,7 +56,7 @@ export function clusterOfRefusal(message: string): string | undefined {
   return /to cluster ([0-9a-f]{32})$/.exec(message)?.[1];
 }
 
-/** Why the node that answered our dial to `target` is not the one that we want, if so. */
+/** Checks that a dial has reached `target`. Returns the reason if it has not. */
 export function judgeReply(reply: PeerAccepted, target: NodeId, local: LocalIdentity): string | undefined {
   const { identity } = reply;
   if (identity.cluster !== local.cluster) {

@@ -6,33 +6,33 @@ interface Waiter<T> {
 }
 
 export interface InboxOptions {
-  /** Credit that the sender begins with. */
+  /** The sender's initial credit. */
   readonly window: number;
-  /** Gives the sender more, once its messages have been read. */
+  /** Returns credit to the sender for messages that have been read. */
   grant(credit: number): void;
-  /** What took so much credit is not kept here any more. */
+  /** Called with the credit of each message that is read or dropped. */
   onFreed?(credit: number): void;
 }
 
 const DONE: IteratorResult<never> = { done: true, value: undefined };
 
 /**
- * The receiving end of one direction of a call that streams both ways.
+ * The receiving end of one direction of a duplex call.
  *
- * A sender has credit for a window of bytes, and gets more only for what was read here. So a reader that is slow, or does not read at all, stops its
- * sender after a window and one message, whatever else is on the connection: that is read on, and delays nobody.
+ * The sender starts with one window of credit, and gets more only as messages are read. So a slow reader stops its
+ * sender after a window plus one message. The connection is still read, and other calls are not delayed.
  */
 export class Inbox<T> implements AsyncIterableIterator<T> {
   readonly #options: InboxOptions;
   readonly #waiters: Waiter<T>[] = [];
   #kept: { readonly message: T; readonly credit: number }[] = [];
-  /** What the sender has left. */
+  /** The sender's remaining credit. */
   #credit: number;
-  /** Was read, and not granted yet: not each message is worth one back. */
+  /** Credit for consumed messages that has not been returned yet. Grants are batched. */
   #owed = 0;
-  /** Nothing more comes after what is kept. */
+  /** No messages follow the buffered ones. */
   #isOver = false;
-  /** Why, where no `next` has been told yet. */
+  /** The error that `next` throws once the buffer is empty. */
   #failure: Error | undefined;
 
   constructor(options: InboxOptions) {
@@ -45,8 +45,8 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
   }
 
   /**
-   * @param credit What the message takes of it.
-   * @throws {ProtocolError} where the sender has none left.
+   * @param credit The credit that the message consumes.
+   * @throws {ProtocolError} if the sender has no credit left.
    */
   push(message: T, credit: number): void {
     if (this.#isOver) {
@@ -88,7 +88,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
     });
   }
 
-  /** The sender has ended: after what it has sent, the reader is told so, or the error. */
+  /** The sender has finished. The reader gets the buffered messages, and then the end or the error. */
   finish(error?: Error): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -101,14 +101,14 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
     for (const waiter of waiters) waiter.resolve(DONE);
   }
 
-  /** The call is over: the reader is told why at once, and what it has not read is dropped. */
+  /** Drops the buffered messages, and fails the reader immediately. */
   fail(error: Error): void {
     this.#drop();
     if (this.#isOver) this.#failure = error;
     else this.finish(error);
   }
 
-  /** Nobody reads any more. */
+  /** The reader has stopped iterating. */
   return(): Promise<IteratorResult<T>> {
     this.#drop();
     this.finish();

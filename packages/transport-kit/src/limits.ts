@@ -3,53 +3,55 @@ import type { FrameLimits } from '@lolraft/raft-wire';
 import type { BackoffOptions } from './backoff.js';
 import type { KeepAliveOptions } from './silence.js';
 
-/** Bounds of everything that grows with what others do. */
+/** Limits on all resources that peers and clients can consume. */
 export interface TransportLimits {
-  /** Largest WebSocket message, in bytes; larger things travel in pieces. The same on all nodes. */
+  /** The largest frame, in bytes. Larger messages are fragmented. Must be the same on all nodes. */
   readonly maxFrameBytes: number;
-  /** Largest message between peers, request or response, in bytes; at least 2 MiB, so that snapshots pass. */
+  /** The largest peer message, request or response, in bytes. At least 2 MiB, so that snapshot chunks fit. */
   readonly maxMessageBytes: number;
   /** Messages of one class (control, bulk, background) that wait for one peer. */
   readonly maxQueuedMessages: number;
-  /** Bytes of control, and of bulk, that wait for one peer, counted by their contents. One message passes always. */
+  /** Queued bytes for one peer, in each of the classes control and bulk. An empty queue always accepts one message. */
   readonly maxQueuedBytes: number;
   /**
-   * The same for background. Whoever fetches a snapshot asks for a few chunks at a time, so more than a few MiB for one peer
-   * are repetitions of what waits here already.
+   * The same limit for the background class. A follower requests a few snapshot chunks at a time, so anything beyond a
+   * few MiB duplicates chunks that are already queued.
    */
   readonly maxQueuedBackgroundBytes: number;
-  /** Connections of clients through the listener. */
+  /** Incoming client connections. */
   readonly maxConnections: number;
-  /** Those of one address (of 64 bits where it is IPv6). Default: as many as there may be, since many may come through one proxy. */
+  /** Client connections from one address (or IPv6 /64). Default: no limit, since many may come through one proxy. */
   readonly maxConnectionsPerAddress: number;
-  /** Connections that nodes have dialled; room that no client can take. */
+  /** Incoming peer connections. Counted separately, so that clients cannot lock out peers. */
   readonly maxPeerConnections: number;
   /**
-   * Connections that have not completed their handshake, or, where there is an access policy, have not shown yet who they
-   * are. Over it the address that has most of them loses its oldest.
+   * Connections that have not completed their handshake or, with an access policy, have not yet authenticated. Above
+   * the limit, the address with the most loses its oldest.
    */
   readonly maxPendingConnections: number;
-  /** Calls and streams of one client connection that are being answered; over it a call is refused as overloaded. */
+  /** Calls and streams in flight on one client connection. Further calls are refused as overloaded. */
   readonly maxCalls: number;
-  /** Bytes of their requests; over it a call is refused as overloaded. One call passes always. */
+  /** Request bytes of those calls. Further calls are refused as overloaded, but a single call is always allowed. */
   readonly maxCallBytes: number;
-  /** Bytes of answers that wait for a client to read them; over it nothing more is read from that client. */
+  /** Queued response bytes for one client, above which the node stops reading from it. */
   readonly maxUnreadBytes: number;
-  /** Bytes of answers that are kept for a client; over it an answer becomes a short "overloaded". One passes always. */
+  /**
+   * Queued response bytes for one client, above which an error replaces a response. A single one is always allowed.
+   */
   readonly maxAnswerBytes: number;
 }
 
 /** Milliseconds. */
 export interface TransportTimings {
-  /** From the beginning of a connection to the end of its handshake and, where one is needed, its first credential. */
+  /** The time limit for a new connection to complete its handshake and, if required, present its first credential. */
   readonly handshakeTimeout: number;
   readonly keepAlive: KeepAliveOptions;
-  /** Of the connections of clients, at the node. */
+  /** The node's keep-alive for client connections. */
   readonly clientKeepAlive: KeepAliveOptions;
   readonly reconnect: BackoffOptions;
-  /** How long a connection to a peer that `setPeers` does not name stays without a message. */
+  /** The idle time after which a connection closes if `setPeers` does not list its peer. */
   readonly idleTimeout: number;
-  /** What a connection has for its closing handshake, before it is cut. */
+  /** The time limit of the closing handshake, after which the connection is destroyed. */
   readonly closeTimeout: number;
   /** How long `start` waits until the host name to listen on resolves to an address of this machine. */
   readonly resolveTimeout: number;
@@ -83,7 +85,7 @@ export const DEFAULT_TIMINGS: TransportTimings = {
   resolveTimeout: 60_000,
 };
 
-/** Options as they are given: any part of them. */
+/** Overrides for any subset of `TransportTimings`. */
 export interface TimingOptions {
   readonly handshakeTimeout?: number;
   readonly keepAlive?: Partial<KeepAliveOptions>;
@@ -105,10 +107,10 @@ function checkNumbers(what: string, values: object, min: number, max: number): v
   }
 }
 
-/** Bytes of a message that are not the app's: session, trace, credential, numbers. */
+/** The bytes of a message that are reserved for session, trace context, credential and numeric fields. */
 export const ENVELOPE_RESERVE = 64 * 1024;
 
-/** A part of a snapshot is up to 1 MiB long: a connection that could not carry one would never bring a snapshot to its end. */
+/** A snapshot chunk has up to 1 MiB. If one did not fit into a message, no snapshot transfer could finish. */
 const MIN_MESSAGE_BYTES = 2 * MIB;
 
 /** @throws {InvalidArgumentError} */
@@ -143,7 +145,7 @@ export function redialPeriod({ reconnect, handshakeTimeout }: TransportTimings):
   return Math.max(reconnect.cap, handshakeTimeout / 5);
 }
 
-/** How often silence and lateness are looked at. */
+/** The interval between checks of keep-alives and timeouts. */
 export function tickPeriod({ handshakeTimeout, keepAlive, clientKeepAlive, idleTimeout }: TransportTimings): number {
   const shortest = Math.min(
     handshakeTimeout,
@@ -156,7 +158,7 @@ export function tickPeriod({ handshakeTimeout, keepAlive, clientKeepAlive, idleT
   return Math.max(10, shortest / 4);
 }
 
-/** For frames, what is framed is bounded already: by whoever queues it, who knows what it is. */
+/** The frame writer's queue is unbounded, because its callers, which know the message types, enforce the limits. */
 export function frameLimitsOf({ maxFrameBytes, maxMessageBytes }: TransportLimits): FrameLimits {
   const unbounded = Number.MAX_SAFE_INTEGER;
   return { maxFrameBytes, maxMessageBytes, maxQueuedMessages: unbounded, maxQueuedBytes: unbounded };

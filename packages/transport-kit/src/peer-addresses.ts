@@ -1,8 +1,8 @@
 /** The addresses at which a peer may respond, and which one to dial next. */
 export class PeerAddresses {
-  /** The address that the node was started with for this peer. */
+  /** The peer's address in this node's startup options. */
   other: string | undefined;
-  /** The address that the peer states as its own. */
+  /** The address that the peer advertises. */
   stated: string | undefined;
   #configured: string | undefined;
   /** The address at which the peer responded last, or that is to be tried next. */
@@ -20,7 +20,7 @@ export class PeerAddresses {
     return this.#all.find((address) => address === this.#current) ?? this.#configured;
   }
 
-  /** Whether the peer states another address than the configured one. */
+  /** Whether the peer's advertised address differs from the configured one. */
   get statesOther(): boolean {
     return this.stated !== undefined && this.stated !== this.#configured;
   }

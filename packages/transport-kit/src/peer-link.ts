@@ -14,12 +14,12 @@ import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-sessio
 export interface LinkContext {
   readonly local: LocalIdentity;
   readonly timings: TransportTimings;
-  /** Awake milliseconds. */
+  /** The time of the `AwakeClock`, in milliseconds. */
   readonly now: () => number;
-  /** @throws {InvalidArgumentError} where the address is none. */
+  /** @throws {InvalidArgumentError} if the address is invalid. */
   dial(address: string, hello: PeerHello, events: DialEvents): Dial;
   session(peer: PeerIdentity, connection: Connection, outgoing: boolean, events: PeerSessionEvents): PeerSession;
-  /** Why the certificate at the other end may not speak as `peer`, if so. */
+  /** The reason if the remote certificate does not authenticate `peer`. */
   certificateProblem(peer: PeerIdentity, connection: Connection): string | undefined;
   /** See `TransportHandlers.knows`. */
   knows(peer: PeerIdentity): boolean;
@@ -28,9 +28,9 @@ export interface LinkContext {
   onMessages(peer: PeerIdentity, envelopes: readonly ReceivedEnvelope[]): void;
   onDropped(peer: NodeId, messages: number): void;
   onRefused(reason: string, remote: string): void;
-  /** Where others reach this node; undefined where that is not known yet. */
+  /** This node's advertised address; undefined if it is not known yet. */
   readonly address: string | undefined;
-  /** The peer is where it says to be, and not where it was said to be. */
+  /** The peer responds at its advertised address, and not at its configured one. */
   onFound(peer: NodeId, address: string): void;
   /** See `TransportHandlers.onOtherCluster`. */
   onOtherCluster?(peer: NodeId, address: string, cluster: string | undefined): void;
@@ -38,7 +38,7 @@ export interface LinkContext {
   onOriginalRunning?(peer: NodeId): void;
 }
 
-/** Refusals that are no lasting "no": whoever says another will say it again, and is asked rarely. */
+/** Any other refusal is likely to repeat, so it is retried with the maximum backoff. */
 const MAY_WORK_SOON: ReadonlySet<RefusalReason> = new Set(['closing', 'overloaded', 'duplicate']);
 
 const REPLACED = 'another connection of yours has replaced this one';
@@ -48,19 +48,19 @@ function isSameProcess(a: PeerIdentity, b: PeerIdentity | undefined): boolean {
 }
 
 /**
- * Everything about one peer: whether to dial it, and which of its connections counts.
+ * Manages one peer: when to dial it, and which of its connections to use.
  *
- * Both nodes of a pair may dial, so for a moment there may be two connections. The one that the smaller node id dialled
- * stays, and the larger id alone acts on that: once it has accepted the smaller one's connection it closes its own. The
- * smaller id never closes either of the two. It puts the other side's connection by until its own dial is answered or
- * has failed, or until the other side uses it. So no two decisions can cross and close both, and the peer is up once and
- * stays so. Only what the smaller id sends at the very moment of the change can be dropped, and is counted.
+ * Both nodes of a pair may dial, so two connections can briefly exist. The one dialled by the smaller node id wins,
+ * and only the larger id acts on that: it closes its own connection once it has accepted the other. The smaller id
+ * closes neither. It keeps the incoming connection on standby until its own dial succeeds or fails, or the peer sends
+ * on it. So the two nodes can never close both connections, and the peer is reported up once and stays up. Only
+ * messages that the smaller id sends during the switch can be dropped, and they are counted.
  *
- * A dial while we hold an older connection of the same process means that the other side has lost that one: the new
- * connection replaces it. So does one of another process (a restart), once it has passed its `CopyCheck`.
+ * If a process dials while it has an older connection, it has lost that connection, and the new one replaces it. So
+ * does a connection from another process (a restart), once it has passed its `CopyCheck`.
  *
- * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and states
- * another address is dialled too, until it has responded once: only that shows whether it has moved.
+ * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and
+ * advertises another address is dialled too, until it has responded once: only that shows whether it has moved.
  */
 export class PeerLink implements PeerSessionEvents {
   readonly id: NodeId;
@@ -74,9 +74,9 @@ export class PeerLink implements PeerSessionEvents {
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
   #primary: PeerSession | undefined;
-  /** Where both have dialled, we being the smaller id: the one that the peer has dialled, and will close. */
+  /** If both nodes have dialled and the local id is smaller: the incoming connection, which the peer will close. */
   #standby: PeerSession | undefined;
-  /** Who is up, as the handlers know it. */
+  /** The process that the handlers currently consider up. */
   #up: PeerIdentity | undefined;
   /** The process that was up last, and the one before it. */
   #last: PeerIdentity | undefined;
@@ -93,7 +93,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#backoff = new Backoff(context.timings.reconnect);
   }
 
-  /** Whether there is any reason to remember this peer. */
+  /** Whether the link has no address and no connection, and can be dropped. */
   get isIdle(): boolean {
     return (
       this.#addresses.configured === undefined &&
@@ -105,8 +105,8 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /**
-   * The address to keep a connection to; undefined: none needs to be kept.
-   * @param other where it may be if it does not answer there.
+   * Sets the address to stay connected to; undefined if no connection is needed.
+   * @param other The address to try if the peer does not respond at `address`.
    */
   setAddress(address: string | undefined, other?: string): void {
     const addresses = this.#addresses;
@@ -117,7 +117,7 @@ export class PeerLink implements PeerSessionEvents {
     addresses.configure(address);
     // The peer was found at this address before the configuration named it.
     if (hasMoved && address !== undefined && address === reached) return;
-    // An earlier process may have stated it. But a new member is dialled by its leader before it has a configuration.
+    // The advertised address may be stale. But a new member is dialled by its leader before it has a configuration.
     if (hasMoved || this.#primary?.outgoing !== false) addresses.stated = undefined;
     this.#responder = undefined;
     clearTimeout(this.#retry);
@@ -131,7 +131,7 @@ export class PeerLink implements PeerSessionEvents {
     else if (this.#primary === undefined || hasMoved || this.#isAstray) this.#connect();
   }
 
-  /** @returns how many were dropped; where that is because there is no connection, nobody else reports it. */
+  /** @returns the number of dropped messages. Without a connection, the caller must report them. */
   send(envelopes: readonly PeerEnvelope[]): { readonly dropped: number; readonly reported: boolean } {
     const session = this.#primary;
     if (session === undefined) return { dropped: envelopes.length, reported: false };
@@ -140,7 +140,7 @@ export class PeerLink implements PeerSessionEvents {
 
   // Dialling
 
-  /** Also where the peer has dialled us, if it has moved: who did so may be its former self. */
+  /** A peer that has moved is dialled even if it has dialled us: that connection may be from its previous process. */
   #connect(): void {
     const address = this.#addresses.current;
     if (this.#closed || address === undefined || this.#dial !== undefined) return;
@@ -206,7 +206,7 @@ export class PeerLink implements PeerSessionEvents {
     dial?.abort(code, reason);
   }
 
-  /** Whether it has dialled us, and says that it is elsewhere than it is said to be. */
+  /** Whether the peer has dialled us, and advertises an address other than its configured one. */
   get #isAstray(): boolean {
     return this.#primary?.outgoing === false && this.#addresses.statesOther;
   }
@@ -225,7 +225,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#refuse(address, connection, problem);
       return;
     }
-    // Whoever has dialled us is the later one: at its former address, a process that hangs may still answer.
+    // The process that has dialled us is the newer one: a hung process may still respond at the old address.
     if (
       this.#isAstray &&
       this.#primary !== undefined &&
@@ -241,7 +241,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#advanceChecks();
   }
 
-  /** Somebody has answered our dial, but not the one we want. */
+  /** Rejects a dial that has reached the wrong node or process. */
   #refuse(address: string, connection: Connection, problem: string): void {
     connection.close(CloseCode.Refused, problem);
     this.#backoff.exhaust();
@@ -249,8 +249,8 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /**
-   * Takes in a connection that the peer has dialled, after our reply has been queued on it.
-   * @param stated where the peer says that others reach it.
+   * Accepts a connection that the peer has dialled, after our reply has been queued on it.
+   * @param stated The peer's advertised address.
    * @param knowsCopies See `PeerHello.knowsCopies`.
    */
   accept(connection: Connection, peer: PeerIdentity, stated?: string, knowsCopies = false): void {
@@ -277,7 +277,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#checks = this.#checks.filter(({ isOver }) => !isOver);
   }
 
-  /** A dial that has not sent its hello begins again: it may hang since before the peer started. */
+  /** Restarts a dial that has not sent its hello: it may have been hanging since before the peer started. */
   #lookForOriginal(peer: PeerIdentity): void {
     if (isSameProcess(peer, this.#last) || this.#dial?.greeted === true) return;
     this.#abortDial(CloseCode.Superseded, 'you have dialled too');
@@ -302,7 +302,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#connect();
   }
 
-  // Which connection counts
+  // Choosing the primary connection
 
   #establish(session: PeerSession): void {
     clearTimeout(this.#retry);
@@ -321,7 +321,7 @@ export class PeerLink implements PeerSessionEvents {
     } else this.#settlePair(current, session);
   }
 
-  /** Whether a node that the cluster does not know wants the place of the one that it knows. */
+  /** Whether a store that the cluster does not know would displace the one that it knows. */
   #isStranger(current: PeerIdentity, other: PeerIdentity): boolean {
     return current.store !== other.store && this.#context.knows(current) && !this.#context.knows(other);
   }
@@ -330,7 +330,7 @@ export class PeerLink implements PeerSessionEvents {
     return this.#context.local.node > this.id;
   }
 
-  /** The peer's dial has come through. Whether ours may have done so too, and would then be the one to keep. */
+  /** Called after the peer's dial has succeeded. Whether our dial may have succeeded too, and would win. */
   #mustWaitForDial(): boolean {
     if (this.#dial === undefined) return false;
     if (!this.#isLarger && this.#dial.greeted) return true;
@@ -338,12 +338,12 @@ export class PeerLink implements PeerSessionEvents {
     return false;
   }
 
-  /** Whether a connection is too old to be of the same moment as one that arrives now. */
+  /** Whether a connection is too old to count as simultaneous with a new one. */
   #isOld(session: PeerSession): boolean {
     return this.#context.now() - session.since >= this.#context.timings.keepAlive.timeout;
   }
 
-  /** Two connections of one moment, one dialled by each side. */
+  /** Chooses between two simultaneous connections, one dialled by each side. */
   #settlePair(current: PeerSession, session: PeerSession): void {
     const [ours, theirs] = session.outgoing ? [session, current] : [current, session];
     if (this.#isLarger) {
@@ -374,7 +374,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#standby = undefined;
     this.#goDown(reason);
     this.#promote(session);
-    // Nothing that is still on its way over these may come after what the new one brings.
+    // Drop their remaining input, which must not be delivered after messages of the new connection.
     for (const each of former) each?.connection.fail(CloseCode.Replaced, REPLACED);
   }
 
@@ -385,7 +385,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#standby = undefined;
     }
     if (this.#up !== undefined) {
-      // Left up while a connection of the same moment was to come; another process is another matter.
+      // The peer stayed up while a simultaneous connection was expected. A different process means a restart.
       if (isSameProcess(this.#up, session.peer)) return;
       this.#goDown('it has restarted');
     }
@@ -401,11 +401,11 @@ export class PeerLink implements PeerSessionEvents {
     this.#context.onDown(peer, reason);
   }
 
-  // What sessions report
+  // Session events
 
   onMessages(session: PeerSession, envelopes: readonly ReceivedEnvelope[]): void {
     if (session === this.#standby && this.#primary === undefined) this.#useStandby();
-    // A connection on its way out still delivers what the same process had sent on it.
+    // A closing connection still delivers messages from the same process.
     if (this.#up !== undefined && isSameProcess(this.#up, session.peer)) this.#context.onMessages(this.#up, envelopes);
   }
 
@@ -430,7 +430,7 @@ export class PeerLink implements PeerSessionEvents {
     if (code === CloseCode.Superseded && this.#dial?.greeted === true) return;
     if (this.#context.now() - session.since >= this.#context.timings.reconnect.cap) this.#backoff.reset();
     if (code === CloseCode.Replaced || code === CloseCode.Refused || code === CloseCode.Copy) {
-      // Another process answers to our name, or we are not wanted: do not fight over it.
+      // Another process uses our id, or the peer refuses us. Back off, to avoid a reconnect loop.
       this.#backoff.exhaust();
       this.#context.onRefused(`the connection with ${this.id} was closed: ${reason}`, session.connection.remote);
     }
@@ -451,7 +451,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#advanceChecks();
   }
 
-  /** Whoever has dialled keeps the connection for as long as it needs it; the other side has no say. */
+  /** Only the side that has dialled closes an idle connection. */
   #closeIfIdle(now: number): void {
     const session = this.#primary;
     if (session === undefined || this.#addresses.configured !== undefined || !session.outgoing) return;
@@ -463,7 +463,7 @@ export class PeerLink implements PeerSessionEvents {
     }
   }
 
-  /** Ends everything; nothing is reported from here on but by the connections themselves. */
+  /** Closes all dials and connections. After this, only the connections themselves emit events. */
   close(): void {
     this.#closed = true;
     clearTimeout(this.#retry);

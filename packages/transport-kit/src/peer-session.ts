@@ -15,7 +15,7 @@ import type { Connection, ConnectionOwner } from './connection.js';
 import { loudly } from './fail-loudly.js';
 import type { TransportLimits } from './limits.js';
 
-/** What went to a peer and came from it, over all its connections. */
+/** The traffic counters of a peer, over all its connections. */
 export type TrafficCount = { -readonly [K in keyof PeerTraffic]: PeerTraffic[K] };
 
 export interface PeerSessionEvents {
@@ -26,9 +26,9 @@ export interface PeerSessionEvents {
   onClosed(session: PeerSession, code: number, reason: string): void;
 }
 
-/** More than an envelope takes without its contents; groups and numbers are short. */
+/** An upper bound on an envelope without its contents. Group names and numbers are short. */
 const ENVELOPE_BYTES = 160;
-/** What a member of a configuration takes in a snapshot's record, about, and one that was removed. */
+/** The approximate sizes of a member and of a removed member in a snapshot's record. */
 const MEMBER_BYTES = 160;
 const REMOVED_BYTES = 64;
 
@@ -56,7 +56,7 @@ function contentOf(message: PeerMessage): number {
 }
 
 type ByClass<T> = Record<MessageClass, T>;
-/** What a turn has to say, in the order of sending. */
+/** The message classes, in sending order. */
 const CLASSES = ['control', 'bulk', 'background'] as const satisfies readonly MessageClass[];
 const nothing = (): ByClass<PeerEnvelope[]> => ({ control: [], bulk: [], background: [] });
 const noBytes = (): ByClass<number> => ({ control: 0, bulk: 0, background: 0 });
@@ -67,7 +67,7 @@ export class PeerSession implements ConnectionOwner {
   readonly connection: Connection;
   /** Whether we dialled. */
   readonly outgoing: boolean;
-  /** Awake milliseconds at which it was established. */
+  /** When the session was established, by the `AwakeClock`. */
   readonly since: number;
   readonly #limits: TransportLimits;
   readonly #events: PeerSessionEvents;
@@ -146,7 +146,7 @@ export class PeerSession implements ConnectionOwner {
         counts.bytesSent += bytes.length;
       },
       (_envelope, error) => {
-        // No peer's fault: the message was none.
+        // A local bug: the message cannot be encoded.
         this.#dropped++;
         loudly(() => {
           throw error;

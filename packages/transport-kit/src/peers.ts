@@ -11,7 +11,7 @@ export class Peers implements Flushable {
   readonly #links = new Map<NodeId, PeerLink>();
   #wanted: ReadonlyMap<NodeId, string> | undefined;
   #others: ReadonlyMap<NodeId, string> = new Map();
-  /** Messages to peers without a connection, by peer, that this turn has dropped. */
+  /** For each unconnected peer, the number of messages dropped in this turn. */
   #dropped = new Map<NodeId, number>();
   #scheduled = false;
 
